@@ -3,6 +3,7 @@ package io.kay;
 import java.time.Duration;
 
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -11,6 +12,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * finds this class in {@code META-INF/services}.
  */
 public final class PatientAwaits implements BeforeAllCallback {
+
+    /** For tests that wait hundreds of times. By default, Awaitility sleeps for 100 ms before each look. */
+    public static ConditionFactory awaitSoon() {
+        return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5));
+    }
 
     @Override
     public void beforeAll(ExtensionContext context) {

@@ -1,7 +1,7 @@
 package io.kay.crash;
 
+import static io.kay.PatientAwaits.awaitSoon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -152,7 +152,7 @@ class DiskFaultsTest {
                     assertThat(next.ask(account, new Account.Tell()).join()).startsWith(account + " ");
                 }
                 if (hasGrown) {
-                    await().untilAsserted(() -> assertThat(next.actors(Loan.class).count()).isEqualTo(LOANS));
+                    awaitSoon().untilAsserted(() -> assertThat(next.actors(Loan.class).count()).isEqualTo(LOANS));
                 }
             }
         }

@@ -1,7 +1,7 @@
 package io.kay.engine;
 
+import static io.kay.PatientAwaits.awaitSoon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +40,6 @@ import io.kay.engine.Vault.Open;
 import io.kay.engine.Vault.Push;
 import io.kay.engine.Vault.State;
 import io.kay.engine.Vault.Write;
-import io.kay.route.Mailbox;
 
 /**
  * One run in which one allocation outside the heap fails, and its oracle: what each instance must hold. Whoever notices the
@@ -263,7 +262,7 @@ final class AllocationRun {
             int answered = count(asking);
             if (tried("send", () -> system.send(asking, new Inquire(other)))) {
                 // An answer, a failure, or one of the two has panicked.
-                await().atMost(patience).until(() -> !system.panics().isEmpty() || count(asking) > answered);
+                awaitSoon().atMost(patience).until(() -> !system.panics().isEmpty() || count(asking) > answered);
             }
             settle(before);
         }
@@ -295,7 +294,7 @@ final class AllocationRun {
         if (!tried("send", () -> system.send(paused, new Fail()))) {
             return;
         }
-        await().atMost(patience).until(() -> system.panics().stream().anyMatch(panic -> panic.id().equals(paused)));
+        awaitSoon().atMost(patience).until(() -> system.panics().stream().anyMatch(panic -> panic.id().equals(paused)));
         Map<Id<Vault>, List<Known>> otherwise = before();
         int heldBefore = Objects.requireNonNull(known.get(paused)).items().size();
         for (int i = 0; i < BURST; i++) {
@@ -392,8 +391,7 @@ final class AllocationRun {
     }
 
     private void awaitIdle() {
-        await().atMost(patience)
-                .until(() -> system.parts().registry.mailboxes().stream().allMatch(Mailbox::isIdle));
+        assertThat(system.parts().drain().await(patience.toNanos(), () -> true)).as("nothing is left to do").isTrue();
     }
 
     private void adopt(Id<Vault> concerned, List<Known> otherwise) {
@@ -408,7 +406,7 @@ final class AllocationRun {
 
     private void check() {
         known.forEach((vault, held) -> assertThat(look(vault)).as("what %s holds", vault).isEqualTo(held.state()));
-        await().atMost(patience).until(() -> system.actors(Vault.class).count() == known.size());
+        awaitSoon().atMost(patience).until(() -> system.actors(Vault.class).count() == known.size());
     }
 
     private void stopAndRestart() {

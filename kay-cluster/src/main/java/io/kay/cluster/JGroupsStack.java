@@ -96,6 +96,7 @@ final class JGroupsStack {
         tcp.setPortRange(0);
         tcp.disableDiagnostics();
         tcp.setSockConnTimeout(CONNECT_TIMEOUT);
+        tcp.tcpNodelay(true); // else the news that an entry is agreed may wait 40 ms for an acknowledgement
         tcp.setMaxLength(MAX_MESSAGE);
         tcp.nonBlockingSends(true).maxSendQueue(4_096);
         tcp.logAcceptError(false);
@@ -148,15 +149,13 @@ final class JGroupsStack {
     }
 
     private RAFT raft() {
-        RAFT raft = new RAFT();
+        RAFT raft = new JGroupsRaft();
         raft.raftId(settings.machine());
         raft.members(settings.voters());
         raft.logClass(FileBasedLog.class.getName());
         raft.logDir(settings.directory().toAbsolutePath().toString());
         raft.logUseFsync(true); // else a power cut could undo what was agreed, and a domain had two owners
-        // Machines get what they lack, entries or news of their agreement, after the leader was idle for this long. Not
-        // sendCommitsImmediately: the leader would then exchange such news with a machine that lacks entries without an
-        // end, and so never be idle.
+        // Machines get the entries that they lack after the leader was idle for this long.
         raft.resendInterval(RESEND_INTERVAL);
         return raft;
     }

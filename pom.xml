@@ -55,6 +55,8 @@
         <!-- What users see. The compiler checks its Javadoc as a release does. -->
         <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.browser,io.kay.cluster,io.kay.data,io.kay.engine,io.kay.inspect,io.kay.jackson,io.kay.observation,io.kay.processor,io.kay.reactive,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.web</javadoc.checked.packages>
         <skipTests>false</skipTests>
+        <!-- Most test processes end before the JIT's second tier has paid for itself. -->
+        <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
         <!-- `mvn -pl demo-app -am spring-boot:run` visits every module; only demo-app sets this to false. -->
         <spring-boot.run.skip>true</spring-boot.run.skip>
 
@@ -278,6 +280,10 @@
                             -->
                             <arg>-Xlint:all,-path,-processing</arg>
                             <arg>-Werror</arg>
+                            <!-- javac ends before the JIT's second tier has paid for itself. -->
+                            <arg>-J-XX:TieredStopAtLevel=1</arg>
+                            <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+                            <arg>-J-XX:+UseParallelGC</arg>
                         </compilerArgs>
                     </configuration>
                     <executions>
@@ -365,6 +371,21 @@
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>build-helper-maven-plugin</artifactId>
                     <version>${build-helper-maven-plugin.version}</version>
+                    <executions>
+                        <execution>
+                            <!-- Modules whose tests start clusters give it a phase. A test jar would break maven.test.skip. -->
+                            <id>cluster-fixtures</id>
+                            <phase>none</phase>
+                            <goals>
+                                <goal>add-test-source</goal>
+                            </goals>
+                            <configuration>
+                                <sources>
+                                    <source>${maven.multiModuleProjectDirectory}/kay-cluster/src/fixtures/java</source>
+                                </sources>
+                            </configuration>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
@@ -456,6 +477,16 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Many tests wait for processes and disks. With several processes, Maven itself loads the test classes. -->
+            <id>two-test-processes</id>
+            <activation>
+                <jdk>[25,)</jdk>
+            </activation>
+            <properties>
+                <forkCount>2</forkCount>
+            </properties>
+        </profile>
         <profile>
             <!-- Adds what Maven Central asks for, but for signatures; see CONTRIBUTING.md. -->
             <id>release</id>

@@ -16,6 +16,8 @@
     <properties>
         <java.module.name>io.kay.engine</java.module.name>
         <javadoc.internal.packages>io.kay.guard:io.kay.state:io.kay.message:io.kay.dispatch:io.kay.store:io.kay.inbox:io.kay.file:io.kay.journal:io.kay.snapshot:io.kay.lifecycle:io.kay.route:io.kay.panic:io.kay.timer:io.kay.reply:io.kay.turn:io.kay.world:io.kay.worker:io.kay.ingress:io.kay.guest:io.kay.link:io.kay.persistence:io.kay.simulation</javadoc.internal.packages>
+        <!-- With all of the JIT: it is the second tier that reorders reads and writes. -->
+        <argLine/>
         <jcstress.skip>${skipTests}</jcstress.skip>
         <!--
             A few seconds per test. Thorough: -Djcstress.mode=default -Djcstress.time=1000 -Djcstress.split=true
@@ -184,16 +186,6 @@
             </activation>
             <properties>
                 <jcstress.skip>true</jcstress.skip>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Many tests wait for processes and disks. With several processes, Maven itself loads the test classes. -->
-            <id>two-test-processes</id>
-            <activation>
-                <jdk>[25,)</jdk>
-            </activation>
-            <properties>
-                <forkCount>2</forkCount>
             </properties>
         </profile>
     </profiles>

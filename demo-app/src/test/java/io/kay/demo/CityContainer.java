@@ -23,6 +23,7 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.MountableFile;
 
 import io.kay.demo.Client.Answer;
+import io.kay.fixtures.FreePorts;
 
 /** The packaged application in a container: one of the machines that share the city, or a city of its own. */
 final class CityContainer extends GenericContainer<CityContainer> {

@@ -34,7 +34,8 @@ final class CityProcess implements AutoCloseable {
     CityProcess(Path output, List<String> settings) throws IOException {
         this.output = output;
         List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(),
-                "-Xmx512m", "-Djava.io.tmpdir=" + output.getParent(), "-cp", System.getProperty("java.class.path"),
+                "-Xmx512m", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + output.getParent(), "-cp",
+                System.getProperty("java.class.path"),
                 DemoApplication.class.getName(),
                 "--server.port=0"));
         command.addAll(settings);

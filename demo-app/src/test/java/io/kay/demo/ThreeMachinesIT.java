@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.chrome.ChromeDriver;
 
+import io.kay.fixtures.FreePorts;
+
 /** One city on three machines, each a process of its own. */
 class ThreeMachinesIT {
 

@@ -3,9 +3,7 @@ package io.kay.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +26,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FreePorts;
 import io.kay.link.DomainIdentity;
 import io.kay.route.GuestType;
 
@@ -40,7 +37,6 @@ class ClusteredSystemTest {
     /** In pages. */
     private static final List<GuestType> ALARMS = List.of(GuestType.of(Alarm.class));
     private static final List<String> NAMES = List.of("city-0", "city-1", "city-2");
-    private static final AtomicInteger PORTS = new AtomicInteger(ThreadLocalRandom.current().nextInt(10_000, 30_000));
 
     private final List<ClusteredSystem> machines = new ArrayList<>();
     private final List<Integer> ports = new ArrayList<>();
@@ -52,19 +48,7 @@ class ClusteredSystemTest {
     @BeforeEach
     void choosePorts() {
         for (String _ : NAMES) {
-            ports.add(freePorts());
-        }
-    }
-
-    /** A port whose next one is free, too, below those that the system gives to clients. Never the same twice. */
-    private static int freePorts() {
-        while (true) {
-            int port = PORTS.getAndAdd(2);
-            try (ServerSocket _ = new ServerSocket(port); ServerSocket _ = new ServerSocket(port + 1)) {
-                return port;
-            } catch (IOException e) {
-                continue; // one is in use
-            }
+            ports.add(FreePorts.two());
         }
     }
 

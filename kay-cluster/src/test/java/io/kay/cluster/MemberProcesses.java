@@ -2,8 +2,6 @@ package io.kay.cluster;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,8 +9,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.Collectors;
+
+import io.kay.fixtures.FreePorts;
 
 /** Machines of one cluster, each a process on this computer. The voters are a, b and c. */
 final class MemberProcesses implements AutoCloseable {
@@ -20,10 +19,6 @@ final class MemberProcesses implements AutoCloseable {
     static final List<String> VOTERS = List.of("a", "b", "c");
     /** In seconds. */
     static final int DETECTION = 8;
-
-    /** Below the ports that the system gives to clients. */
-    private static final int FIRST_PORT = 10_000;
-    private static final int LAST_PORT = 32_000;
 
     private final Path directory;
     private final Map<String, Host> hosts;
@@ -49,25 +44,7 @@ final class MemberProcesses implements AutoCloseable {
 
     /** The port for links; the next one is for membership. */
     int port(String name) {
-        return ports.computeIfAbsent(name, _ -> freePort());
-    }
-
-    private int freePort() {
-        Random random = new Random();
-        while (true) {
-            int port = random.nextInt(FIRST_PORT, LAST_PORT);
-            if (!ports.containsValue(port - 1) && !ports.containsValue(port + 1) && isFree(port) && isFree(port + 1)) {
-                return port;
-            }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+        return ports.computeIfAbsent(name, _ -> FreePorts.two());
     }
 
     /** Machines that start from now on prefer these classes to those of this build. */

@@ -1,21 +1,18 @@
 package io.kay.city;
 
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import io.kay.fixtures.FreePorts;
 
 /** Three cities, each a web application with a port of its own, that are the machines of one cluster. */
 public final class RunningCluster implements AutoCloseable {
 
     private static final int MACHINES = 3;
-    private static final AtomicInteger PORTS = new AtomicInteger(ThreadLocalRandom.current().nextInt(10_000, 30_000));
 
     private final List<RunningCity> cities = new ArrayList<>();
 
@@ -27,7 +24,7 @@ public final class RunningCluster implements AutoCloseable {
     public RunningCluster(Path directory, String... properties) {
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < MACHINES; i++) {
-            ports.add(freePorts());
+            ports.add(FreePorts.two());
         }
         String seeds = String.join(",", ports.stream().map(port -> "127.0.0.1:" + (port + 1)).toList());
         List<CompletableFuture<RunningCity>> starting = IntStream.range(0, MACHINES)
@@ -49,18 +46,6 @@ public final class RunningCluster implements AutoCloseable {
         } catch (RuntimeException e) {
             starting.forEach(city -> city.handle((running, _) -> running).thenAccept(RunningCluster::close));
             throw e;
-        }
-    }
-
-    /** A port whose next one is free, too, below those that the system gives to clients. Never the same twice. */
-    public static int freePorts() {
-        while (true) {
-            int port = PORTS.getAndAdd(2);
-            try (ServerSocket _ = new ServerSocket(port); ServerSocket _ = new ServerSocket(port + 1)) {
-                return port;
-            } catch (IOException e) {
-                continue; // one is in use
-            }
         }
     }
 

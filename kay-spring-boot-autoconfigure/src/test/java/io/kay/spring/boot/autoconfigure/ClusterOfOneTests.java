@@ -13,9 +13,9 @@ import io.kay.Id;
 import io.kay.city.Car;
 import io.kay.city.Enter;
 import io.kay.city.RunningCity;
-import io.kay.city.RunningCluster;
 import io.kay.city.Trip;
 import io.kay.city.Where;
+import io.kay.fixtures.FreePorts;
 
 /** One property is enough. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -24,7 +24,7 @@ class ClusterOfOneTests {
     @Test
     void anApplicationIsAClusterByItself(@TempDir Path directory) throws Exception {
         try (RunningCity city = new RunningCity("kay.cluster.enabled=true",
-                "kay.cluster.port=" + RunningCluster.freePorts(), "kay.cluster.directory=" + directory)) {
+                "kay.cluster.port=" + FreePorts.two(), "kay.cluster.directory=" + directory)) {
             assertThat(Trip.run(city.system())).isEqualTo(3);
             assertThat(city.json("/actuator/kay/cluster").get("machines")).hasSize(1);
             assertThat(city.post("/actuator/kay/cluster/domains/0", "{\"machine\": \"x\"}").statusCode())
@@ -35,7 +35,7 @@ class ClusterOfOneTests {
 
     @Test
     void itsDomainResumesAfterARestart(@TempDir Path directory) throws Exception {
-        String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + RunningCluster.freePorts(),
+        String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
                 "kay.cluster.directory=" + directory, "kay.snapshot.directory=" + directory.resolve("state")};
         Id<Car> car;
         try (RunningCity city = new RunningCity(properties)) {

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
-import io.kay.city.RunningCluster;
+import io.kay.fixtures.FreePorts;
 
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class BrowserClusterTests {
 
     @Test
     void aMachineWithAJournalHasPagesUntilItRestarts(@TempDir Path directory) {
-        String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + RunningCluster.freePorts(),
+        String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
                 "kay.cluster.directory=" + directory, "kay.snapshot.directory=" + directory.resolve("state"),
                 "kay.journal.enabled=true"};
         Id<Board> board;
@@ -42,7 +42,7 @@ class BrowserClusterTests {
 
     @Test
     void aPageMeetsTheActorsAndThePagesOfAnotherMachine(@TempDir Path directory) {
-        List<Integer> ports = List.of(RunningCluster.freePorts(), RunningCluster.freePorts());
+        List<Integer> ports = List.of(FreePorts.two(), FreePorts.two());
         try (BoardApplication near = machine(0, ports, directory);
                 BoardApplication far = machine(1, ports, directory);
                 TestPage page = near.page();

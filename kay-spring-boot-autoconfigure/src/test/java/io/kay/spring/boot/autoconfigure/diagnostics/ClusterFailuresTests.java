@@ -20,7 +20,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import io.kay.city.City;
-import io.kay.city.RunningCluster;
+import io.kay.fixtures.FreePorts;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
 
@@ -34,7 +34,7 @@ class ClusterFailuresTests {
 
     @BeforeEach
     void prepare() throws IOException {
-        port = RunningCluster.freePorts();
+        port = FreePorts.two();
         runner = machine("city-0", port);
     }
 
@@ -90,7 +90,7 @@ class ClusterFailuresTests {
     void theNameIsTaken() {
         runner.run(first -> {
             assertThat(first).hasNotFailed();
-            fails(machine("city-0", RunningCluster.freePorts()).withPropertyValues("kay.cluster.voters=city-0",
+            fails(machine("city-0", FreePorts.two()).withPropertyValues("kay.cluster.voters=city-0",
                     "kay.cluster.discovery.seeds=127.0.0.1:" + (port + 1), "kay.cluster.join-timeout=2s"),
                     "The cluster has a machine named city-0 already", "kay.cluster.machine to a name that no other");
         });

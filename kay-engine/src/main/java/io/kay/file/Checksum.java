@@ -10,8 +10,6 @@ import java.util.zip.CRC32C;
 /** CRC32C of bytes on the heap, off the heap and in files. */
 public final class Checksum {
 
-    private static final int BUFFER = 256 << 10;
-
     private Checksum() {}
 
     public static int of(ByteBuffer bytes) {
@@ -27,7 +25,8 @@ public final class Checksum {
     /** The checksum of a range of bytes in a file. */
     public static int of(FileChannel file, long offset, long length) throws IOException {
         CRC32C crc = new CRC32C();
-        ByteBuffer buffer = ByteBuffer.allocateDirect((int) Math.min(BUFFER, Math.max(1, length)));
+        // On the heap: a direct buffer for each file would be new memory, and be kept until a garbage collection.
+        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(Disk.PIECE, Math.max(1, length)));
         long at = offset;
         long end = offset + length;
         while (at < end) {

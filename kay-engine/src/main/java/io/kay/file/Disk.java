@@ -41,8 +41,9 @@ public class Disk {
 
     private static final FileAttribute<?>[] NO_ATTRIBUTES = {};
     /**
-     * Bytes passed between the heap and a file at a time. The JDK copies them through memory outside the heap, and a thread
-     * keeps that for ever. A large part of a snapshot would so take its size once more.
+     * Bytes passed to or from a file at a time. The JDK copies those of the heap through memory outside it, and a thread keeps
+     * that for ever. A large part of a snapshot would so take its size once more. Linux caches a larger write in larger pieces
+     * of memory, and on a virtual machine that took twice as long.
      */
     static final int PIECE = 64 << 10;
 
@@ -132,11 +133,11 @@ public class Disk {
         });
     }
 
-    /** Passes all bytes of a buffer, those of the heap a few at a time. */
+    /** Passes all bytes of a buffer, a few at a time. */
     static void inPieces(ByteBuffer bytes, Transfer transfer) throws IOException {
         int end = bytes.limit();
         while (bytes.position() < end) {
-            bytes.limit(bytes.isDirect() ? end : Math.min(end, bytes.position() + PIECE));
+            bytes.limit(bytes.position() + Math.min(end - bytes.position(), PIECE));
             try {
                 transfer.pass(bytes);
             } finally {

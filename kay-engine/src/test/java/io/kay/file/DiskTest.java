@@ -36,13 +36,13 @@ class DiskTest {
 
     /** The JDK keeps a buffer for each thread that passes bytes of the heap, as large as the largest call so far. */
     @Test
-    void passesFewBytesOfTheHeapAtATime() throws Exception {
+    void passesFewBytesAtATime() throws Exception {
         Disk.inPieces(ByteBuffer.allocate(LARGE), piece -> {
             assertThat(piece.remaining()).isPositive().isLessThanOrEqualTo(Disk.PIECE);
             piece.position(piece.limit());
         });
         Disk.inPieces(ByteBuffer.allocateDirect(LARGE), piece -> {
-            assertThat(piece.remaining()).isEqualTo(LARGE);
+            assertThat(piece.remaining()).isPositive().isLessThanOrEqualTo(Disk.PIECE);
             piece.position(piece.limit());
         });
     }

@@ -5,7 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
 import org.jspecify.annotations.Nullable;
@@ -25,7 +29,10 @@ import io.kay.turn.Partitions;
 
 /**
  * One snapshot, from the cut to the last byte. Partition owners copy their chunks between turns, or just before they
- * write to one. The job's thread has the copies written to files. So only its owner ever reads a chunk.
+ * write to one. The job's thread has the copies written to files. So no handler waits for the disk.
+ *
+ * <p>The last snapshot of a system borrows the chunks instead, as memory for copies takes as long to get as writing them.
+ * Only essential messages are still handled then. One that writes to a borrowed chunk waits until that is saved.
  */
 public final class SnapshotJob implements ChunkSink {
 
@@ -52,6 +59,8 @@ public final class SnapshotJob implements ChunkSink {
     private final String name;
     /** Filled by owners, drained by the job's thread. */
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    /** Each completes when its chunk is no longer read. */
+    private final Map<ChunkPart, CompletableFuture<ChunkPart>> borrowed = new ConcurrentHashMap<>();
     /** Volatile: set by any thread that fails, read by owners before they copy. */
     private volatile @Nullable Throwable failure;
     private volatile boolean over;
@@ -66,7 +75,8 @@ public final class SnapshotJob implements ChunkSink {
     /** A message from an owner to the job's thread. */
     private sealed interface Event {}
 
-    private record Copied(ChunkPart part, MemorySegment copy) implements Event {}
+    /** A copy or a borrowed chunk, and what gives its memory back. */
+    private record Content(ChunkPart part, MemorySegment bytes, Runnable release) implements Event {}
 
     private record Asked(Partition partition, boolean more) implements Event {}
 
@@ -112,7 +122,38 @@ public final class SnapshotJob implements ChunkSink {
 
     @Override
     public void save(ChunkPart part, MemorySegment copy) {
-        events.add(new Copied(part, copy));
+        add(new Content(part, copy, () -> copies.release(copy)));
+    }
+
+    @Override
+    public boolean borrow(ChunkPart part, MemorySegment chunk) {
+        if (isLast) {
+            CompletableFuture<ChunkPart> returned = new CompletableFuture<>();
+            borrowed.put(part, returned);
+            add(new Content(part, chunk, () -> returned.complete(part)));
+        }
+        return isLast;
+    }
+
+    @Override
+    public void awaitReturn(ChunkPart part) {
+        Objects.requireNonNull(borrowed.get(part), part.name()).join();
+    }
+
+    private void add(Content content) {
+        events.add(content);
+        if (over) { // volatile, pairs with the write in end: at least one of both finds the content
+            releaseUnwritten();
+        }
+    }
+
+    private void releaseUnwritten() {
+        Event event;
+        while ((event = events.poll()) != null) {
+            if (event instanceof Content content) {
+                content.release().run();
+            }
+        }
     }
 
     @Override
@@ -203,7 +244,7 @@ public final class SnapshotJob implements ChunkSink {
 
     private void handle(Event event) {
         switch (event) {
-            case Copied copied -> write(copied);
+            case Content content -> write(content);
             case Asked asked -> {
                 if (asked.more()) {
                     ask(asked.partition());
@@ -223,9 +264,9 @@ public final class SnapshotJob implements ChunkSink {
         }
     }
 
-    private void write(Copied copied) {
-        writer.write(copied.part(), copied.copy(), () -> copies.release(copied.copy()));
-        missing.remove(copied.part());
+    private void write(Content content) {
+        writer.write(content.part(), content.bytes(), content.release());
+        missing.remove(content.part());
         tellProgress();
     }
 
@@ -253,12 +294,7 @@ public final class SnapshotJob implements ChunkSink {
         if (image != null) {
             image.retained().forEach(retained -> blocks.release(retained.block()));
         }
-        Event event;
-        while ((event = events.poll()) != null) {
-            if (event instanceof Copied copied) {
-                copies.release(copied.copy());
-            }
-        }
+        releaseUnwritten();
         storage.reserveForCopies(false);
     }
 }

@@ -42,6 +42,18 @@ public interface ChunkSink {
     /** Takes a copy, whose memory is released once it has been written. */
     void save(ChunkPart part, MemorySegment copy);
 
+    /**
+     * Offers the chunk itself instead of a copy.
+     *
+     * @return whether it is taken. If so, its owner must call {@link #awaitReturn} before it changes or releases the chunk
+     */
+    default boolean borrow(ChunkPart part, MemorySegment chunk) {
+        return false;
+    }
+
+    /** Waits until nobody reads a borrowed chunk any longer. */
+    default void awaitReturn(ChunkPart part) {}
+
     /** Reports that a copy could not be made. */
     void fail(Throwable reason);
 }

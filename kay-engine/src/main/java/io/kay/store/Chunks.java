@@ -23,6 +23,8 @@ final class Chunks {
     private static final byte PENDING = 1;
     /** Guard of a chunk that has not been written since it was saved. */
     private static final byte CLEAN = 2;
+    /** Guard of a chunk that the current snapshot may still read. */
+    private static final byte LENT = 3;
 
     private static final long FIRST_BYTES = 1 << 10;
     private static final long SMALL_BYTES = 64 << 10;
@@ -65,6 +67,8 @@ final class Chunks {
     private void open(int index) {
         if (guards[index] == PENDING) {
             copy(index);
+        } else if (guards[index] == LENT) {
+            sink.awaitReturn(Objects.requireNonNull(parts[index]));
         }
         guards[index] = OPEN;
         parts[index] = null;
@@ -116,7 +120,7 @@ final class Chunks {
     }
 
     /**
-     * Copies, for the current snapshot, a chunk that has not been written since the cut.
+     * Gives the current snapshot a chunk that has not been written since the cut.
      *
      * @return whether there was one
      */
@@ -124,10 +128,14 @@ final class Chunks {
         while (nextPending < chunks.length) {
             int index = nextPending++;
             if (guards[index] == PENDING) {
-                copy(index);
-                // A chunk that is still growing shares a file with others. It cannot be linked, so it is not marked
-                // CLEAN.
-                guards[index] = Objects.requireNonNull(parts[index]).isFull() ? CLEAN : OPEN;
+                ChunkPart part = Objects.requireNonNull(parts[index]);
+                if (sink.borrow(part, chunks[index])) {
+                    guards[index] = LENT;
+                } else {
+                    copy(index);
+                    // A chunk that is still growing shares a file with others, so it cannot be linked.
+                    guards[index] = part.isFull() ? CLEAN : OPEN;
+                }
                 return true;
             }
         }

@@ -45,6 +45,8 @@ public final class MoveFigures {
     private static final long BURST_PAUSE_NANOS = 100_000;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int GOAL_MILLIS = 250;
+    /** Until the JIT has compiled what the load runs. No snapshot and no move is rehearsed. */
+    private static final int WARM_UP_PAUSES = 15;
 
     private final Path directory;
     private final Duration pause;
@@ -102,6 +104,7 @@ public final class MoveFigures {
                     IntStream.range(0, instances).mapToObj(i -> home.spawn(new Walker.Appear(i))).toList();
             home.collect(home.here(Walker.class), new Walker.Steps(), Collectors.counting()).join(); // all are born
             CompletableFuture<Long> sending = CompletableFuture.supplyAsync(() -> send(walkers));
+            pause(pause.multipliedBy(WARM_UP_PAUSES));
             StringBuilder table = new StringBuilder("""
                     | move | no handler ran, ms | until the cluster shows it, ms |
                     | --- | --- | --- |

@@ -44,7 +44,7 @@ public final class Benchmarks {
     /** All tables. */
     public static List<Table> tables() {
         return List.of(BroadcastTable.table(), PointToPointTable.table(), OutsideTable.table(), SpawnTable.table(),
-                MemoryTable.table(), KeyTable.table(), StoreTable.table(), BacklogTable.table(),
+                MemoryTable.table(), KeyTable.table(), KeyTable.sends(), StoreTable.table(), BacklogTable.table(),
                 AllocationTable.table(),
                 SavinaTable.table(),
                 AskTable.table(), IdleTable.table(), ScalingTable.table(), LinkTable.table(), FarAskTable.table(),

@@ -63,11 +63,8 @@ public final class Asks {
         if (refused != null) {
             return CompletableFuture.failedFuture(refused); // no wait, as above
         }
-        EncodedMessage encoded = ingress.encoded(type, question).before(to.suffix());
-        ingress.backpressure().awaitRoom(to.to(), type);
-        return typed(
-                ingress.writeKeyed(to.to(), type,
-                        outbox -> questions.ask(outbox, to.to(), type, question, encoded, timeout)));
+        return typed(ingress.writeByKey(to, type, question,
+                (outbox, encoded) -> questions.ask(outbox, to.to(), type, question, encoded, timeout)));
     }
 
     /**
@@ -94,9 +91,7 @@ public final class Asks {
         MessageType type = registry.messages().of(spawning);
         RegisteredType<?> born = registry.spawned(type);
         KeyedRecipient recipient = born.keyOf(spawning);
-        EncodedMessage encoded = ingress.encoded(type, spawning).before(recipient.suffix());
-        ingress.backpressure().awaitRoom(recipient.to(), type);
-        var _ = ingress.writeKeyed(recipient.to(), type, outbox -> outbox.spawn(encoded));
+        var _ = ingress.writeByKey(recipient, type, spawning, (outbox, encoded) -> outbox.spawn(encoded));
         return recipient;
     }
 

@@ -3,6 +3,7 @@ package io.kay.ingress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -285,13 +286,19 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
 
     /** As {@link #send(long, MessageType, Object)}, for a message to whichever instance has a key. */
     public void sendByKey(KeyedRecipient to, Object message) {
-        MessageType type = registry.messages().of(message);
-        EncodedMessage encoded = encoded(type, message).before(to.suffix());
-        backpressure.awaitRoom(to.to(), type);
-        writeKeyed(to.to(), type, outbox -> {
+        writeByKey(to, registry.messages().of(message), message, (outbox, encoded) -> {
             outbox.send(to.to(), encoded);
             return outbox;
         });
+    }
+
+    /** As {@link #writeKeyed}, once the inbox has room. Encodes the message with its key, and runs no user code under a lock. */
+    <T> T writeByKey(KeyedRecipient to, MessageType type, Object message,
+            BiFunction<IngressOutbox, EncodedMessage, T> writing) {
+        EncodedMessage early = type.runsUserCode() ? encoded(type, message).before(to.suffix()) : null;
+        backpressure.awaitRoom(to.to(), type);
+        return writeKeyed(to.to(), type, outbox -> writing.apply(outbox,
+                early != null ? early : EncodedMessage.keyed(outbox.shelf(), type, message, to.suffix())));
     }
 
     /** Sends an encoded message, without waiting for room. */

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.inbox.BlockPool;
+import io.kay.inbox.BlockShelf;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
@@ -42,6 +43,20 @@ public final class EncodedMessage {
     /** As {@link #of(BlockPool, MessageType, Object)}, for a message that will soon be decoded. */
     public static EncodedMessage kept(BlockPool blocks, MessageType type, Object message) {
         return new EncodedMessage(type, encode(blocks, type, message), type.codec().carriesArrays() ? null : message);
+    }
+
+    /** As {@link #kept} followed by {@link #before}, without an atomic operation and with one copy. */
+    public static EncodedMessage keyed(BlockShelf blocks, MessageType type, Object message, byte[] suffix) {
+        Block block = blocks.acquire(type.bound(message));
+        try {
+            int length = type.untyped().write(message, block, 0);
+            byte[] bytes = new byte[length + suffix.length];
+            block.copyTo(0, bytes, 0, length);
+            System.arraycopy(suffix, 0, bytes, length, suffix.length);
+            return new EncodedMessage(type, bytes, type.codec().carriesArrays() ? null : message);
+        } finally {
+            blocks.release(block);
+        }
     }
 
     /** A message of which only the payload exists. Its bytes are checked. */

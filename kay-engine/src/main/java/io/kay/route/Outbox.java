@@ -439,9 +439,9 @@ public abstract class Outbox {
         open[lane] = null;
     }
 
-    /** Takes back a block that was read. */
-    public final void release(Block block) {
-        blocks.release(block);
+    /** Its empty blocks. Its thread may take others from there, and give back those that it has read. */
+    public final BlockShelf shelf() {
+        return blocks;
     }
 
     /** Publishes the open block of a lane and has its partition scheduled. */

@@ -4,7 +4,6 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
@@ -30,6 +29,7 @@ public final class KeyFormat {
     private final List<StateField> fields;
     /** The only field of a key without parts. */
     private final @Nullable StateField only;
+    private final int lastByte;
 
     /**
      * The format of one actor type.
@@ -44,6 +44,7 @@ public final class KeyFormat {
                 .filter(field -> field.name().equals(key) || field.name().startsWith(key + "."))
                 .toList();
         this.only = fields.size() == 1 ? fields.getFirst() : null;
+        this.lastByte = fields.getLast().offset() + fields.getLast().size() - 1;
     }
 
     /**
@@ -55,7 +56,10 @@ public final class KeyFormat {
     public byte[] encode(Object[] parts) {
         byte[][] encoded = new byte[parts.length][];
         for (int i = 0; i < parts.length; i++) {
-            Object part = Objects.requireNonNull(parts[i], type + "." + fields.get(i).name() + " of a key");
+            Object part = parts[i];
+            if (part == null) { // not requireNonNull, as its text would be made for every key
+                throw new NullPointerException(type + "." + fields.get(i).name() + " of a key");
+            }
             encoded[i] = bytes(part);
             requireRoom(fields.get(i), part);
         }
@@ -133,6 +137,11 @@ public final class KeyFormat {
     }
 
     // Rows
+
+    /** The offset in a row of the last byte of the key's fields. */
+    public int lastByte() {
+        return lastByte;
+    }
 
     /** The key in a row. */
     public byte[] read(MemorySegment chunk, long row, Tails tails) {

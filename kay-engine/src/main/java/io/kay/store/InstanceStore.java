@@ -170,7 +170,7 @@ public final class InstanceStore implements Rows {
 
     /** The first half of {@link #find}: the row the instance is in if it is alive. */
     public int seek(long id) {
-        return slots.get(localSlot(id)) - 1;
+        return Id.version(id) == 0 ? NONE : slots.get(localSlot(id)) - 1; // a key names it, so spare two cache misses
     }
 
     /** The second half of {@link #find}: the row that {@link #seek} found, or {@link #NONE} if the id is not alive. */

@@ -55,6 +55,11 @@ final class KeyIndex {
         return same(hash, head(segmentOf(hash)) | home(hash));
     }
 
+    /** The entry where the search for a hash begins. Reading it brings its neighbours into the cache. */
+    long atHome(int hash) {
+        return count == 0 ? 0 : get(head(segmentOf(hash)) | home(hash));
+    }
+
     /** The position of the next entry with a hash, or {@link #NONE}. */
     long next(long position, int hash) {
         return same(hash, following(position));

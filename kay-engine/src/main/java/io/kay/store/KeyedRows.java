@@ -8,6 +8,7 @@ import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.SnapshotException;
 import io.kay.state.KeyFormat;
+import io.kay.state.RowAccess;
 
 /** The instances of one partition by key. Only the owner of the partition may use it. */
 public final class KeyedRows {
@@ -16,6 +17,8 @@ public final class KeyedRows {
     private final KeyFormat format;
     private final KeyIndex index;
     private final int partitions;
+    /** A sum of what {@link #prefetch} read. Without it the JIT would leave the reads out. */
+    @SuppressWarnings("UnusedVariable") private long prefetched;
 
     KeyedRows(InstanceStore store, KeyFormat format, KeyIndex index, int partitionBits) {
         this.store = store;
@@ -46,6 +49,34 @@ public final class KeyedRows {
             }
         }
         return InstanceStore.NONE;
+    }
+
+    /**
+     * Brings into the processor's caches what {@link #find} will read for several keys: first their entries, then their
+     * rows. No read of a step depends on another, so they wait for memory together (group prefetching: Chen, Ailamaki,
+     * Gibbons and Mowry, 2004).
+     *
+     * @param hashes of the keys; overwritten
+     * @param count how many they are
+     */
+    public void prefetch(long[] hashes, int count) {
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += index.atHome(inPartition(hashes[i]));
+        }
+        long[] rows = hashes;
+        int found = 0;
+        for (int i = 0; i < count; i++) {
+            long entry = index.first(inPartition(hashes[i]));
+            if (entry != KeyIndex.NONE) {
+                rows[found++] = index.row(entry);
+            }
+        }
+        for (int i = 0; i < found; i++) {
+            int row = (int) rows[i];
+            sum += store.id(row) + store.chunk(row).get(RowAccess.BYTE, store.offset(row) + format.lastByte());
+        }
+        prefetched = sum;
     }
 
     /**

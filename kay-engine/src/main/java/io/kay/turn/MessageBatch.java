@@ -75,6 +75,7 @@ final class MessageBatch {
             found++;
             at += length;
         }
+        named.prefetch(block, offsets, found);
         for (int i = 0; i < found; i++) {
             int row = store.verified(rows[i], recipients[i]);
             if (row == InstanceStore.NONE) {

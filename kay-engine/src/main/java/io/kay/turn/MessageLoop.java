@@ -129,7 +129,7 @@ final class MessageLoop {
         from.inbox.handled(leftBefore - left, block.readOffset() - start);
         if (block.readOffset() >= block.end() && from.isCurrent(block)) {
             from.next();
-            turn.runner().outbox().release(block);
+            turn.runner().outbox().shelf().release(block);
         }
     }
 

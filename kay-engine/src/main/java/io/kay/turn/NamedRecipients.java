@@ -15,10 +15,28 @@ final class NamedRecipients {
 
     private final InstanceStore store;
     private final @Nullable KeyedRows keys;
+    private long[] hashes = {};
 
     NamedRecipients(InstanceStore store) {
         this.store = store;
         this.keys = store.keys();
+    }
+
+    /** Makes {@link #rowByKey} faster for the messages at these offsets; see {@link KeyedRows#prefetch}. */
+    void prefetch(Block block, int[] offsets, int count) {
+        if (keys == null || count < 2) {
+            return;
+        }
+        if (hashes.length < count) {
+            hashes = new long[offsets.length];
+        }
+        int keyed = 0;
+        for (int i = 0; i < count; i++) {
+            if (keysFor(block, offsets[i]) != null) {
+                hashes[keyed++] = KeySuffix.hash(block.bytes(), (long) offsets[i] + Envelope.length(block, offsets[i]));
+            }
+        }
+        keys.prefetch(hashes, keyed);
     }
 
     /** The row of the recipient of the message at an offset, {@link InstanceStore#NONE} if it is not alive. */

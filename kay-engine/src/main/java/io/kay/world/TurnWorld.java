@@ -110,7 +110,7 @@ public final class TurnWorld implements World {
     }
 
     private void send(KeyedRecipient to, Object message) {
-        outbox.send(to.to(), services.questions.encoded(outbox.find(message), message).before(to.suffix()));
+        outbox.send(to.to(), EncodedMessage.keyed(outbox.shelf(), outbox.find(message), message, to.suffix()));
     }
 
     @Override
@@ -175,7 +175,8 @@ public final class TurnWorld implements World {
         MessageType type = outbox.find(question);
         Throwable refused = questions.refusal(new Id<>(to.to()), type, question);
         CompletableFuture<Object> answer = refused != null ? CompletableFuture.failedFuture(refused)
-                : questions.ask(outbox, to.to(), type, question, questions.encoded(type, question).before(to.suffix()),
+                : questions.ask(outbox, to.to(), type, question,
+                        EncodedMessage.keyed(outbox.shelf(), type, question, to.suffix()),
                         questions.timeout());
         @SuppressWarnings("unchecked") // it will be completed with the question's answer type
         CompletableFuture<R> typed = (CompletableFuture<R>) answer;

@@ -25,6 +25,18 @@ public final class KeyTable {
                 List.of(found("1M", new Scale(MILLION, 1, 5, 7)), found("10M", new Scale(10 * MILLION, 1, 2, 5))));
     }
 
+    /** The whole way of a message. */
+    public static Table sends() {
+        return new Table("keys-send", "From a thread outside that has a key: send, receive and handle a message",
+                List.of("-Xms4g", "-Xmx4g", "-XX:+AlwaysPreTouch"), List.of(Metric.WALL, Metric.CPU),
+                List.of(sent("1M", MILLION), sent("10M", 10 * MILLION)));
+    }
+
+    private static Case sent(String name, int instances) {
+        return new Case(name, new Scale(instances, 1, 5, 7), List.of(new Side("kay, by key", new KeyedSends(true)),
+                new Side("kay, by an id from a ConcurrentHashMap", new KeyedSends(false))), List.of());
+    }
+
     private static Case found(String name, Scale scale) {
         return new Case(name, scale,
                 List.of(new Side("kay, by key", new KayKeys(KayKeys.BOUNDED, true)),

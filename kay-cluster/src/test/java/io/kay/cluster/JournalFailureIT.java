@@ -1,5 +1,7 @@
 package io.kay.cluster;
 
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,6 +37,7 @@ class JournalFailureIT {
     private final Map<String, String> ledgers = new HashMap<>();
 
     @Test
+    @Timeout(value = 6, unit = TimeUnit.HOURS) // for many rounds; each wait has a limit of its own
     void whatWasAcknowledgedIsHandledOnceWhoeverIsKilled() throws IOException {
         Random random = new Random(SEED);
         List<String> mortal = MemberProcesses.VOTERS.stream().filter(name -> !name.equals(SURVIVOR)).toList();

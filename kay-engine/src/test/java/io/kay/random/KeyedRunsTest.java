@@ -3,7 +3,6 @@ package io.kay.random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -25,15 +24,16 @@ import io.kay.file.Copies;
 import io.kay.file.FastDisk;
 
 /**
- * Compares 10,000 random runs with a plain map, and 30 each over restarts and over a crash.
+ * Compares 10,000 random runs with a plain map, and 100 each over restarts and over a crash.
  *
- * <p>{@code -Dkay.keys.seeds=100000} runs another number, {@code -Dkay.keys.seed=4711} begins with that seed.
+ * <p>{@code -Dkay.keys.seeds=100000} and {@code -Dkay.keys.restarts=10000} run other numbers.
+ * {@code -Dkay.keys.seed=4711} begins with that seed.
  */
 class KeyedRunsTest {
 
     private static final int SEEDS = Integer.getInteger("kay.keys.seeds", 10_000);
     private static final long FIRST = Long.getLong("kay.keys.seed", 0);
-    private static final int RESTARTS = Math.min(SEEDS, 30);
+    private static final int RESTARTS = Integer.getInteger("kay.keys.restarts", Math.min(SEEDS, 100));
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();
@@ -68,45 +68,51 @@ class KeyedRunsTest {
 
     @Test
     void aRestartChangesNothing() throws Exception {
-        for (long seed = FIRST; seed < FIRST + RESTARTS; seed++) {
-            KeyedRun run = new KeyedRun(seed, true);
-            Path own = directory.resolve("restart-" + seed);
-            for (int life = 0; life < 3; life++) {
-                try (Engine system = FastDisk.use(run.builder()).snapshots(SnapshotSettings.in(own)).start()) {
-                    assertThat(run.found(system)).as(run.toString()).isEqualTo(run.register().twins());
-                    run.work(system, THREADS);
-                    system.stop(PATIENCE);
-                }
+        SeedLanes.run(LongStream.range(FIRST, FIRST + RESTARTS), this::restart);
+    }
+
+    private void restart(long seed) {
+        KeyedRun run = new KeyedRun(seed, true);
+        Path own = directory.resolve("restart-" + seed);
+        for (int life = 0; life < 3; life++) {
+            try (Engine system = FastDisk.use(run.builder()).snapshots(SnapshotSettings.in(own)).start()) {
+                assertThat(run.found(system)).as(run.toString()).isEqualTo(run.register().twins());
+                run.work(system, THREADS);
+                system.stop(PATIENCE);
             }
-            assertThat(run.register().violations()).as(run.toString()).isEmpty();
         }
+        assertThat(run.register().violations()).as(run.toString()).isEmpty();
+        FastDisk.forget(own);
     }
 
     /** Nobody dies, so that it does not matter in which order the messages of different threads are replayed. */
     @Test
     void acknowledgedBirthsKeepTheirIdsOverACrash() throws Exception {
-        for (long seed = FIRST; seed < FIRST + RESTARTS; seed++) {
-            KeyedRun run = new KeyedRun(seed, false);
-            Path own = directory.resolve("crash-" + seed);
-            Path left = directory.resolve("left-" + seed);
-            Map<String, Register.Entry> before;
-            Files.createDirectories(own.getParent());
-            try (Engine system = journaled(run, own)) {
-                run.work(system, THREADS);
-                CompletableFuture<?> snapshot =
-                        seed % 2 == 0 ? system.snapshot() : CompletableFuture.completedFuture(0);
-                run.work(system, THREADS); // some of it is unread at the cut
-                snapshot.join();
-                awaitEqual(run, system);
-                before = run.register().twins();
-                Copies.copy(own, left);
-            }
+        SeedLanes.run(LongStream.range(FIRST, FIRST + RESTARTS), this::crash);
+    }
 
-            KeyedRun after = new KeyedRun(seed, false);
-            try (Engine system = journaled(after, left)) {
-                awaitThat(after, () -> after.found(system).equals(before));
-            }
+    private void crash(long seed) {
+        KeyedRun run = new KeyedRun(seed, false);
+        Path own = directory.resolve("crash-" + seed);
+        Path left = directory.resolve("left-" + seed);
+        Map<String, Register.Entry> before;
+        try (Engine system = journaled(run, own)) {
+            run.work(system, THREADS);
+            CompletableFuture<?> snapshot =
+                    seed % 2 == 0 ? system.snapshot() : CompletableFuture.completedFuture(0);
+            run.work(system, THREADS); // some of it is unread at the cut
+            snapshot.join();
+            awaitEqual(run, system);
+            before = run.register().twins();
+            Copies.copy(own, left);
         }
+
+        KeyedRun after = new KeyedRun(seed, false);
+        try (Engine system = journaled(after, left)) {
+            awaitThat(after, () -> after.found(system).equals(before));
+        }
+        FastDisk.forget(own);
+        FastDisk.forget(left);
     }
 
     /** Waits until handlers have done what they still had to. */

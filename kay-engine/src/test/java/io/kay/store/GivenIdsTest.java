@@ -110,7 +110,11 @@ class GivenIdsTest {
         private void spawn(SlotRange range) {
             long id = range.next();
             assertThat(seen.add(id)).as("%s is given out again", new Id<>(id)).isTrue();
-            alive.add(id);
+            if (random.nextInt(10) == 0) { // its key is taken; a replay may find it free
+                free(reservations.unborn(id));
+            } else {
+                alive.add(id);
+            }
             if (range == outside && journaling) {
                 journal.add(id);
             }
@@ -121,7 +125,10 @@ class GivenIdsTest {
             long id = alive.get(victim);
             alive.set(victim, alive.getLast());
             alive.removeLast();
-            long next = reservations.successor(id);
+            free(reservations.successor(id));
+        }
+
+        private void free(long next) {
             if (next != SlotReservations.RETIRED) {
                 freed[freedCount++] = next;
             }

@@ -18,7 +18,7 @@ public final class IngressGate {
     private boolean underWay;
     private long since;
     private long asked;
-    /** Whether messages come so fast that they gather: the turn before handled several. */
+    /** Whether messages come so fast that they gather: the last turn with messages handled several. */
     private boolean crowded;
 
     /** The outboxes of external senders. */
@@ -42,7 +42,9 @@ public final class IngressGate {
 
     /** A turn has handled this many messages. */
     void handled(long messages) {
-        crowded = messages > 1;
+        if (messages > 0) { // a turn that only lets messages gather says nothing about their pace
+            crowded = messages > 1;
+        }
     }
 
     /** Whether there may be more messages, so that the partition must run again. */

@@ -1,9 +1,8 @@
 package io.kay.ingress;
 
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 
-import org.jspecify.annotations.Nullable;
 
 import io.kay.lifecycle.Backoff;
 
@@ -16,12 +15,16 @@ final class BriefLock {
 
     private static final int SPINS = 200;
     private static final long REST_NANOS = 50_000;
+    private static final long FREE = 0;
+    /** Where the owner is, with a cache line of padding on each side: it is written twice for each message. */
+    private static final int OWNER = 8;
 
     /**
-     * The thread that holds the lock. Acquired by compare-and-set and released with release semantics, so the next
+     * The id of the thread that holds the lock; a reference would cost the barriers of the garbage collector.
+     * Acquired by compare-and-set and released with release semantics, so the next
      * holder sees everything done before.
      */
-    private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
+    private final AtomicLongArray owner = new AtomicLongArray(2 * OWNER);
 
     /**
      * Acquires the lock; waits while another thread holds it.
@@ -30,23 +33,23 @@ final class BriefLock {
      */
     void lock() {
         Thread current = Thread.currentThread();
-        if (!owner.compareAndSet(null, current)) {
+        if (!owner.compareAndSet(OWNER, FREE, current.threadId())) {
             await(current);
         }
     }
 
     /** Acquires the lock if it is free. */
     boolean tryLock() {
-        return owner.getOpaque() == null && owner.compareAndSet(null, Thread.currentThread());
+        return owner.getOpaque(OWNER) == FREE && owner.compareAndSet(OWNER, FREE, Thread.currentThread().threadId());
     }
 
     /** Releases the lock. Holder only. */
     void unlock() {
-        owner.setRelease(null);
+        owner.setRelease(OWNER, FREE);
     }
 
     private void await(Thread current) {
-        if (owner.getOpaque() == current) {
+        if (owner.getOpaque(OWNER) == current.threadId()) {
             throw new IllegalStateException(current.getName() + " sends a message while it is writing another one:"
                     + " accessors of a message must not send");
         }

@@ -30,6 +30,8 @@ public class IngressOutbox extends Outbox {
     final BriefLock lock = new BriefLock();
 
     private final int number;
+    /** All lanes after these are essential or lead to other domains. */
+    private final int userLanes;
     private final PendingOutboxes waiting;
     private final TimeSource time;
     private final IngressLog log;
@@ -61,6 +63,7 @@ public class IngressOutbox extends Outbox {
     public IngressOutbox(Routing routing, int number, TimeSource time, IngressLog log) {
         super(routing);
         this.number = number;
+        this.userLanes = routing.registry().mailboxes().size();
         this.waiting = routing.registry().pending();
         this.time = time;
         this.log = log;
@@ -71,7 +74,7 @@ public class IngressOutbox extends Outbox {
         if (held != null) {
             return;
         }
-        if (atOnce || registry.essential(lane) || registry.leaves(lane)) {
+        if (atOnce || lane >= userLanes) {
             atOnce = false;
             publish(lane);
             return;
@@ -126,9 +129,11 @@ public class IngressOutbox extends Outbox {
     /** Releases the lock, then runs pending notifications: user code, which must not hold up other senders. */
     void unlock() {
         List<Runnable> telling = untold;
-        untold = null;
-        release();
-        if (telling != null) {
+        if (telling == null) {
+            release();
+        } else {
+            untold = null;
+            release();
             telling.forEach(Runnable::run);
         }
     }

@@ -70,8 +70,9 @@ public final class LifeCycle {
      *
      * @throws ActorSystemStoppedException if the system has reached the given phase
      */
+    @SuppressWarnings("EnumOrdinal") // compareTo also compares the classes, and this runs for each message
     public void requireBefore(Phase end) {
-        if (phase.get().compareTo(end) >= 0) {
+        if (phase.get().ordinal() >= end.ordinal()) {
             throw stopped();
         }
     }

@@ -54,11 +54,12 @@ final class Births {
     int spawn(Block block, int offset) {
         long id = Envelope.recipient(block, offset);
         byte kind = Envelope.kind(block, offset);
-        int row = store.find(id);
+        boolean unborn = store.unborn(id);
+        int row = unborn ? InstanceStore.NONE : store.find(id);
         if (row != InstanceStore.NONE) { // a retry after a panic: the row was left for essential messages
             store.touch(row);
             RowImage.blank(store.layout()).restore(store.chunk(row), store.offset(row), store.tails());
-        } else if (!store.unborn(id)) { // a retry, but an essential message has ended the instance
+        } else if (!unborn) { // a retry, but an essential message has ended the instance
             turn.counters().dead++;
             deadLetters.dead(turn.type().name(), id, null, type(block, offset), block,
                     offset + Envelope.size(kind));

@@ -43,7 +43,15 @@ final class MessageBatch {
      * @return the number of messages decoded
      */
     int decode(Block block, int offset, int atMost) {
-        int most = Math.min(atMost, MAX);
+        // Apart, so that the JIT inlines this test: births and questions then do not pay for the call.
+        return isMessage(Envelope.kind(block, offset)) ? decodeMessages(block, offset, Math.min(atMost, MAX)) : 0;
+    }
+
+    private static boolean isMessage(byte kind) {
+        return kind == Envelope.MESSAGE || kind == Envelope.TIMED;
+    }
+
+    private int decodeMessages(Block block, int offset, int most) {
         int found = 0;
         int at = offset;
         int behind = block.end();
@@ -55,7 +63,7 @@ final class MessageBatch {
             long next = Envelope.head(block, at);
             if (next != head) { // rare: messages of one kind often come together
                 byte kind = Envelope.kind(next);
-                if (kind != Envelope.MESSAGE && kind != Envelope.TIMED) {
+                if (!isMessage(kind)) {
                     break;
                 }
                 head = next;

@@ -40,10 +40,14 @@ public final class IngressGate {
         this.outboxes = outboxes;
     }
 
-    /** A turn has handled this many messages. */
-    void handled(long messages) {
+    /**
+     * A turn has handled messages.
+     *
+     * @param awaited whether threads wait for its results. They send nothing meanwhile, so nothing would gather
+     */
+    void handled(long messages, boolean awaited) {
         if (messages > 0) { // a turn that only lets messages gather says nothing about their pace
-            crowded = messages > 1;
+            crowded = messages > 1 && !awaited;
         }
     }
 

@@ -149,7 +149,7 @@ public final class Partition implements Asker {
         if (!copied) { // else the turn took longer than its messages
             budget.took(handled, nanos);
         }
-        gate.handled(handled);
+        gate.handled(handled, !runner.completions().isEmpty());
         if (handled == 0 && gate.isUnderWay()) {
             runner.waits();
         }

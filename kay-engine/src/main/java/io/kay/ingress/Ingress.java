@@ -1,5 +1,6 @@
 package io.kay.ingress;
 
+import io.kay.lifecycle.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -40,6 +41,7 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
     private static final Logger LOG = LoggerFactory.getLogger(Ingress.class);
 
     private static final int MAX_OUTBOXES = 32;
+    private static final int KEYED_SPINS = 200;
 
     private final Registry registry;
     private final BlockPool blocks;
@@ -137,7 +139,13 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
 
     /** Writes messages by key to the journal and to inboxes, while nobody else does. */
     <T> T inOrderOfKeys(Supplier<T> writing) {
-        keyed.lock();
+        Backoff steps = new Backoff(KEYED_SPINS); // to sleep at once would hold up all who share this thread's outbox
+        while (!keyed.tryLock()) {
+            if (!steps.await(false)) {
+                keyed.lock();
+                break;
+            }
+        }
         try {
             return writing.get();
         } finally {

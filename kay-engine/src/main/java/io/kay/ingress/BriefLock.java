@@ -3,7 +3,6 @@ package io.kay.ingress;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 
-
 import io.kay.lifecycle.Backoff;
 
 /**

@@ -1,6 +1,5 @@
 package io.kay.ingress;
 
-import io.kay.lifecycle.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.ActorSystemStoppedException;
 import io.kay.JournalException;
 import io.kay.inbox.BlockPool;
+import io.kay.lifecycle.Backoff;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.DomainStreams;

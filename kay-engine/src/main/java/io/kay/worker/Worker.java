@@ -40,7 +40,7 @@ public class Worker implements Runnable, Runner {
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
     /** How long messages from external threads gather before they are taken over. */
-    private static final long GATHER_NANOS = 3_000;
+    private static final long GATHER_NANOS = 5_000;
 
     private final Services services;
     private final Workers workers;

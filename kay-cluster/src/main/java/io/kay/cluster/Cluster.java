@@ -2,6 +2,7 @@ package io.kay.cluster;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The cluster as one of its machines sees it. Any thread may call the methods. */
 public interface Cluster {
@@ -17,8 +18,8 @@ public interface Cluster {
         void changed(ClusterTable table);
 
         /**
-         * This machine no longer belongs to the cluster, which could not reach it for too long. Its domains resume
-         * elsewhere or at its next start, so it must stop.
+         * This machine no longer belongs to the cluster, which could not reach it for too long, or rolls back.
+         * Its domains resume elsewhere or at its next start, so it must stop.
          *
          * @param reason what happened and what to do
          */
@@ -57,6 +58,25 @@ public interface Cluster {
      * @throws ClusterException if no majority answers
      */
     void remove(String machine);
+
+    /**
+     * Takes a snapshot of all domains that fits together. If one is under way, the next one follows it.
+     *
+     * @return completes when all domains have it on disk. Fails with a {@link ClusterException} if a domain does not run or
+     *         cannot save its state, or if machines or domains change meanwhile. Waits while there is no majority
+     */
+    CompletableFuture<ClusterSnapshot> snapshot();
+
+    /** {@return the newest complete snapshot of the cluster, and the last attempt} */
+    ClusterSnapshots snapshots();
+
+    /**
+     * Undoes everything since the newest snapshot of the cluster, also what journals contain. All machines are
+     * {@linkplain Listener#removed removed}, and resume from that snapshot at their next start.
+     *
+     * @throws ClusterException if there is no snapshot, if this machine was removed, or if no majority answers
+     */
+    void rollBack();
 
     /**
      * Announces that this machine will shut down. It gets no further domains.

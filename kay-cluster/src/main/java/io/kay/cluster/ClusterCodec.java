@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.kay.cluster.ClusterEntry.Abort;
+import io.kay.cluster.ClusterEntry.BeginSnapshot;
 import io.kay.cluster.ClusterEntry.Join;
 import io.kay.cluster.ClusterEntry.Leave;
 import io.kay.cluster.ClusterEntry.Lost;
@@ -23,13 +25,17 @@ import io.kay.cluster.ClusterEntry.Moved;
 import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.ClusterEntry.Restored;
+import io.kay.cluster.ClusterEntry.RollBack;
+import io.kay.cluster.ClusterEntry.RollBackDomain;
+import io.kay.cluster.ClusterEntry.SnapshotFailed;
+import io.kay.cluster.ClusterEntry.SnapshotStep;
 import io.kay.cluster.ClusterEntry.Up;
 
 /** The binary form of entries and tables, as it is sent to other machines and kept on disk. */
 final class ClusterCodec {
 
     /** Raised with each change of the form. */
-    static final int VERSION = 1;
+    static final int VERSION = 2;
 
     private ClusterCodec() {}
 
@@ -105,6 +111,15 @@ final class ClusterCodec {
             case Restore restore -> ofDomain(7, restore.domain(), restore.epoch(), restore.to(), out);
             case Restored restored -> ofDomain(8, restored.domain(), restored.epoch(), restored.by(), out);
             case Lost lost -> ofDomain(9, lost.domain(), lost.epoch(), "", out);
+            case BeginSnapshot begin -> ofSnapshot(10, begin.number(), out).writeLong(begin.time().toEpochMilli());
+            case SnapshotStep step -> writePart(step.domain(), step.part(), ofSnapshot(11, step.number(), out));
+            case SnapshotFailed failed -> ofSnapshot(12, failed.number(), out).writeUTF(failed.reason());
+            case RollBack all -> ofMachine(13, all.machine(), all.incarnation(), out);
+            case RollBackDomain one -> {
+                ofMachine(14, one.machine(), one.incarnation(), out);
+                out.writeInt(one.domain());
+                out.writeBoolean(one.done());
+            }
         }
     }
 
@@ -117,6 +132,11 @@ final class ClusterCodec {
             case 3 -> new Remove(in.readUTF(), in.readLong(), in.readBoolean());
             case 4 -> new Move(in.readInt(), in.readInt(), in.readUTF(), in.readBoolean());
             case 5, 6, 7, 8, 9 -> readOfDomain(kind, in.readInt(), in.readInt(), in.readUTF());
+            case 10 -> new BeginSnapshot(in.readLong(), Instant.ofEpochMilli(in.readLong()));
+            case 11 -> new SnapshotStep(in.readLong(), in.readInt(), readPart(in));
+            case 12 -> new SnapshotFailed(in.readLong(), in.readUTF());
+            case 13 -> new RollBack(in.readUTF(), in.readLong());
+            case 14 -> new RollBackDomain(in.readUTF(), in.readLong(), in.readInt(), in.readBoolean());
             default -> throw new IllegalArgumentException("No entry has the kind " + kind);
         };
     }
@@ -145,6 +165,12 @@ final class ClusterCodec {
         out.writeUTF(machine);
     }
 
+    private static DataOutputStream ofSnapshot(int kind, long number, DataOutputStream out) throws IOException {
+        out.writeByte(kind);
+        out.writeLong(number);
+        return out;
+    }
+
     private static void writeJoin(Join join, DataOutputStream out) throws IOException {
         ofMachine(0, join.machine(), join.incarnation(), out);
         out.writeUTF(join.host());
@@ -166,6 +192,7 @@ final class ClusterCodec {
         writeAll(table.machines().values(), out, ClusterCodec::writeMachine);
         writeAll(table.domains().values(), out, ClusterCodec::writeDomain);
         writeNumbers(table.numbers(), out);
+        writeSnapshots(table.snapshots(), out);
     }
 
     private static ClusterTable readTable(DataInputStream in) throws IOException {
@@ -175,7 +202,7 @@ final class ClusterCodec {
         readAll(in, ClusterCodec::readMachine).forEach(machine -> machines.put(machine.name(), machine));
         SortedMap<Integer, ClusterDomain> domains = new TreeMap<>();
         readAll(in, ClusterCodec::readDomain).forEach(domain -> domains.put(domain.number(), domain));
-        return new ClusterTable(version, voters, machines, domains, readNumbers(in));
+        return new ClusterTable(version, voters, machines, domains, readNumbers(in), readSnapshots(in));
     }
 
     private static void writeMachine(ClusterMachine machine, DataOutputStream out) throws IOException {
@@ -211,6 +238,36 @@ final class ClusterCodec {
                 ClusterDomain.State.valueOf(in.readUTF()), in.readInt());
     }
 
+    private static void writeSnapshots(ClusterSnapshots snapshots, DataOutputStream out) throws IOException {
+        for (ClusterSnapshot snapshot : List.of(snapshots.complete(), snapshots.attempt())) {
+            out.writeLong(snapshot.number());
+            out.writeLong(snapshot.time().toEpochMilli());
+            writeAll(snapshot.parts().entrySet(), out, (part, to) -> writePart(part.getKey(), part.getValue(), to));
+        }
+        out.writeUTF(snapshots.failure());
+        writeAll(snapshots.rollingBack(), out, (domain, to) -> to.writeInt(domain));
+    }
+
+    private static ClusterSnapshots readSnapshots(DataInputStream in) throws IOException {
+        return new ClusterSnapshots(readSnapshot(in), readSnapshot(in), in.readUTF(),
+                new HashSet<>(readAll(in, from -> from.readInt())));
+    }
+
+    private static ClusterSnapshot readSnapshot(DataInputStream in) throws IOException {
+        return new ClusterSnapshot(in.readLong(), Instant.ofEpochMilli(in.readLong()),
+                readMap(in, from -> Map.entry(from.readInt(), readPart(from))));
+    }
+
+    private static void writePart(int domain, ClusterSnapshot.Part part, DataOutputStream out) throws IOException {
+        out.writeInt(domain);
+        out.writeUTF(part.step().name());
+        out.writeLong(part.snapshot());
+    }
+
+    private static ClusterSnapshot.Part readPart(DataInputStream in) throws IOException {
+        return new ClusterSnapshot.Part(ClusterSnapshot.Step.valueOf(in.readUTF()), in.readLong());
+    }
+
     private static void writeNumbers(AgreedNumbers numbers, DataOutputStream out) throws IOException {
         for (Map<String, Integer> byName : List.of(numbers.types(), numbers.traits())) {
             writeAll(byName.entrySet(), out, (named, to) -> {
@@ -225,10 +282,13 @@ final class ClusterCodec {
     }
 
     private static Map<String, Integer> readByName(DataInputStream in) throws IOException {
-        Map<String, Integer> byName = new TreeMap<>();
-        readAll(in, from -> Map.entry(from.readUTF(), from.readInt()))
-                .forEach(named -> byName.put(named.getKey(), named.getValue()));
-        return byName;
+        return readMap(in, from -> Map.entry(from.readUTF(), from.readInt()));
+    }
+
+    private static <K, V> Map<K, V> readMap(DataInputStream in, Source<Map.Entry<K, V>> source) throws IOException {
+        Map<K, V> map = new TreeMap<>();
+        readAll(in, source).forEach(entry -> map.put(entry.getKey(), entry.getValue()));
+        return map;
     }
 
     private static <T> void writeAll(Collection<? extends T> values, DataOutputStream out, Part<T> part)

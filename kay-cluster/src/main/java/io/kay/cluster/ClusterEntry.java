@@ -1,5 +1,7 @@
 package io.kay.cluster;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
@@ -111,4 +113,52 @@ public sealed interface ClusterEntry {
      * @param epoch its epoch
      */
     record Lost(int domain, int epoch) implements ClusterEntry {}
+
+    /**
+     * All domains are to take a snapshot together.
+     *
+     * @param number one more than that of the last attempt
+     * @param time now, in whole milliseconds
+     */
+    record BeginSnapshot(long number, Instant time) implements ClusterEntry {
+
+        static BeginSnapshot after(ClusterSnapshots snapshots) {
+            return new BeginSnapshot(snapshots.attempt().number() + 1, Instant.now().truncatedTo(ChronoUnit.MILLIS));
+        }
+    }
+
+    /**
+     * A domain has taken a step of a snapshot.
+     *
+     * @param number of the snapshot
+     * @param domain number of the domain
+     * @param part how far it has come
+     */
+    record SnapshotStep(long number, int domain, ClusterSnapshot.Part part) implements ClusterEntry {}
+
+    /**
+     * A domain cannot do its part of a snapshot.
+     *
+     * @param number of the snapshot
+     * @param reason why not
+     */
+    record SnapshotFailed(long number, String reason) implements ClusterEntry {}
+
+    /**
+     * All machines are removed, and all domains will resume from the newest complete snapshot.
+     *
+     * @param machine name of the machine that failed, or that wants it
+     * @param incarnation its incarnation
+     */
+    record RollBack(String machine, long incarnation) implements ClusterEntry {}
+
+    /**
+     * A machine has locked the directory of a domain that must roll back.
+     *
+     * @param machine its name
+     * @param incarnation its incarnation
+     * @param domain number of the domain
+     * @param done whether the directory is rolled back. If not, the machine only asks whether that is still to be done
+     */
+    record RollBackDomain(String machine, long incarnation, int domain, boolean done) implements ClusterEntry {}
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 import org.slf4j.Logger;
@@ -26,11 +27,12 @@ import io.kay.cluster.ClusterEntry.Move;
 import io.kay.cluster.ClusterEntry.Moved;
 import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterEntry.Restored;
+import io.kay.cluster.ClusterEntry.RollBack;
+import io.kay.cluster.ClusterEntry.RollBackDomain;
 import io.kay.cluster.ClusterEntry.Up;
 import io.kay.cluster.ClusterException.Reason;
 import io.kay.cluster.Consensus.Leader;
 import io.kay.cluster.Consensus.Peer;
-import io.kay.guard.Durations;
 
 /**
  * This machine's part in a cluster: it joins, follows the table, and leaves. While it leads, it also removes machines that
@@ -51,6 +53,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     private final Peer self;
     private final TableReplica replica;
     private final LeaderDuties duties;
+    private final SnapshotRequests snapshotRequests = new SnapshotRequests(this::propose);
     private final Map<ClusterEntry, CompletableFuture<?>> proposed = new HashMap<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     /** Tells listeners, which may take their time. */
@@ -191,11 +194,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
 
     @Override
     public List<ClusterDomain> domains() {
-        return table().domains()
-                .values()
-                .stream()
-                .filter(domain -> domain.state() != ClusterDomain.State.LOST)
-                .toList();
+        return table().living();
     }
 
     @Override
@@ -213,8 +212,30 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     public void remove(String machine) {
         ClusterMachine known = table().machines().get(machine);
         if (known != null) {
-            change(new Remove(machine, known.incarnation(), false));
+            change(settings.recovery().removal(known, table()));
         }
+    }
+
+    @Override
+    public CompletableFuture<ClusterSnapshot> snapshot() {
+        return snapshotRequests.take();
+    }
+
+    @Override
+    public ClusterSnapshots snapshots() {
+        return table().snapshots();
+    }
+
+    @Override
+    public void rollBack() {
+        change(new RollBack(self.name(), self().incarnation()));
+    }
+
+    /** Rolls back the locked directory of a domain. It asks first, as this machine's table may be old. */
+    void rollBack(int domain, LongConsumer toSnapshot) {
+        change(new RollBackDomain(self.name(), self.incarnation(), domain, false));
+        toSnapshot.accept(snapshots().complete().snapshotOf(domain));
+        change(new RollBackDomain(self.name(), self.incarnation(), domain, true));
     }
 
     @Override
@@ -260,12 +281,18 @@ public final class ClusterMember implements Cluster, AutoCloseable {
                 LOG.warn("{} leaves, but the others may notice it only later: {}", self.name(), e.getMessage());
             }
         }
+        snapshotRequests.close();
         consensus.close();
         events.shutdown();
     }
 
+    /** Proposes an entry until it is agreed. The result is the reason for a refusal, or empty. */
+    CompletableFuture<String> propose(ClusterEntry entry) {
+        return consensus.propose(ClusterCodec.write(entry));
+    }
+
     private void change(ClusterEntry entry) {
-        change(entry, Durations.nanos(settings.detection().plus(settings.patience())));
+        change(entry, settings.decisionNanos());
     }
 
     private void change(ClusterEntry entry, long nanos) {
@@ -276,7 +303,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     }
 
     private String answer(ClusterEntry entry, long nanos) {
-        CompletableFuture<String> answer = consensus.propose(ClusterCodec.write(entry));
+        CompletableFuture<String> answer = propose(entry);
         try {
             return answer.get(nanos, TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
@@ -305,6 +332,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
 
     /** Called for each new table, one after the other. */
     private void changed(ClusterTable table) {
+        snapshotRequests.follow(table.snapshots());
         boolean member = table.machine(self.name(), self.incarnation()).isPresent();
         if (member || joined) {
             events.execute(() -> {
@@ -313,7 +341,8 @@ public final class ClusterMember implements Cluster, AutoCloseable {
             });
         }
         if (joined && !member && !closing) {
-            tellRemoved(self.name() + " was removed from the cluster. Start it again");
+            String why = table.snapshots().rollingBack().isEmpty() ? "" : ", which rolls back";
+            tellRemoved(self.name() + " was removed from the cluster" + why + ". Start it again");
         }
         joined = member;
     }

@@ -27,11 +27,12 @@ import io.kay.guard.Durations;
  * @param detection after this time without a sign of life a machine counts as unreachable
  * @param patience how much longer an unreachable machine still belongs to the cluster
  * @param failover whether domains of machines that leave or fail resume on others; needs storage that all of them reach
+ * @param snapshotInterval time from the end of one snapshot of the whole cluster to the start of the next; zero for none
+ * @param recovery what goes back to a snapshot when a machine fails. {@link Recovery#CLUSTER} needs an interval
  */
 public record ClusterSettings(String cluster, String machine, List<String> voters, String host, int port,
         Discovery discovery, Optional<Supplier<SSLContext>> tls, Path directory, Duration joinTimeout,
-        Duration detection, Duration patience,
-        boolean failover) {
+        Duration detection, Duration patience, boolean failover, Duration snapshotInterval, Recovery recovery) {
 
     /** The default name of a cluster. */
     public static final String CLUSTER = "kay";
@@ -67,6 +68,9 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
             throw new IllegalArgumentException("The detection time is " + detection + "; use 2 s or more");
         }
         Durations.requirePositive("The patience", patience, MAX);
+        if (!snapshotInterval.isZero() || recovery == Recovery.CLUSTER) {
+            Durations.requirePositive("The snapshot interval", snapshotInterval, MAX);
+        }
     }
 
     /**
@@ -83,8 +87,7 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
     public static ClusterSettings of(String machine, List<String> voters, String host, int port, Discovery discovery,
             Path directory) {
         return new ClusterSettings(CLUSTER, machine, voters, host, port, discovery, Optional.empty(), directory,
-                JOIN_TIMEOUT,
-                DETECTION, PATIENCE, false);
+                JOIN_TIMEOUT, DETECTION, PATIENCE, false, Duration.ZERO, Recovery.DOMAIN);
     }
 
     /**
@@ -95,8 +98,7 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
      */
     public ClusterSettings cluster(String value) {
         return new ClusterSettings(value, machine, voters, host, port, discovery, tls, directory, joinTimeout,
-                detection,
-                patience, failover);
+                detection, patience, failover, snapshotInterval, recovery);
     }
 
     /**
@@ -107,8 +109,7 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
      */
     public ClusterSettings tls(Supplier<SSLContext> context) {
         return new ClusterSettings(cluster, machine, voters, host, port, discovery, Optional.of(context), directory,
-                joinTimeout,
-                detection, patience, failover);
+                joinTimeout, detection, patience, failover, snapshotInterval, recovery);
     }
 
     /**
@@ -121,7 +122,7 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
      */
     public ClusterSettings times(Duration join, Duration detect, Duration wait) {
         return new ClusterSettings(cluster, machine, voters, host, port, discovery, tls, directory, join, detect, wait,
-                failover);
+                failover, snapshotInterval, recovery);
     }
 
     /**
@@ -132,7 +133,23 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
      */
     public ClusterSettings failover(boolean value) {
         return new ClusterSettings(cluster, machine, voters, host, port, discovery, tls, directory, joinTimeout,
-                detection,
-                patience, value);
+                detection, patience, value, snapshotInterval, recovery);
+    }
+
+    /**
+     * Lets the whole cluster take snapshots.
+     *
+     * @param interval as {@link #snapshotInterval()}
+     * @param afterFailure as {@link #recovery()}
+     * @return a copy with these values
+     */
+    public ClusterSettings snapshots(Duration interval, Recovery afterFailure) {
+        return new ClusterSettings(cluster, machine, voters, host, port, discovery, tls, directory, joinTimeout,
+                detection, patience, failover, interval, afterFailure);
+    }
+
+    /** How long a machine waits for a decision, in nanoseconds. After that time a silent machine is removed. */
+    long decisionNanos() {
+        return Durations.nanos(detection.plus(patience));
     }
 }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 import io.kay.cluster.ClusterEntry.Abort;
+import io.kay.cluster.ClusterEntry.BeginSnapshot;
 import io.kay.cluster.ClusterEntry.Join;
 import io.kay.cluster.ClusterEntry.Leave;
 import io.kay.cluster.ClusterEntry.Lost;
@@ -20,6 +21,10 @@ import io.kay.cluster.ClusterEntry.Moved;
 import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.ClusterEntry.Restored;
+import io.kay.cluster.ClusterEntry.RollBack;
+import io.kay.cluster.ClusterEntry.RollBackDomain;
+import io.kay.cluster.ClusterEntry.SnapshotFailed;
+import io.kay.cluster.ClusterEntry.SnapshotStep;
 import io.kay.cluster.ClusterEntry.Up;
 import io.kay.link.Location;
 import io.kay.link.Topology;
@@ -33,13 +38,14 @@ import io.kay.link.Topology;
  * @param machines all machines that belong to the cluster, by name
  * @param domains all domains that ever existed, by number
  * @param numbers the numbers of actor types and traits
+ * @param snapshots the snapshots of the whole cluster
  */
 public record ClusterTable(long version, List<String> voters, SortedMap<String, ClusterMachine> machines,
-        SortedMap<Integer, ClusterDomain> domains, AgreedNumbers numbers) {
+        SortedMap<Integer, ClusterDomain> domains, AgreedNumbers numbers, ClusterSnapshots snapshots) {
 
     /** The table before the first machine joins. */
     public static final ClusterTable EMPTY =
-            new ClusterTable(0, List.of(), new TreeMap<>(), new TreeMap<>(), AgreedNumbers.NONE);
+            new ClusterTable(0, List.of(), new TreeMap<>(), new TreeMap<>(), AgreedNumbers.NONE, ClusterSnapshots.NONE);
 
     /** Copies the collections. */
     public ClusterTable {
@@ -80,6 +86,11 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
             case Restore restore -> restore(restore);
             case Restored restored -> take(restored.domain(), restored.epoch(), restored.by());
             case Lost lost -> lost(lost);
+            case BeginSnapshot begin -> beginSnapshot(begin);
+            case SnapshotStep step -> changed(snapshots.after(step));
+            case SnapshotFailed failed -> changed(snapshots.failed(failed.number(), failed.reason()));
+            case RollBack all -> rollBack(all);
+            case RollBackDomain one -> ofMachine(one.machine(), one.incarnation(), _ -> rollBackDomain(one));
         };
     }
 
@@ -97,11 +108,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
     /** {@return the same as links see it} */
     public Topology topology() {
         Map<Integer, Location> locations = new HashMap<>();
-        domains.forEach((number, domain) -> {
-            if (domain.state() != ClusterDomain.State.LOST) {
-                locations.put(number, domain.location());
-            }
-        });
+        living().forEach(domain -> locations.put(domain.number(), domain.location()));
         return new Topology(version, machines.values().stream().map(ClusterMachine::machine).toList(), locations);
     }
 
@@ -200,6 +207,67 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         });
     }
 
+    private Outcome beginSnapshot(BeginSnapshot begin) {
+        if (begin.number() <= snapshots.attempt().number()) {
+            return unchanged();
+        }
+        String obstacle = obstacleToSnapshot();
+        return obstacle.isEmpty() ? changed(snapshots.begun(begin, livingNumbers()))
+                : refused("The cluster cannot take a snapshot: " + obstacle);
+    }
+
+    private String obstacleToSnapshot() {
+        if (living().isEmpty()) {
+            return "it has no domains";
+        }
+        for (ClusterMachine machine : machines.values()) {
+            if (!canTake(machine.name())) {
+                return machine.name() + (machine.keepsState() ? " is " + machine.state() + ". Try again later"
+                        : " keeps no state. Set kay.snapshot.directory on all machines");
+            }
+        }
+        for (ClusterDomain domain : living()) {
+            if (domain.state() != ClusterDomain.State.RUNNING || snapshots.rollingBack().contains(domain.number())) {
+                return "domain " + domain.number() + " is " + domain.state() + ". Try again when all domains run";
+            }
+        }
+        return snapshots.isUnderWay() ? "another one is under way. Try again later" : "";
+    }
+
+    private Outcome rollBack(RollBack all) {
+        if (machine(all.machine(), all.incarnation()).isEmpty()) {
+            return unchanged();
+        }
+        if (snapshots.newest().isEmpty()) {
+            return refused("The cluster cannot roll back, as it has no snapshot. Take one first");
+        }
+        ClusterTable stopped = this;
+        for (ClusterMachine machine : machines.values()) {
+            stopped = stopped.remove(new Remove(machine.name(), machine.incarnation(), false)).table();
+        }
+        // Also a domain that was saved resumes from an older state, so it needs a new incarnation.
+        List<ClusterDomain> crashed = stopped.living().stream().map(domain -> domain.vacant(false)).toList();
+        return stopped.next(voters, stopped.machines, crashed, numbers)
+                .changed(stopped.snapshots.rollBack(stopped.livingNumbers()));
+    }
+
+    private Outcome rollBackDomain(RollBackDomain one) {
+        if (one.done()) {
+            return changed(snapshots.rolledBack(one.domain()));
+        }
+        return snapshots.rollingBack().contains(one.domain()) ? unchanged()
+                : refused("Domain " + one.domain() + " has rolled back already");
+    }
+
+    /** The domains that are not lost. */
+    List<ClusterDomain> living() {
+        return domains.values().stream().filter(domain -> domain.state() != ClusterDomain.State.LOST).toList();
+    }
+
+    private List<Integer> livingNumbers() {
+        return living().stream().map(ClusterDomain::number).toList();
+    }
+
     private boolean canTake(String name) {
         ClusterMachine machine = machines.get(name);
         return machine != null && machine.keepsState() && machine.state() == ClusterMachine.State.UP;
@@ -242,6 +310,11 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return changed(next, changed, numbers);
     }
 
+    private Outcome changed(ClusterSnapshots next) {
+        return next.equals(snapshots) ? unchanged()
+                : new Outcome(new ClusterTable(version + 1, voters, machines, domains, numbers, next), "");
+    }
+
     private Outcome changed(ClusterDomain domain) {
         return changed(machines, List.of(domain), numbers);
     }
@@ -255,6 +328,6 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
             Collection<ClusterDomain> changed, AgreedNumbers nextNumbers) {
         SortedMap<Integer, ClusterDomain> nextDomains = new TreeMap<>(domains);
         changed.forEach(domain -> nextDomains.put(domain.number(), domain));
-        return new ClusterTable(version + 1, nextVoters, nextMachines, nextDomains, nextNumbers);
+        return new ClusterTable(version + 1, nextVoters, nextMachines, nextDomains, nextNumbers, snapshots.disturbed());
     }
 }

@@ -171,6 +171,7 @@ public final class ClusteredSystem implements AutoCloseable {
         if (domain.isRunning()) {
             directories.begin(new StoredDomain(domain.number(), domain.home(), domain.incarnation(), agreed));
         }
+        directories.rollBackIfAgreed(domain.number(), member);
         int incarnation = domain.incarnation() + (domain.state() == ClusterDomain.State.RECOVERING ? 1 : 0);
         return factory.build(
                 new DomainIdentity(domain.number(), incarnation, ThreadLocalRandom.current().nextLong(), numbers),

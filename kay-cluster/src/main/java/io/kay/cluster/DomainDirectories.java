@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.file.Rollback;
+import io.kay.file.SnapshotDirectory;
+
 /**
  * Where domains keep their state: {@code domain-N} in one directory. If all machines reach that directory, any of them
  * can resume a domain. The lock of a domain's own directory then says who runs it. Any thread.
@@ -37,6 +40,19 @@ final class DomainDirectories {
     void begin(StoredDomain domain) {
         of(domain.number()).filter(directory -> !StoredDomain.read(directory).equals(Optional.of(domain)))
                 .ifPresent(domain::write);
+    }
+
+    /**
+     * Returns the directory of a domain to the newest snapshot of the cluster, if the cluster has agreed on that.
+     *
+     * @throws io.kay.SnapshotException if another machine still uses it, or if the snapshot is missing
+     */
+    void rollBackIfAgreed(int domain, ClusterMember member) {
+        if (member.snapshots().rollingBack().contains(domain)) {
+            try (SnapshotDirectory locked = SnapshotDirectory.open(of(domain).orElseThrow())) {
+                member.rollBack(domain, snapshot -> Rollback.to(locked, snapshot));
+            }
+        }
     }
 
     /** The domain that belongs to a machine. */

@@ -65,6 +65,7 @@ final class DomainHost {
     boolean follow(ClusterTable table) {
         links.update(table.topology());
         running.values().forEach(domain -> domain.follow(table));
+        running.values().forEach(domain -> domain.participate(table.snapshots(), member));
         boolean waits = false;
         for (ClusterDomain domain : table.domains().values()) {
             if (isOurs(domain) && !running.containsKey(domain.number())) {

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.engine.Engine;
 import io.kay.ingress.DomainGate;
 import io.kay.link.Links;
@@ -20,6 +22,8 @@ final class HostedDomain {
     private volatile boolean isolated;
     /** The epochs at which others failed, so that each failure is told once. */
     private final Set<ClusterDomain> crashed = new HashSet<>();
+    /** In the last snapshot of the cluster. */
+    private @Nullable SnapshotParticipant participant;
 
     /**
      * A domain that is built.
@@ -61,6 +65,17 @@ final class HostedDomain {
             }
             return ended;
         });
+    }
+
+    /** Does its part of the snapshot that is under way, once it is started. */
+    void participate(ClusterSnapshots agreed, ClusterMember member) {
+        if (participant != null) {
+            participant.follow(agreed);
+        }
+        if (agreed.isUnderWay() && !isolated && (participant == null || !agreed.isUnderWay(participant.number()))) {
+            participant = new SnapshotParticipant(engine, links, member, agreed);
+            participant.start();
+        }
     }
 
     /** Starts it and connects it to the others. */

@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-import io.kay.cluster.ClusterEntry.Remove;
+import io.kay.cluster.ClusterEntry.BeginSnapshot;
 import io.kay.cluster.Consensus.Peer;
 import io.kay.guard.Durations;
 
@@ -19,6 +20,8 @@ final class LeaderDuties {
     private boolean leading;
     /** Until then, in nanoseconds, domains wait for their own machines. */
     private long patientUntil;
+    /** Since then, in nanoseconds, this leader has seen no snapshot under way. */
+    private long lastSnapshot;
 
     LeaderDuties(ClusterSettings settings) {
         this.settings = settings;
@@ -33,6 +36,7 @@ final class LeaderDuties {
     List<ClusterEntry> due(ClusterTable table, Set<Peer> reachable, long now) {
         if (!leading) {
             leading = true;
+            lastSnapshot = now;
             patientUntil = now + (isRestarted(table, reachable) ? Durations.nanos(settings.joinTimeout()) : 0);
         }
         List<ClusterEntry> due = new ArrayList<>(removals(table, reachable, now));
@@ -42,7 +46,25 @@ final class LeaderDuties {
         if (due.isEmpty() && settings.failover() && now - patientUntil >= 0) {
             due.addAll(Placement.changes(table));
         }
+        if (due.isEmpty() && missed.isEmpty()) {
+            snapshot(table, now).ifPresent(due::add);
+        }
         return due;
+    }
+
+    private Optional<ClusterEntry> snapshot(ClusterTable table, long now) {
+        if (table.snapshots().isUnderWay()) {
+            lastSnapshot = now;
+        }
+        if (settings.snapshotInterval().isZero() || now - lastSnapshot < Durations.nanos(settings.snapshotInterval())) {
+            return Optional.empty();
+        }
+        BeginSnapshot begin = BeginSnapshot.after(table.snapshots());
+        if (!table.apply(begin).accepted()) {
+            return Optional.empty();
+        }
+        lastSnapshot = now;
+        return Optional.of(begin);
     }
 
     /**
@@ -55,17 +77,13 @@ final class LeaderDuties {
     }
 
     private List<ClusterEntry> removals(ClusterTable table, Set<Peer> reachable, long now) {
-        List<Peer> missing = table.machines()
-                .values()
-                .stream()
-                .map(LeaderDuties::peer)
-                .filter(peer -> !reachable.contains(peer))
-                .toList();
-        missed.keySet().retainAll(missing);
+        List<ClusterMachine> missing =
+                table.machines().values().stream().filter(machine -> !reachable.contains(peer(machine))).toList();
+        missed.keySet().retainAll(missing.stream().map(LeaderDuties::peer).toList());
         long patience = Durations.nanos(settings.patience());
         return missing.stream()
-                .filter(peer -> now - missed.computeIfAbsent(peer, _ -> now) >= patience)
-                .<ClusterEntry>map(peer -> new Remove(peer.name(), peer.incarnation(), false))
+                .filter(machine -> now - missed.computeIfAbsent(peer(machine), _ -> now) >= patience)
+                .map(machine -> settings.recovery().removal(machine, table))
                 .toList();
     }
 

@@ -26,6 +26,7 @@ final class Bank implements AutoCloseable {
 
     private final MemberProcesses processes;
     private final boolean failover;
+    private final Recovery recovery;
     private final Map<String, MemberProcess> machines = new TreeMap<>();
     private final Map<String, List<String>> accounts = new TreeMap<>();
 
@@ -35,6 +36,11 @@ final class Bank implements AutoCloseable {
 
     /** @param failover whether machines resume each other's domains */
     Bank(MemberProcesses processes, boolean failover) throws IOException {
+        this(processes, failover, Recovery.DOMAIN);
+    }
+
+    Bank(MemberProcesses processes, boolean failover, Recovery recovery) throws IOException {
+        this.recovery = recovery;
         this.processes = processes;
         this.failover = failover;
         startAll();
@@ -62,7 +68,7 @@ final class Bank implements AutoCloseable {
 
     void start(List<String> names) throws IOException {
         for (String name : names) {
-            machines.put(name, processes.startBank(name, failover));
+            machines.put(name, processes.startBank(name, failover, recovery));
         }
         names.forEach(name -> machines.get(name).awaitLine("JOINED"));
         if (!accounts.isEmpty()) {

@@ -55,9 +55,15 @@ final class BankMain implements Commands {
         this.ids = ids;
     }
 
-    /** Name, voters, address, seeds, directory, join timeout, detection time in seconds, storage, file of ids, failover. */
+    /**
+     * Name, voters, address, seeds, directory, join timeout, detection time in seconds, storage, file of ids, failover,
+     * recovery.
+     */
     public static void main(String[] args) throws IOException {
-        ClusterSettings settings = MemberProcesses.settings(args).failover(Boolean.parseBoolean(args[9]));
+        Recovery recovery = Recovery.valueOf(args[10]);
+        ClusterSettings settings = MemberProcesses.settings(args)
+                .failover(Boolean.parseBoolean(args[9]))
+                .snapshots(recovery == Recovery.CLUSTER ? SNAPSHOTS : Duration.ZERO, recovery);
         ClusteredSystem clustered = ClusteredSystem.join(settings,
                 List.of(ActorTypeDefinitions.of(Account.class), ActorTypeDefinitions.of(Customer.class)),
                 List.of(), Optional.of(Path.of(args[7])), DRAIN, BankMain::build);
@@ -132,6 +138,7 @@ final class BankMain implements Commands {
                 yield "";
             }
             case "snapshot" -> system.snapshot().join().name();
+            case "cluster-snapshot" -> Long.toString(clustered.cluster().snapshots().complete().number());
             case "tell" -> statement(account(arguments[0])).toString();
             case "sum" -> system.collect(system.all(Account.class), new Account.Ask(),
                     Collectors.reducing(Statement.NONE, Statement::plus)).join().toString();

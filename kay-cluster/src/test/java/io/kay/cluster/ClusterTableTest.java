@@ -221,7 +221,8 @@ class ClusterTableTest {
         for (int i = 0; i <= ClusterDomain.MAX_NUMBER; i++) {
             domains.put(i, ClusterDomain.first(i, "a", 1).vacant(true));
         }
-        table = new ClusterTable(1, List.of("a", "b"), new TreeMap<>(), domains, AgreedNumbers.NONE);
+        table = new ClusterTable(1, List.of("a", "b"), new TreeMap<>(), domains, AgreedNumbers.NONE,
+                ClusterSnapshots.NONE);
 
         assertThat(refusal(empty("a", -1))).contains("has used all 8192 numbers of domains");
         apply(join("a", -1, NAMES, ClusterDomain.MAX_NUMBER));

@@ -1,9 +1,12 @@
 package io.kay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -192,5 +195,50 @@ class ClusteredSystemTest {
 
         assertThat(stays.ask(meter, new Meter.Read()).join()).isOne();
         assertThat(machines.get(2).systems()).extracting(Engine::domain).containsExactly(domain);
+    }
+
+    @Test
+    void aSnapshotUnderLoadOutlivesNewerOnesOfTheDomainsAndAllReturnToIt() {
+        Optional<Path> storage = Optional.of(directory.resolve("shared"));
+        startAll(storage);
+        List<Id<Meter>> meters = machines.stream().map(machine -> machine.system().spawn(new Meter.Install())).toList();
+        machines.getFirst().cluster().snapshot().join(); // now all know each other
+
+        CompletableFuture<ClusterSnapshot> taken = machines.get(1).cluster().snapshot();
+        for (int i = 0; !taken.isDone(); i = (i + 1) % 3) {
+            machines.get(i).system().send(meters.get(i), new Meter.Move(meters.get((i + 1) % 3), 1 + 1000L * i));
+            Thread.yield();
+        }
+        assertThat(taken.join().parts()).hasSize(3);
+        Engine first = machines.getFirst().system();
+        for (int i = 0; i < 3; i++) {
+            first.send(meters.getFirst(), new Meter.Add(1));
+            first.snapshot().join();
+        }
+        machines.getFirst().cluster().rollBack();
+        stop();
+        machines.clear();
+        startAll(storage);
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            Engine system = machines.getFirst().system();
+            assertThat(meters.stream().mapToLong(meter -> system.ask(meter, new Meter.Read()).join()).sum()).isZero();
+        });
+    }
+
+    @Test
+    void aDomainThatCannotWriteFailsTheSnapshotAndMessagesFlowAgain() throws IOException {
+        startAll(Optional.of(directory.resolve("shared")));
+        Engine last = machines.getLast().system();
+        Id<Meter> meter = last.spawn(new Meter.Install());
+        Path state = directory.resolve("shared/domain-" + last.domain());
+        Files.move(state, directory.resolve("away"));
+
+        assertThatThrownBy(machines.getFirst().cluster().snapshot()::join).cause()
+                .isInstanceOf(ClusterException.class)
+                .hasMessageContaining("Domain " + last.domain() + " gave up");
+
+        assertThat(machines.getFirst().system().ask(meter, new Meter.Read()).join()).isZero();
+        assertThat(machines.getFirst().cluster().snapshots().newest()).isEmpty();
     }
 }

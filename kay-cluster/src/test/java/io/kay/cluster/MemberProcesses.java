@@ -63,11 +63,12 @@ final class MemberProcesses implements AutoCloseable {
     }
 
     /** A machine that runs accounts. All of them keep their domains in one directory. */
-    MemberProcess startBank(String name, boolean failover) throws IOException {
+    MemberProcess startBank(String name, boolean failover, Recovery recovery) throws IOException {
         List<String> arguments = arguments(name, port(name), 120);
         arguments.add(directory.resolve("domains").toString());
         arguments.add(ids().resolve(name + started.size()).toString());
         arguments.add(Boolean.toString(failover));
+        arguments.add(recovery.name());
         return start(name, BankMain.class, arguments);
     }
 

@@ -25,6 +25,8 @@ public final class SnapshotDirectory implements AutoCloseable {
 
     /** Name suffix of incomplete files and directories. */
     public static final String HALF = ".part";
+    /** An empty file in a snapshot that must stay, however old it is. */
+    static final String PINNED = "pinned";
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
@@ -206,11 +208,11 @@ public final class SnapshotDirectory implements AutoCloseable {
         disk.syncDirectory(path);
     }
 
-    /** Removes all but the newest snapshots. The snapshot of this name always stays. */
+    /** Removes all but the newest snapshots. The snapshot of this name always stays, and so do pinned ones. */
     public void keep(int count, String name) throws IOException {
         List<Path> all = snapshots();
         for (Path old : all.subList(0, Math.max(0, all.size() - count))) {
-            if (!old.getFileName().toString().equals(name)) {
+            if (!old.getFileName().toString().equals(name) && !Files.exists(old.resolve(PINNED))) {
                 // Renamed first, so that it is no longer complete: a process that dies here leaves nothing that looks
                 // complete.
                 Path half = path.resolve(old.getFileName() + HALF);

@@ -54,6 +54,8 @@ final class Incoming {
     private int confirmable;
     private long position;
     private long allowed;
+    /** Whether the last confirmation said nothing, as the streams were held. */
+    private boolean silent;
 
     /**
      * @param window bytes of user messages that may be on their way
@@ -208,20 +210,24 @@ final class Incoming {
 
     /** Says how far the stream was received. While the domain has no room, it allows no more than before. */
     synchronized Confirm confirm() {
+        silent = gate.isHeld();
+        if (silent) {
+            return new Confirm(id, opening, 0, 0, allowed);
+        }
         if (hasRoom()) {
             allowed = id.channel() == Channel.ESSENTIAL ? Long.MAX_VALUE : position + window;
         }
         return new Confirm(id, opening, confirmable, before(confirmable).kept, allowed);
     }
 
-    /** Whether the domain can take more of this channel. */
+    /** Whether the domain can take more of this channel, and may say so. */
     boolean hasRoom() {
-        return endpoint.hasRoom(id.channel());
+        return !gate.isHeld() && endpoint.hasRoom(id.channel());
     }
 
-    /** Whether the sender has to wait for room. */
+    /** Whether the sender has to wait for room, or for a confirmation. */
     synchronized boolean withholds() {
-        return allowed <= position;
+        return silent || allowed <= position;
     }
 
     /** The state of the stream. While its domain stands still. */

@@ -119,6 +119,20 @@ public final class Links implements AutoCloseable {
         refresh();
     }
 
+    /**
+     * Lets a domain send nothing and confirm nothing. If each domain is held from before its cut until after the cuts of all,
+     * their snapshots form a consistent cut.
+     *
+     * @return ends the hold; run it once
+     */
+    public Runnable hold(DomainStreams streams) {
+        streams.gate().hold();
+        return () -> {
+            streams.gate().release();
+            refresh();
+        };
+    }
+
     private void depart(DomainStreams from, int to) {
         String there = domains.location(to).machine();
         if (there.equals(machine)) {

@@ -80,7 +80,7 @@ final class Outgoing {
             return null;
         }
         try {
-            return nextInside(by);
+            return gate.isHeld() ? null : nextInside(by);
         } finally {
             gate.leave();
         }

@@ -11,6 +11,8 @@ final class StreamGate {
     private boolean closed;
     /** Blocks that a link is writing. Under the lock of this object. */
     private int writing;
+    /** Volatile: changed under the lock of this object, read by the threads of links. */
+    private volatile int holds;
 
     /**
      * Enters, for one step of one stream. Call {@link #leave} afterwards.
@@ -43,6 +45,19 @@ final class StreamGate {
     /** Closes the gate for good and returns when nobody is inside. */
     void close() {
         still(() -> closed = true);
+    }
+
+    /** Streams send nothing and confirm nothing until each hold is released. They still receive. */
+    synchronized void hold() {
+        holds++;
+    }
+
+    synchronized void release() {
+        holds--;
+    }
+
+    boolean isHeld() {
+        return holds > 0;
     }
 
     /** A link begins to write a block. */

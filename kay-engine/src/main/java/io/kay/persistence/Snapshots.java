@@ -7,12 +7,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +24,7 @@ import io.kay.PanicScope;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
+import io.kay.file.Rollback;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Interrupts;
 import io.kay.lifecycle.Callbacks;
@@ -60,6 +63,8 @@ public final class Snapshots {
     private final Executor thread;
     private final Executor chunkWriters;
     private long number;
+    /** Whether the last snapshot is complete. Only the thread that takes snapshots. */
+    private boolean ended;
     /** Requested but not begun; further requests join it. Guarded by this. */
     private @Nullable Request waiting;
     private final List<AtCut> atCut = new ArrayList<>();
@@ -79,6 +84,12 @@ public final class Snapshots {
         final CompletableFuture<Snapshot> result = new CompletableFuture<>();
         /** Whether the system stops and this is its last snapshot. Guarded by the enclosing object. */
         boolean isLast;
+        /** Actions at the cut of this snapshot only. */
+        final List<AtCut> atCut;
+
+        Request(AtCut... atCut) {
+            this.atCut = List.of(atCut);
+        }
     }
 
     /**
@@ -228,6 +239,20 @@ public final class Snapshots {
         return request(false).result.copy();
     }
 
+    /** Takes a snapshot after all that were requested before, with an action that prepares and follows its cut. */
+    public CompletableFuture<Snapshot> take(AtCut action) {
+        return submit(new Request(action)).result;
+    }
+
+    /**
+     * As {@link Rollback#pin}. Call it from {@link AtCut#complete}, as old snapshots are removed right after that.
+     *
+     * @throws SnapshotException if the directory cannot be written
+     */
+    public void pin(Set<Long> numbers) {
+        Rollback.pin(directory, numbers);
+    }
+
     private Request request(boolean isLast) {
         Request request = new Request();
         synchronized (this) {
@@ -238,6 +263,10 @@ public final class Snapshots {
             request.isLast = isLast;
             waiting = request;
         }
+        return submit(request);
+    }
+
+    private Request submit(Request request) {
         try {
             thread.execute(() -> take(request));
         } catch (RejectedExecutionException e) {
@@ -260,7 +289,8 @@ public final class Snapshots {
         boolean isLast = begins(request);
         underWay = true;
         try {
-            Snapshot taken = takeNow(isLast);
+            Snapshot taken = takeNow(isLast, Stream.concat(request.atCut.stream(), atCut.stream()).toList());
+            ended = isLast;
             this.taken.incrementAndGet();
             last = taken;
             failure = null;
@@ -282,8 +312,8 @@ public final class Snapshots {
         }
     }
 
-    private Snapshot takeNow(boolean isLast) {
-        if (lifeCycle.phase().compareTo(LifeCycle.Phase.RUNNING) < 0 || lifeCycle.isStopped()) {
+    private Snapshot takeNow(boolean isLast, List<AtCut> actions) {
+        if (lifeCycle.phase().compareTo(LifeCycle.Phase.RUNNING) < 0 || lifeCycle.isStopped() || ended) {
             throw new SnapshotException(
                     lifeCycle.system() + " is not running; a snapshot needs a running system");
         }
@@ -292,7 +322,7 @@ public final class Snapshots {
         Instant now = time.now();
         String name = SnapshotDirectory.name(now, number);
         SnapshotJob job = new SnapshotJob(cut, partitions, storage, sections.blocks(), sections,
-                new SnapshotWriter(directory, name, chunkWriters), number, name, now, atCut, settings.patience(),
+                new SnapshotWriter(directory, name, chunkWriters), number, name, now, actions, settings.patience(),
                 isLast);
         boolean complete = false;
         try {

@@ -4,19 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +37,7 @@ import io.kay.engine.Clerk.Office;
 import io.kay.engine.Clerk.Perform;
 import io.kay.engine.Clerk.Take;
 import io.kay.engine.Clerk.Total;
+import io.kay.file.SnapshotDirectory;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.persistence.AtCut;
@@ -469,5 +469,27 @@ class StopTest {
         office.go.countDown();
         assertThat(forever.join()).isEqualTo(1000);
         system.close();
+    }
+
+    /** A domain could not resume from it, as it is not marked as the last one. */
+    @Test
+    void noSnapshotFollowsTheLastOne() {
+        Engine system = Clerk.in(directory, office).start();
+        List<CompletableFuture<?>> late = new CopyOnWriteArrayList<>();
+        system.snapshots().orElseThrow().atCut(new AtCut() {
+
+            @Override
+            public void cut(long snapshot) {}
+
+            @Override
+            public void complete(long snapshot) {
+                late.add(system.snapshot());
+            }
+        });
+
+        system.close();
+
+        assertThat(SnapshotDirectory.snapshots(directory)).hasSize(1);
+        await().until(late.getFirst()::isCompletedExceptionally);
     }
 }

@@ -144,4 +144,30 @@ class LinksMoveTest {
             assertThat(one.links.views()).extracting(LinkView::connected).containsExactly(true, false);
         }
     }
+
+    @Test
+    void whatWasHeldIsSentAndConfirmedWithoutAnotherMessage() {
+        try (TestMachine one = TestMachine.plain("m1", 1); TestMachine two = TestMachine.plain("m2", 2)) {
+            TestDomain held = new TestDomain(9);
+            DomainStreams streams = new DomainStreams(held, 0);
+            two.links.add(streams);
+            Topology topology = topology(1, "m2", 0, List.of(one.machine(), two.machine()));
+            List.of(one, two).forEach(machine -> machine.links.update(topology));
+            one.domain.send(9, Channel.USER, 0);
+            awaitReceived(held, 1);
+            StreamId back = new StreamId(9, 1, Channel.USER);
+
+            Runnable release = two.links.hold(streams);
+            held.send(1, Channel.USER, 7);
+            one.domain.send(9, Channel.USER, 1);
+            awaitReceived(held, 2);
+            await().atMost(PATIENCE).until(streams.incoming(STREAM)::withholds);
+            assertThat(one.domain.received(back)).isEmpty();
+            assertThat(one.links.views().getFirst().unconfirmedBytes()).isPositive();
+            release.run();
+
+            await().atMost(PATIENCE).until(() -> one.domain.received(back).size() == 1);
+            await().atMost(PATIENCE).until(() -> one.links.views().getFirst().unconfirmedBytes() == 0);
+        }
+    }
 }

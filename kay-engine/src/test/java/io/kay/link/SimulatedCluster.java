@@ -122,6 +122,8 @@ final class SimulatedCluster {
     private Topology topology = new Topology(0, List.of(), Map.of());
     private long messages;
     private boolean settling;
+    /** Whether a snapshot of all domains is under way. A move would end it. */
+    private boolean cutting;
 
     SimulatedCluster(long seed, boolean crashes) {
         random = new Random(seed);
@@ -231,7 +233,38 @@ final class SimulatedCluster {
         start(domain, to, new DomainStreams(domains[domain], incarnation, copy(saved[domain].image()), WINDOW));
     }
 
-    void step() {
+    /** Saves all domains, each at another time, while messages flow. */
+    void saveAll() {
+        cutting = true;
+        for (int domain = 0; domain < DOMAINS; domain++) {
+            streams[domain].gate().hold();
+            steps(random.nextInt(3));
+            save(domain);
+            steps(random.nextInt(400));
+        }
+        for (int domain = 0; domain < DOMAINS; domain++) {
+            streams[domain].gate().release();
+            owners[domain].refresh();
+            steps(random.nextInt(20));
+        }
+        cutting = false;
+    }
+
+    /** Starts all domains from their last snapshots. */
+    void rollBack() {
+        for (int domain = 0; domain < DOMAINS; domain++) {
+            crash(domain, machines.get(random.nextInt(MACHINES)));
+        }
+        machines.forEach(Machine::update);
+    }
+
+    void steps(int count) {
+        for (int i = 0; i < count; i++) {
+            step();
+        }
+    }
+
+    private void step() {
         End end = allEnds.get(random.nextInt(allEnds.size()));
         Machine machine = machines.get(random.nextInt(MACHINES));
         int domain = random.nextInt(DOMAINS);
@@ -241,7 +274,7 @@ final class SimulatedCluster {
             case 7 -> end.exchange.lookForRoom();
             case 8 -> machine.update();
             case 9 -> rarely(5, () -> connect(machine, machines.get(random.nextInt(MACHINES))));
-            case 10 -> rarely(5, () -> move(domain, machine));
+            case 10 -> rarely(cutting ? Integer.MAX_VALUE : 5, () -> move(domain, machine));
             case 11 -> rarely(crashes ? 3 : Integer.MAX_VALUE, () -> save(domain));
             case 12 -> rarely(crashes ? 8 : Integer.MAX_VALUE, () -> crash(domain, machine));
             default -> {

@@ -16,9 +16,7 @@ class StreamsTest {
 
     private static SimulatedCluster run(long seed, boolean crashes) {
         SimulatedCluster cluster = new SimulatedCluster(seed, crashes);
-        for (int i = 0; i < STEPS; i++) {
-            cluster.step();
-        }
+        cluster.steps(STEPS);
         cluster.settle();
         return cluster;
     }
@@ -26,11 +24,7 @@ class StreamsTest {
     @Test
     void eachMessageArrivesOnceAndInOrderWhileConnectionsBreakAndDomainsMove() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            for (SimulatedCluster.Result stream : run(seed, false).results()) {
-                assertThat(stream.received()).as("seed %s, %s", seed, stream.stream()).isEqualTo(stream.sent());
-                assertThat(stream.missing()).isZero();
-                assertThat(stream.unconfirmed()).isZero();
-            }
+            assertAllArrived(seed, run(seed, false));
         }
     }
 
@@ -51,6 +45,30 @@ class StreamsTest {
                 }
                 assertThat(stream.unconfirmed()).as(name).isZero();
             }
+        }
+    }
+
+    @Test
+    void snapshotsOfHeldDomainsFitTogether() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            SimulatedCluster cluster = new SimulatedCluster(seed, false);
+            cluster.steps(STEPS);
+            cluster.saveAll();
+            cluster.steps(STEPS / 4);
+
+            cluster.rollBack();
+            cluster.steps(STEPS / 4);
+            cluster.settle();
+
+            assertAllArrived(seed, cluster);
+        }
+    }
+
+    private static void assertAllArrived(long seed, SimulatedCluster cluster) {
+        for (SimulatedCluster.Result stream : cluster.results()) {
+            assertThat(stream.received()).as("seed %s, %s", seed, stream.stream()).isEqualTo(stream.sent());
+            assertThat(stream.missing()).isZero();
+            assertThat(stream.unconfirmed()).isZero();
         }
     }
 }

@@ -15,6 +15,7 @@ import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.cluster.Discovery;
+import io.kay.cluster.Recovery;
 
 /** Joins the cluster that the properties describe. */
 final class ClusterJoining {
@@ -34,17 +35,31 @@ final class ClusterJoining {
             throw new ClusterStartException("A machine of a cluster cannot make a dry run, as joining is a change.",
                     "Set kay.cluster.enabled to false for it, and kay.snapshot.directory to that of one domain.");
         }
+        checkSnapshots();
         String machine = machine();
         List<String> voters = cluster.voters().isEmpty() ? List.of(machine) : cluster.voters();
         ClusterSettings settings = new ClusterSettings(cluster.name(), machine, voters, cluster.host(), cluster.port(),
                 discovery(voters, dataSource), certificates(bundles), cluster.directory(), cluster.joinTimeout(),
-                cluster.detection(), cluster.patience(), cluster.failover());
+                cluster.detection(), cluster.patience(), cluster.failover(), cluster.snapshotInterval(),
+                cluster.recovery());
         try {
             return ClusteredSystem.join(settings, factory.builder(null).actorTypes(), factory.inBrowser(),
                     Optional.ofNullable(properties.snapshot().directory()), properties.shutdown().drainTimeout(),
                     (identity, directory) -> factory.builder(directory.orElse(null)).domain(identity).build());
         } catch (ClusterException e) {
             throw explained(e);
+        }
+    }
+
+    private void checkSnapshots() {
+        if (cluster.snapshotInterval().isPositive() && properties.snapshot().directory() == null) {
+            throw new ClusterStartException("kay.cluster.snapshot-interval is set, but this machine keeps no state.",
+                    "Set kay.snapshot.directory, or remove kay.cluster.snapshot-interval.");
+        }
+        if (cluster.recovery() == Recovery.CLUSTER && properties.journal().enabled()) {
+            throw new ClusterStartException(
+                    "kay.cluster.recovery is cluster, which would undo messages that the journal has acknowledged.",
+                    "Set kay.cluster.recovery to domain, or kay.journal.enabled to false.");
         }
     }
 

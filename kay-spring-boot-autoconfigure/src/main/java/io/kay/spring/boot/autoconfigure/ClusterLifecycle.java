@@ -1,8 +1,13 @@
 package io.kay.spring.boot.autoconfigure;
 
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
+import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterException;
+import io.kay.cluster.ClusterTable;
 import io.kay.cluster.ClusteredSystem;
 
 /**
@@ -12,15 +17,18 @@ import io.kay.cluster.ClusteredSystem;
 final class ClusterLifecycle implements SmartLifecycle {
 
     private final ClusteredSystem clustered;
+    private final ApplicationEventPublisher events;
     private volatile boolean running;
 
-    ClusterLifecycle(ClusteredSystem clustered) {
+    ClusterLifecycle(ClusteredSystem clustered, ApplicationEventPublisher events) {
         this.clustered = clustered;
+        this.events = events;
     }
 
     @Override
     public void start() {
         clustered.cluster().addListener(new ClusterLog());
+        clustered.cluster().addListener(new Liveness());
         try {
             clustered.start();
         } catch (ClusterException e) {
@@ -49,5 +57,17 @@ final class ClusterLifecycle implements SmartLifecycle {
     @Override
     public int getPhase() {
         return ActorSystemLifecycle.PHASE - 1;
+    }
+
+    /** Only a restart brings a removed machine back. */
+    private final class Liveness implements Cluster.Listener {
+
+        @Override
+        public void changed(ClusterTable table) {}
+
+        @Override
+        public void removed(String reason) {
+            AvailabilityChangeEvent.publish(events, clustered, LivenessState.BROKEN);
+        }
     }
 }

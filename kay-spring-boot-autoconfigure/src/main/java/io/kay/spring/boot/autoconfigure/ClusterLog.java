@@ -9,6 +9,7 @@ import org.apache.commons.logging.LogFactory;
 import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterMachine;
+import io.kay.cluster.ClusterSnapshots;
 import io.kay.cluster.ClusterTable;
 
 /** Logs one line for each change of the cluster. */
@@ -54,7 +55,19 @@ final class ClusterLog implements Cluster.Listener {
                 changes.add("domain " + number + describe(domain));
             }
         });
+        changes.addAll(changes(before.snapshots(), now.snapshots()));
         return changes;
+    }
+
+    private static List<String> changes(ClusterSnapshots before, ClusterSnapshots now) {
+        if (!before.rollingBack().containsAll(now.rollingBack())) {
+            return List.of("all domains roll back to the snapshot of " + now.complete().time());
+        }
+        if (before.isUnderWay() && !now.isUnderWay()) {
+            return List.of("snapshot " + now.attempt().number() + " of the cluster "
+                    + (now.failure().isEmpty() ? "is complete" : "failed. " + now.failure()));
+        }
+        return List.of();
     }
 
     private static String describe(ClusterDomain domain) {

@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -51,8 +52,8 @@ public final class KayClusterAutoConfiguration {
         }
 
         @Bean
-        ClusterLifecycle kayClusterLifecycle(ClusteredSystem clustered) {
-            return new ClusterLifecycle(clustered);
+        ClusterLifecycle kayClusterLifecycle(ClusteredSystem clustered, ApplicationEventPublisher events) {
+            return new ClusterLifecycle(clustered, events);
         }
     }
 

@@ -11,6 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
+import io.kay.cluster.Recovery;
+
 /**
  * Properties of a cluster. They validate themselves, as {@link KayProperties} do.
  *
@@ -30,6 +32,10 @@ import org.springframework.validation.Validator;
  * @param patience How much longer an unreachable machine belongs to the cluster, up to 1d.
  * @param failover Whether other machines resume the domains of one that leaves or fails. Needs a kay.snapshot.directory
  *     that all machines share.
+ * @param snapshotInterval Time from the end of one snapshot of the whole cluster to the start of the next, up to 1d. With 0,
+ *     they are taken only on request. Needs kay.snapshot.directory.
+ * @param recovery What goes back to a snapshot when a machine fails: its domain, or the whole cluster. After the whole
+ *     cluster went back, all machines must be started again.
  */
 @ConfigurationProperties("kay.cluster")
 record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValue("kay") String name,
@@ -37,7 +43,8 @@ record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValu
         @DefaultValue("7400") int port, @DefaultValue Discovery discovery, @Nullable String sslBundle,
         @DefaultValue("false") boolean insecure, @DefaultValue("kay-cluster") Path directory,
         @DefaultValue("60s") Duration joinTimeout, @DefaultValue("8s") Duration detection,
-        @DefaultValue("2s") Duration patience, @DefaultValue("false") boolean failover) implements Validator {
+        @DefaultValue("2s") Duration patience, @DefaultValue("false") boolean failover,
+        @DefaultValue("0") Duration snapshotInterval, @DefaultValue("domain") Recovery recovery) implements Validator {
 
     private static final int MAX_PORT = 65_534;
     private static final int MOST_VOTERS = 5;
@@ -72,6 +79,9 @@ record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValu
         ranges.check("detection", isUpToADay(detection) && detection.compareTo(SHORTEST_DETECTION) >= 0,
                 "must be 2s to 1d");
         ranges.check("patience", isUpToADay(patience), "must be more than 0, up to 1d");
+        ranges.check("snapshot-interval", snapshotInterval.isZero() || isUpToADay(snapshotInterval), "must be 0 to 1d");
+        ranges.check("recovery", recovery == Recovery.DOMAIN || !snapshotInterval.isZero(),
+                "must be domain, unless kay.cluster.snapshot-interval is set");
     }
 
     private boolean isOddNumberOfNames() {

@@ -1,5 +1,6 @@
 package io.kay.spring.boot.metrics;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +51,19 @@ public final class KayClusterMetrics implements MeterBinder {
         Gauge.builder("kay.cluster.majority", clustered, all -> all.cluster().leader().isPresent() ? 1 : 0)
                 .description("1 while a majority of the voters is connected, else 0")
                 .register(registry);
+        TimeGauge.builder("kay.cluster.snapshot.age", clustered, TimeUnit.MILLISECONDS, KayClusterMetrics::snapshotAge)
+                .description("Age of the newest snapshot of the whole cluster")
+                .register(registry);
         Map<String, List<Meter>> peers = new HashMap<>();
         clustered.cluster().addListener(table -> follow(table, peers, registry));
+    }
+
+    private static double snapshotAge(ClusteredSystem clustered) {
+        return clustered.cluster()
+                .snapshots()
+                .newest()
+                .map(snapshot -> (double) snapshot.time().until(Instant.now()).toMillis())
+                .orElse(Double.NaN);
     }
 
     /** The cluster calls it for one table after the other. */

@@ -1,13 +1,18 @@
 package io.kay.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.LivenessState;
 
 import io.kay.Id;
 import io.kay.city.Car;
@@ -46,5 +51,35 @@ class ClusterOfOneTests {
             assertThat(city.system().ask(car, new Where()).join()).isEqualTo(7);
             assertThat(directory.resolve("state/domain-0")).isDirectory();
         }
+    }
+
+    @Test
+    void anOperatorTakesASnapshotAndRollsBackToIt(@TempDir Path directory) throws Exception {
+        String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
+                "kay.cluster.directory=" + directory, "kay.snapshot.directory=" + directory.resolve("state"),
+                "kay.journal.enabled=true", "management.endpoint.kay.access=unrestricted"};
+        Id<Car> undone;
+        try (RunningCity city = new RunningCity(properties)) {
+            assertThat(act(city, "dance")).contains("action must be snapshot or roll-back");
+            assertThat(act(city, "roll-back")).contains("it has no snapshot");
+            city.cars().spawn(Enter.at(7));
+            assertThat(act(city, "snapshot")).containsPattern("\"newest\":\"\\d+");
+            assertThat(city.context().getBean(MeterRegistry.class).get("kay.cluster.snapshot.age").timeGauge().value())
+                    .isNotNaN();
+            undone = city.cars().spawn(Enter.at(8));
+
+            assertThat(act(city, "roll-back")).contains("\"rollingBack\":[0]");
+
+            ApplicationAvailability availability = city.context().getBean(ApplicationAvailability.class);
+            await().until(() -> availability.getLivenessState() == LivenessState.BROKEN);
+        }
+        try (RunningCity city = new RunningCity(properties)) {
+            assertThat(city.system().collect(city.cars().all(), new Where(), Collectors.counting()).join()).isOne();
+            assertThat(city.cars().spawn(Enter.at(9))).isNotEqualTo(undone);
+        }
+    }
+
+    private static String act(RunningCity city, String action) throws Exception {
+        return city.post("/actuator/kay/cluster", "{\"action\": \"" + action + "\"}").body();
     }
 }

@@ -57,6 +57,9 @@ class KayClusterPropertiesTests {
             detection; 25h
             patience; -1s
             patience; 107000d
+            snapshot-interval; -1s
+            snapshot-interval; 25h
+            recovery; cluster
             """)
     void refusesWhatIsOutOfRange(String property, String value) {
         runner.withPropertyValues("kay.cluster." + property + "=" + value)

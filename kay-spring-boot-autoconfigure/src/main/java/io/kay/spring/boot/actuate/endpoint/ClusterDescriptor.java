@@ -1,6 +1,8 @@
 package io.kay.spring.boot.actuate.endpoint;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -13,9 +15,10 @@ import io.kay.link.LinkView;
  * @param machine name of this machine
  * @param leader name of the machine that leads the decisions, absent while a majority of the voters is not connected
  * @param links the connections of this machine with the others
+ * @param snapshots the snapshots of the whole cluster
  */
 record ClusterDescriptor(String machine, @Nullable String leader, List<Machine> machines, List<Domain> domains,
-        List<LinkView> links) implements OperationResponseBody {
+        List<LinkView> links, Snapshots snapshots) implements OperationResponseBody {
 
     /**
      * One machine.
@@ -37,4 +40,13 @@ record ClusterDescriptor(String machine, @Nullable String leader, List<Machine> 
      */
     record Domain(int number, String home, String owner, @Nullable String target, String state, int epoch,
             int incarnation, @Nullable Long instances, @Nullable Integer panics) {}
+
+    /**
+     * The snapshots of the whole cluster.
+     *
+     * @param newest when the newest complete one began, absent if there is none
+     * @param failure why the last attempt failed, absent if it did not
+     * @param rollingBack the domains that resume from the newest one at their next start
+     */
+    record Snapshots(@Nullable Instant newest, boolean underWay, @Nullable String failure, Set<Integer> rollingBack) {}
 }

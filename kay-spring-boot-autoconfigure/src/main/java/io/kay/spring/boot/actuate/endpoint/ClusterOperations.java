@@ -1,14 +1,20 @@
 package io.kay.spring.boot.actuate.endpoint;
 
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterException;
+import io.kay.cluster.ClusterSnapshot;
+import io.kay.cluster.ClusterSnapshots;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
+import io.kay.guard.Durations;
 import io.kay.inspect.TypeView;
 
 /** Shows and changes a cluster for {@link KayEndpoint}. Only applications in a cluster have one. */
@@ -29,7 +35,14 @@ public final class ClusterOperations {
                         .map(one -> new ClusterDescriptor.Machine(one.name(), one.host(), one.port(),
                                 one.voter(), one.state().name()))
                         .toList(),
-                cluster.domains().stream().map(this::describe).toList(), clustered.links());
+                cluster.domains().stream().map(this::describe).toList(), clustered.links(),
+                describe(cluster.snapshots()));
+    }
+
+    private static ClusterDescriptor.Snapshots describe(ClusterSnapshots snapshots) {
+        return new ClusterDescriptor.Snapshots(snapshots.newest().map(ClusterSnapshot::time).orElse(null),
+                snapshots.isUnderWay(), snapshots.failure().isEmpty() ? null : snapshots.failure(),
+                snapshots.rollingBack());
     }
 
     private ClusterDescriptor.Domain describe(ClusterDomain domain) {
@@ -79,6 +92,31 @@ public final class ClusterOperations {
         }
         change(() -> clustered.cluster().remove(name));
         return cluster();
+    }
+
+    /** A snapshot that takes longer than the timeout continues, and the result shows it as under way. */
+    ClusterDescriptor act(@Nullable String action, Duration timeout) {
+        switch (action) {
+            case "snapshot" -> change(() -> awaitSnapshot(timeout));
+            case "roll-back" -> change(clustered.cluster()::rollBack);
+            case null, default -> throw new IllegalArgumentException("action must be snapshot or roll-back");
+        }
+        return cluster();
+    }
+
+    private void awaitSnapshot(Duration timeout) {
+        if (clustered.cluster().leader().isEmpty()) {
+            throw KayEndpointException.unavailable("No majority of the voters is connected");
+        }
+        try {
+            clustered.cluster()
+                    .snapshot()
+                    .copy()
+                    .completeOnTimeout(ClusterSnapshot.NONE, Durations.nanos(timeout), TimeUnit.NANOSECONDS)
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof ClusterException failure ? failure : e;
+        }
     }
 
     private static void change(Runnable change) {

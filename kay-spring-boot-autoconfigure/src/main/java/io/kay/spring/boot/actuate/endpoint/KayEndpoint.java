@@ -49,6 +49,7 @@ public class KayEndpoint {
     private final Show showValues;
     private final Function<Engine, KayEndpoint> others;
     private final @Nullable ClusterOperations cluster;
+    private final Duration timeout;
 
     /**
      * Creates an endpoint for one system.
@@ -85,6 +86,7 @@ public class KayEndpoint {
         this.others = other -> new KayEndpoint(other, other.inspector(), sanitizingFunctions, showValues, timeout,
                 keys, null);
         this.cluster = cluster;
+        this.timeout = timeout;
     }
 
     /** The system with its types, workers and panics; values are shown as configured for authorized users. */
@@ -227,6 +229,11 @@ public class KayEndpoint {
     /** The machines and domains of the cluster. */
     ClusterDescriptor cluster() {
         return requireCluster().cluster();
+    }
+
+    /** Takes a snapshot of the cluster, or rolls it back. */
+    ClusterDescriptor changeCluster(@Nullable String action) {
+        return requireCluster().act(action, timeout);
     }
 
     /** An endpoint for a domain that this machine runs. */

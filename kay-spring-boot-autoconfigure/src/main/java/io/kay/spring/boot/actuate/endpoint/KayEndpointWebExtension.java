@@ -33,7 +33,8 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * <li>{@code /panics}: the unresolved panics; {@code /panics/1}: the evidence of one. POST with an {@code action}
  * resolves that panic, or at {@code /panics} all, filtered by {@code type} and {@code exception} if given</li>
  * <li>{@code /snapshots}: the snapshots and the journal, POST takes a snapshot; {@code /snapshots/…}: one snapshot</li>
- * <li>{@code /cluster}: the machines and domains of the cluster. POST with a {@code machine} at
+ * <li>{@code /cluster}: the machines and domains of the cluster. POST takes the {@code action} snapshot or roll-back.
+ * POST with a {@code machine} at
  * {@code /cluster/domains/1} moves that domain there; POST with the {@code action} remove at
  * {@code /cluster/machines/city-1} removes that machine</li>
  * <li>{@code /cluster/domains/1} and all of the above below it: the same for another domain that this machine runs</li>
@@ -135,12 +136,13 @@ public class KayEndpointWebExtension {
                 delegate.requirePanic(number); // tells of an unknown panic before it tells of an unknown action
                 yield delegate.resolvePanic(number, PanicOperations.action(change.action));
             }
+            case Target.Cluster() -> delegate.changeCluster(change.action);
             case Target.Domain(int number) -> delegate.requireCluster().move(number, change.machine);
             case Target.Machine(String name) -> delegate.requireCluster().remove(name, change.action);
             case Target.OfDomain(int number, Target below) -> write(delegate.domain(number), below, change);
             default -> throw KayEndpointException
                     .notFound("There is nothing to change at this path; try panics, panics/{number}, snapshots,"
-                            + " cluster/domains/{number} or cluster/machines/{name}");
+                            + " cluster, cluster/domains/{number} or cluster/machines/{name}");
         };
     }
 

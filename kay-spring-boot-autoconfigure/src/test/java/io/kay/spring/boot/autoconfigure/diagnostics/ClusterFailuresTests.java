@@ -110,4 +110,17 @@ class ClusterFailuresTests {
         fails(runner.withPropertyValues("kay.cluster.directory=" + file), file.toString(),
                 "kay.cluster.directory must be a directory");
     }
+
+    @Test
+    void snapshotsOfTheClusterNeedADirectory() {
+        fails(runner.withPropertyValues("kay.cluster.snapshot-interval=1m"), "keeps no state",
+                "Set kay.snapshot.directory");
+    }
+
+    @Test
+    void aRollbackWouldBreakThePromiseOfTheJournal() {
+        fails(runner.withPropertyValues("kay.cluster.snapshot-interval=1m", "kay.cluster.recovery=cluster",
+                "kay.snapshot.directory=" + directory.resolve("state"), "kay.journal.enabled=true"),
+                "would undo messages", "Set kay.cluster.recovery to domain");
+    }
 }

@@ -1,0 +1,63 @@
+package io.kay.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.cluster.Account.Statement;
+
+/** With {@link Recovery#CLUSTER}, no crash makes or destroys money, though there is no journal. */
+class RollbackIT {
+
+    private static final int ROUNDS = Integer.getInteger("kay.cluster.rounds", 1);
+
+    @Test
+    void allMachinesResumeFromOneCutWhenOneOrAllAreKilled(@TempDir Path directory) throws IOException {
+        try (Bank bank = new Bank(new MemberProcesses(directory), true, Recovery.CLUSTER)) {
+            for (int round = 0; round < ROUNDS; round++) {
+                killAndStartAll(bank, List.of(MemberProcesses.VOTERS.get(round % 3)));
+                killAndStartAll(bank, MemberProcesses.VOTERS);
+            }
+
+            Statement sum = bank.settle();
+            System.out.println("At the end: " + sum);
+            assertThat(sum.balance()).isZero();
+            assertThat(sum.received()).isEqualTo(sum.paid());
+            assertThat(sum.missed()).isZero();
+            assertThat(sum.repeated()).isZero();
+            bank.assertNoIdWasGivenTwice();
+        }
+    }
+
+    private static void killAndStartAll(Bank bank, List<String> victims) throws IOException {
+        bank.awaitPayments("a");
+        long saved = bank.statement("a", "a").paid();
+        long before = newestSnapshot(bank);
+        await().atMost(Duration.ofMinutes(3)).until(() -> newestSnapshot(bank) > before + 1);
+        bank.awaitPayments("a");
+        Watch watch = new Watch();
+
+        victims.forEach(victim -> bank.machine(victim).kill());
+        for (String name : MemberProcesses.VOTERS) {
+            if (!victims.contains(name)) {
+                bank.machine(name).awaitLine("REMOVED", "rolls back");
+                bank.machine(name).awaitEnd();
+            }
+        }
+        bank.startAll();
+
+        assertThat(bank.statement("a", "a").paid()).isGreaterThanOrEqualTo(saved);
+        watch.say(victims + " killed, and all are back");
+    }
+
+    private static long newestSnapshot(Bank bank) {
+        return Long.parseLong(bank.tell("a", "cluster-snapshot"));
+    }
+}

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -96,11 +97,14 @@ public final class ClusteredSystem implements AutoCloseable {
         ChunkStorage memory = new ChunkStorage(ChunkStorage.CHUNK_BYTES);
         Links links = links(settings, messages(types, guestTypes), incarnation, memory);
         ClusterMember member = new ClusterMember(settings, incarnation);
+        CompletableFuture<Void> rehearsal = // while this thread waits for the other machines
+                settings.failover() ? MoveRehearsal.begin() : CompletableFuture.completedFuture(null);
         boolean joined = false;
         try {
             ClusterDomain home =
                     member.join(
                             luggage(types, guestTypes, directories.find(settings.machine()), directory.isPresent()));
+            rehearsal.join();
             DomainHost host = new DomainHost(settings.machine(),
                     domain -> build(domain, member, directories, factory), member, links, drainTimeout);
             Engine system = home.owner().equals(settings.machine()) && home.isRunning()

@@ -424,20 +424,19 @@ public final class ActorSystemBuilder {
             }
             return new Engine(new Assembly(settings, execution, types, null));
         }
-        boolean interrupted = Thread.interrupted(); // an interrupt would close files used by this thread
         Persistence persistence = null;
         boolean built = false;
         try {
             persistence = Persistence.open(snapshots, journal, opening);
+            if (identity == null || !identity.isRehearsal()) {
+                persistence.warnIfEmpty();
+            }
             Engine engine = new Engine(new Assembly(settings, execution, types, persistence));
             built = true;
             return engine;
         } finally {
             if (!built && persistence != null) {
                 persistence.close();
-            }
-            if (interrupted) {
-                Thread.currentThread().interrupt();
             }
         }
     }

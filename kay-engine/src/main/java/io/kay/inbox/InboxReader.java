@@ -1,7 +1,9 @@
 package io.kay.inbox;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,54 @@ public final class InboxReader {
     /** The block has been read to its end. Owner only. */
     public void next() {
         current = null;
+    }
+
+    /**
+     * Takes the next block together with the small ones that wait behind it, as far as they fit into one block. Their
+     * messages count as handled. Only for an owner that never reads a part of a block.
+     *
+     * @return null if none waits
+     */
+    public @Nullable Block takeJoined(BlockPool pool) {
+        Block taken = current();
+        if (taken == null) {
+            return null;
+        }
+        next();
+        if (fitsAfter(taken.end(), pool)) {
+            taken = joined(taken, pool);
+        }
+        inbox.handled(taken.messages(), taken.end());
+        return taken;
+    }
+
+    private boolean fitsAfter(int bytes, BlockPool pool) {
+        Block next = current();
+        return next != null && next.end() <= Math.min(pool.smallBytes(), pool.blockBytes() - bytes);
+    }
+
+    /** A new block, as a snapshot may still read the others. */
+    private Block joined(Block head, BlockPool pool) {
+        List<Block> parts = new ArrayList<>(List.of(head));
+        int bytes = head.end();
+        while (fitsAfter(bytes, pool)) {
+            parts.add(Objects.requireNonNull(current));
+            bytes += parts.getLast().end();
+            next();
+        }
+        Block joined;
+        try {
+            joined = pool.acquireFitting(bytes);
+        } catch (OutOfMemoryError e) { // taking blocks frees memory, so it must not need any
+            readFirst(parts.subList(1, parts.size()));
+            return head;
+        }
+        for (Block part : parts) {
+            joined.copyFrom(part, 0, joined.end(), part.end());
+            joined.appendAll(joined.end() + part.end(), part.messages());
+            pool.release(part);
+        }
+        return joined;
     }
 
     /** Puts blocks before all unread messages, including the rest of the current block. Owner only. */

@@ -312,6 +312,7 @@ public final class Arrivals {
         if (Envelope.kind(block, offset) == Envelope.COLLECT) {
             services.questions().collectFor(asker, number, outbox, to, question);
         } else {
+            outbox.flush(); // the request takes another way, and must not overtake the messages before it
             PageRequest request = PageRequest.read(block, offset + Envelope.size(Envelope.PAGE));
             services.pages().answer(asker, number, to, question.afterPageRequest(), request);
         }
@@ -336,6 +337,8 @@ public final class Arrivals {
                 receiver.arrived(block, offset);
             }
         } else if (home == Envelope.ASKED_FROM_OUTSIDE) {
+            run.end(block);
+            outbox.flush(); // what the asker sends next must not overtake the messages before the answer
             complete(block, offset, question, number);
         } else if (home < registry.mailboxes().size()) { // else a former start of this domain asked
             Envelope.adopt(block, offset, question.tag(), number);

@@ -113,15 +113,11 @@ public final class DomainGate implements DomainEndpoint {
         registry.others().onReady(ready);
     }
 
+    /** Joins small blocks, as external threads publish each message by itself, and each frame has its cost. */
     @Override
     public @Nullable Block next(int to, Channel channel) {
         InboxReader reader = reader(to, channel);
-        Block block = reader == null ? null : reader.current();
-        if (reader != null && block != null) {
-            reader.next();
-            reader.inbox.handled(block.messages(), block.end());
-        }
-        return block;
+        return reader == null ? null : reader.takeJoined(blocks);
     }
 
     @Override

@@ -12,8 +12,16 @@ import java.util.Map;
  */
 public record DomainIdentity(int number, int incarnation, long start, Map<String, Integer> typeNumbers) {
 
+    /** An empty domain that meets no other. It runs only so that the JVM loads and links code. */
+    public static final DomainIdentity REHEARSAL = new DomainIdentity(8191, 0, 0, Map.of());
+
     /** Copies the map. */
     public DomainIdentity {
         typeNumbers = Map.copyOf(typeNumbers);
+    }
+
+    /** Whether this is {@link #REHEARSAL}. */
+    public boolean isRehearsal() {
+        return equals(REHEARSAL);
     }
 }

@@ -52,18 +52,21 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
             IngressJournal.Start start = newest == null ? IngressJournal.Start.FIRST : IngressJournal.Start.of(newest);
             IdFile ids = IdFile.open(directory);
             JournalContents journal = JournalContents.read(directory, start.file(), start.expected());
-            if (newest == null && journal.isEmpty()) {
-                LOG.warn(
-                        "The directory {} contains neither a snapshot nor a journal: the system starts empty. Unless"
-                                + " this is its first start, check kay.snapshot.directory and whether it is mounted",
-                        settings.directory().toAbsolutePath());
-            }
             opened = true;
             return new Persistence(settings, directory, newest, journalSettings, start, journal, ids);
         } finally {
             if (!opened) {
                 directory.close();
             }
+        }
+    }
+
+    /** Tells the operator if there is no state, as a volume that is not mounted looks like a first start. */
+    public void warnIfEmpty() {
+        if (newest == null && journal.isEmpty()) {
+            LOG.warn("The directory {} contains neither a snapshot nor a journal: the system starts empty. Unless"
+                    + " this is its first start, check kay.snapshot.directory and whether it is mounted",
+                    settings.directory().toAbsolutePath());
         }
     }
 

@@ -277,7 +277,8 @@ public final class SnapshotJob implements ChunkSink {
         writer.complete(manifest);
         atCut.forEach(action -> action.complete(number));
         Duration duration = Duration.ofNanos(System.nanoTime() - started);
-        writer.keep(keep);
+        // Another machine may wait for the domain. A later snapshot removes the one too many.
+        writer.keep(isLast && image().domain() != null && keep < Integer.MAX_VALUE ? keep + 1 : keep);
         return new Snapshot(name, time, manifest.instances(), messages, manifest.bytes(), writer.written(), pause,
                 duration);
     }

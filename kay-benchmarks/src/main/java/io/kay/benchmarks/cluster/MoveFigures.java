@@ -45,7 +45,7 @@ public final class MoveFigures {
     private static final long BURST_PAUSE_NANOS = 100_000;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int GOAL_MILLIS = 250;
-    /** Until the JIT has compiled what the load runs. No snapshot and no move is rehearsed. */
+    /** Until the JIT has compiled what the load runs. */
     private static final int WARM_UP_PAUSES = 15;
 
     private final Path directory;

@@ -54,7 +54,8 @@ final class SnapshotParticipant implements AtCut {
     }
 
     void start() {
-        var _ = cut.thenRunAsync(() -> report(Step.CUT, 0)); // all workers wait for the thread that cuts
+        // All workers wait for the thread that cuts, and the application may occupy the common pool.
+        var _ = cut.thenRunAsync(() -> report(Step.CUT, 0), Thread::startVirtualThread);
         var _ = saved.thenAcceptBoth(allCut, (snapshot, _) -> report(Step.SAVED, snapshot));
         CompletableFuture<?> taken = engine.snapshots()
                 .map(snapshots -> snapshots.take(this))

@@ -46,7 +46,7 @@ final class SnapshotRequests {
         waiters.add(waiter);
         follow(known);
         // The application's code must not run on the thread that applies entries.
-        return waiter.met().whenCompleteAsync((_, _) -> {});
+        return waiter.met().whenCompleteAsync((_, _) -> {}, Thread::startVirtualThread);
     }
 
     /** Call it for each new table. It returns at once. */

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.AfterEach;
@@ -240,5 +242,25 @@ class ClusteredSystemTest {
 
         assertThat(machines.getFirst().system().ask(meter, new Meter.Read()).join()).isZero();
         assertThat(machines.getFirst().cluster().snapshots().newest()).isEmpty();
+    }
+
+    @Test
+    void aSnapshotNeedsNoThreadOfTheCommonPool() {
+        startAll(Optional.of(directory.resolve("shared")));
+        int threads = ForkJoinPool.commonPool().getPoolSize() + ForkJoinPool.getCommonPoolParallelism();
+        Semaphore occupied = new Semaphore(0);
+        try {
+            for (int i = 0; i < threads; i++) {
+                ForkJoinPool.commonPool().execute(occupied::acquireUninterruptibly);
+            }
+            await().atMost(PATIENCE).until(occupied::hasQueuedThreads);
+
+            CompletableFuture<ClusterSnapshot> taken = machines.getFirst().cluster().snapshot();
+
+            await().atMost(PATIENCE).until(taken::isDone); // a thread that joins would help the pool
+            assertThat(taken).isCompleted();
+        } finally {
+            occupied.release(threads);
+        }
     }
 }

@@ -52,7 +52,8 @@ public interface Cluster {
     void move(int domain, String machine);
 
     /**
-     * Removes a machine without waiting until it counts as unreachable.
+     * Removes a machine without waiting until it counts as unreachable. With {@link Recovery#CLUSTER}, the whole cluster
+     * rolls back.
      *
      * @param machine its name
      * @throws ClusterException if no majority answers

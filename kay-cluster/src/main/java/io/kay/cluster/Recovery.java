@@ -9,7 +9,10 @@ public enum Recovery {
     /** Only its domains. The other machines keep running. */
     DOMAIN,
 
-    /** All domains, as with {@link Cluster#rollBack}. Before the first snapshot of the cluster it is {@link #DOMAIN}. */
+    /**
+     * All domains, as with {@link Cluster#rollBack}. Before the first snapshot of the cluster it is {@link #DOMAIN}.
+     * Do not combine it with a journal, as it undoes acknowledged messages.
+     */
     CLUSTER;
 
     /** The entry that removes a failed machine. One that was still joining has run no handler, so nothing is to be undone. */

@@ -26,6 +26,7 @@ import io.kay.benchmarks.ptp.PointToPointTable;
 import io.kay.benchmarks.savina.SavinaTable;
 import io.kay.benchmarks.scale.ScaleTable;
 import io.kay.benchmarks.scaling.ScalingTable;
+import io.kay.benchmarks.snapshot.DurableTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.spawn.SpawnTable;
 import io.kay.benchmarks.stores.StoreTable;
@@ -49,7 +50,7 @@ public final class Benchmarks {
                 SavinaTable.table(),
                 AskTable.table(), IdleTable.table(), ScalingTable.table(), LinkTable.table(), FarAskTable.table(),
                 BroadcastTable.linked(), BrowserTable.table(), BrowserTable.asks(), CompileTable.table(),
-                ScaleTable.table());
+                ScaleTable.table(), DurableTable.table());
     }
 
     /**

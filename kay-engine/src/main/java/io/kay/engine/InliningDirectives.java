@@ -35,14 +35,16 @@ final class InliningDirectives {
             "io/kay/world/TurnWorld.ask", "io/kay/reply/PendingReply.thenSend", "io/kay/reply/PendingReply.orElseSend",
             "io/kay/engine/Engine.send", "io/kay/ingress/Ingress.send", "io/kay/route/Outbox.send",
             "io/kay/route/Outbox.spawn",
-            "io/kay/route/Outbox.ask", "io/kay/route/Outbox.write");
+            "io/kay/route/Outbox.ask", "io/kay/route/Outbox.write", "io/kay/guard/UserCode.call");
 
     private static final String INLINED = Stream
             .concat(METHODS.stream(),
                     Stream.of(GENERATED + "Row.*", "*__Codec.write", "io/kay/route/MessageFinderMade*.find"))
             .map("\"+%s\""::formatted)
             .collect(Collectors.joining(", "));
-    private static final String DIRECTIVE = "[{match: [\"*.*\"], inline: [" + INLINED + "]}]";
+    /** The loops over single messages. Inlined into the engine, one uses up what the JIT allows before it reaches sending. */
+    static final String APART = "\"-" + GENERATED + "*.receive*\"";
+    private static final String DIRECTIVE = "[{match: [\"*.*\"], inline: [" + INLINED + ", " + APART + "]}]";
     /** Occurs once for each directive in the JVM's listing, which includes one of its own. */
     private static final String EACH_DIRECTIVE = "Directive:";
 

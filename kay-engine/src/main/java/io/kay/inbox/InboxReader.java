@@ -38,7 +38,7 @@ public final class InboxReader {
      * @return whether the block was taken
      */
     public boolean bypass(Block block) {
-        if (isReading() || !inbox.isEmpty()) {
+        if (!isEmpty()) {
             return false;
         }
         inbox.bypassed(block.messages(), block.end());
@@ -119,6 +119,11 @@ public final class InboxReader {
     /** Whether any block taken from the inbox is not yet read to its end. Owner only. */
     public boolean isReading() {
         return current != null || !first.isEmpty();
+    }
+
+    /** Whether there is nothing to read. Owner only. */
+    public boolean isEmpty() {
+        return !isReading() && inbox.isEmpty();
     }
 
     /** Shows unread messages in order until the visitor stops; all of them stay unread. Owner only. */

@@ -1,6 +1,6 @@
 package io.kay.route;
 
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -9,14 +9,17 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class Counters {
 
-    private final AtomicLong instances = new AtomicLong();
-    private final AtomicLong storeBytes = new AtomicLong();
-    private final AtomicLong publishedHandled = new AtomicLong();
-    private final AtomicLong publishedDead = new AtomicLong();
-    private final AtomicLong publishedPanics = new AtomicLong();
-    private final AtomicLong publishedRefused = new AtomicLong();
-    private final AtomicLong publishedTurns = new AtomicLong();
-    private final AtomicLong publishedTurnNanos = new AtomicLong();
+    private static final int INSTANCES = 0;
+    private static final int STORE_BYTES = 1;
+    private static final int HANDLED = 2;
+    private static final int DEAD = 3;
+    private static final int PANICS = 4;
+    private static final int REFUSED = 5;
+    private static final int TURNS = 6;
+    private static final int TURN_NANOS = 7;
+
+    /** One array, so that a turn writes few cache lines. */
+    private final AtomicLongArray published = new AtomicLongArray(TURN_NANOS + 1);
     private final LongAdder rejected = new LongAdder();
     private final LongAdder misdirected = new LongAdder();
 
@@ -42,14 +45,14 @@ public final class Counters {
      * @param storeBytesNow memory used by rows and slots, in bytes
      */
     public void publish(long instancesNow, long storeBytesNow) {
-        instances.setRelease(instancesNow);
-        storeBytes.setRelease(storeBytesNow);
-        publishedHandled.setRelease(handled);
-        publishedDead.setRelease(dead);
-        publishedPanics.setRelease(panics);
-        publishedRefused.setRelease(refused);
-        publishedTurnNanos.setRelease(turnNanos);
-        publishedTurns.setRelease(turns);
+        published.setRelease(INSTANCES, instancesNow);
+        published.setRelease(STORE_BYTES, storeBytesNow);
+        published.setRelease(HANDLED, handled);
+        published.setRelease(DEAD, dead);
+        published.setRelease(PANICS, panics);
+        published.setRelease(REFUSED, refused);
+        published.setRelease(TURN_NANOS, turnNanos);
+        published.setRelease(TURNS, turns);
     }
 
     /** An external message was not enqueued, because the inbox was full. Any thread. */
@@ -64,42 +67,42 @@ public final class Counters {
 
     /** {@return the number of instances alive} */
     public long instances() {
-        return instances.getAcquire();
+        return published.getAcquire(INSTANCES);
     }
 
     /** {@return the memory used by rows and slots, in bytes} */
     public long storeBytes() {
-        return storeBytes.getAcquire();
+        return published.getAcquire(STORE_BYTES);
     }
 
     /** {@return the number of messages handled; a broadcast counts once per instance} */
     public long handled() {
-        return publishedHandled.getAcquire();
+        return published.getAcquire(HANDLED);
     }
 
     /** {@return the number of messages to a dead or unknown instance, or to a type that does not understand them} */
     public long dead() {
-        return publishedDead.getAcquire() + misdirected.sum();
+        return published.getAcquire(DEAD) + misdirected.sum();
     }
 
     /** {@return the number of panics} */
     public long panics() {
-        return publishedPanics.getAcquire();
+        return published.getAcquire(PANICS);
     }
 
     /** {@return the number of births refused by their handlers} */
     public long refusedBirths() {
-        return publishedRefused.getAcquire();
+        return published.getAcquire(REFUSED);
     }
 
     /** {@return the number of turns run} */
     public long turns() {
-        return publishedTurns.getAcquire();
+        return published.getAcquire(TURNS);
     }
 
     /** {@return the time spent in turns, in nanoseconds} */
     public long turnNanos() {
-        return publishedTurnNanos.getAcquire();
+        return published.getAcquire(TURN_NANOS);
     }
 
     /** {@return the number of external messages that were rejected} */

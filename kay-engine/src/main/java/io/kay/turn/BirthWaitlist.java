@@ -117,6 +117,9 @@ public final class BirthWaitlist {
 
     /** A turn ends: unless earlier messages do, the collected ones now wait for the turns under way. */
     void endTurn() {
+        if (collected == null && inGrace == null) {
+            return;
+        }
         collected = unlessEmpty(collected);
         inGrace = unlessEmpty(inGrace);
         if (inGrace == null && collected != null) {

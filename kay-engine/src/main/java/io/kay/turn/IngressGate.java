@@ -43,11 +43,11 @@ public final class IngressGate {
     /**
      * A turn has handled messages.
      *
-     * @param awaited whether threads wait for its results. They send nothing meanwhile, so nothing would gather
+     * @param awaited its results for which threads wait. They send nothing meanwhile, so nothing would gather
      */
-    void handled(long messages, boolean awaited) {
+    void handled(long messages, Completions awaited) {
         if (messages > 0) { // a turn that only lets messages gather says nothing about their pace
-            crowded = messages > 1 && !awaited;
+            crowded = messages > 1 && awaited.isEmpty();
         }
     }
 

@@ -43,8 +43,28 @@ final class MessageBatch {
      * @return the number of messages decoded
      */
     int decode(Block block, int offset, int atMost) {
-        // Apart, so that the JIT inlines this test: births and questions then do not pay for the call.
-        return isMessage(Envelope.kind(block, offset)) ? decodeMessages(block, offset, Math.min(atMost, MAX)) : 0;
+        long head = Envelope.head(block, offset);
+        if (!isMessage(Envelope.kind(head))) {
+            return 0;
+        }
+        return offset + Envelope.length(head) == block.end() ? decodeLast(block, offset, head)
+                : decodeMessages(block, offset, Math.min(atMost, MAX));
+    }
+
+    /** Decodes the last message of a block, often its only one, without what it costs to enter the loops. */
+    private int decodeLast(Block block, int offset, long head) {
+        long recipient = Envelope.recipient(block, offset);
+        if (Id.slot(recipient) == Id.ALL_SLOTS) {
+            return 0;
+        }
+        set(0, offset, Envelope.size(Envelope.kind(head)), type.handler(Envelope.tag(head)), recipient);
+        int row = verify(block, 0);
+        if (row != InstanceStore.NONE) {
+            store.touch(row);
+        }
+        count = 1;
+        end = block.end();
+        return 1;
     }
 
     private static boolean isMessage(byte kind) {
@@ -75,21 +95,12 @@ final class MessageBatch {
             if (Id.slot(recipient) == Id.ALL_SLOTS) {
                 break;
             }
-            offsets[found] = at;
-            recipients[found] = recipient;
-            rows[found] = store.seek(recipient);
-            handlers[found] = handler;
-            payloads[found] = at + envelope;
-            found++;
+            set(found++, at, envelope, handler, recipient);
             at += length;
         }
         named.prefetch(block, offsets, found);
         for (int i = 0; i < found; i++) {
-            int row = store.verified(rows[i], recipients[i]);
-            if (row == InstanceStore.NONE) {
-                row = byKey(block, i);
-            }
-            rows[i] = row;
+            int row = verify(block, i);
             if (row != InstanceStore.NONE) {
                 if (store.isPending(row) && i + 1 < found) {
                     found = i + 1;
@@ -101,6 +112,25 @@ final class MessageBatch {
         count = found;
         end = at;
         return found;
+    }
+
+    /** Notes a message, with the row that its recipient has if it is alive. */
+    private void set(int message, int offset, int envelope, int handler, long recipient) {
+        offsets[message] = offset;
+        recipients[message] = recipient;
+        rows[message] = store.seek(recipient);
+        handlers[message] = handler;
+        payloads[message] = offset + envelope;
+    }
+
+    /** Checks the row of a message's recipient, and returns it. */
+    private int verify(Block block, int message) {
+        int row = store.verified(rows[message], recipients[message]);
+        if (row == InstanceStore.NONE) {
+            row = byKey(block, message);
+        }
+        rows[message] = row;
+        return row;
     }
 
     private int byKey(Block block, int message) {

@@ -49,8 +49,9 @@ final class MessageLoop {
     private int left;
     /** Offset of the message being handled. */
     private int current;
-    /** The inbox being read; null between two. */
-    private @Nullable InboxReader reading;
+    /** Whether an inbox is being read, and which. A reference would cost the barriers of the garbage collector. */
+    private boolean reading;
+    private boolean readingEssential;
     /** For the inbox's counts: {@link #left} and the read offset when reading of the block began. */
     private int leftBefore;
     private int start;
@@ -84,14 +85,15 @@ final class MessageLoop {
 
     /** Handles messages of an inbox, fewer if a task waits for the turn to end. */
     void handle(InboxReader from, int atMost) {
-        reading = from;
+        reading = true;
+        readingEssential = from.essential;
         left = atMost;
         readBlocks(from, atMost);
-        reading = null;
+        reading = false;
     }
 
     private void readBlocks(InboxReader from, int atMost) {
-        while (continues(from, atMost)) {
+        do {
             turn.runner().standIfWanted();
             Block block = from.current();
             if (block == null) {
@@ -121,7 +123,7 @@ final class MessageLoop {
             if (waits) {
                 return;
             }
-        }
+        } while (!from.isEmpty() && continues(from, atMost));
     }
 
     /** Tells the inbox what was handled of a block, and returns the block if it has been read to its end. */
@@ -138,12 +140,12 @@ final class MessageLoop {
      * the thread that takes over from the owner.
      */
     void cutShort(ExitDetector.Call call) {
-        InboxReader from = reading;
-        Block block = from == null || !from.isReading() ? null : from.current();
-        if (from == null || block == null) {
+        InboxReader from = turn.reader(readingEssential);
+        Block block = reading && from.isReading() ? from.current() : null;
+        if (block == null) {
             return;
         }
-        reading = null;
+        reading = false;
         switch (call) {
             case RECEIVE -> {
                 int failed = turn.dispatcher().reached();

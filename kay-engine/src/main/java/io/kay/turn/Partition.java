@@ -55,6 +55,8 @@ public final class Partition implements Asker {
     private final CallBudget budget = new CallBudget(FIRST_TURN_MESSAGES, Integer.MAX_VALUE / 2, TURN_NANOS);
     /** Whether the turn left memory to free. */
     private boolean untidy;
+    /** Whether a turn has waited for the JIT's preparation. */
+    private boolean prepared;
 
     Partition(Mailbox mailbox, PartitionServices services) {
         this.mailbox = mailbox;
@@ -120,17 +122,19 @@ public final class Partition implements Asker {
 
     /** The first part of a turn. Messages it sends stay in the runner's outbox. */
     public void handle(Runner runner) {
-        if (counters.handled > FEW_MESSAGES) {
+        if (!prepared && counters.handled > FEW_MESSAGES) {
             execution.prepare().join();
+            prepared = true;
         }
         long start = runner.now();
         long handledBefore = counters.handled;
         turn.enter(runner);
         passes.resumeInterrupted();
-        boolean copied = mailbox.tasks().runCopy();
-        runTasks();
+        boolean copied = !mailbox.tasks().isEmpty() && runTasks();
         waitlist.fence(); // before the essential inbox is read: see the class BirthWaitlist
-        loop.handle(turn.essential(), Integer.MAX_VALUE);
+        if (!turn.essential().isEmpty()) {
+            loop.handle(turn.essential(), Integer.MAX_VALUE);
+        }
         gate.fetch(runner); // also while user messages are pending: they are counted then
         if (!mailbox.isPaused()) {
             passes.resumeSuspended();
@@ -149,7 +153,7 @@ public final class Partition implements Asker {
         if (!copied) { // else the turn took longer than its messages
             budget.took(handled, nanos);
         }
-        gate.handled(handled, !runner.completions().isEmpty());
+        gate.handled(handled, runner.completions());
         if (handled == 0 && gate.isUnderWay()) {
             runner.waits();
         }
@@ -191,10 +195,13 @@ public final class Partition implements Asker {
         }
     }
 
-    private void runTasks() {
+    /** Runs one task that copies, and all others. Returns whether there was one that copies. */
+    private boolean runTasks() {
+        boolean copied = mailbox.tasks().runCopy();
         do {
             turn.runner().standIfWanted();
         } while (mailbox.tasks().runNext());
+        return copied;
     }
 
     /**

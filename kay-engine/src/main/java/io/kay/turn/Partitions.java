@@ -14,6 +14,8 @@ import io.kay.route.Registry;
 public final class Partitions {
 
     private final List<Partition> all;
+    /** The same, for the look-ups of each turn. */
+    private final Partition[] byLane;
     private final Registry registry;
     private final PartitionServices services;
 
@@ -26,6 +28,7 @@ public final class Partitions {
             made.add(new Partition(mailbox, services));
         }
         all = List.copyOf(made);
+        byLane = made.toArray(Partition[]::new);
     }
 
     public Registry registry() {
@@ -48,7 +51,7 @@ public final class Partitions {
     }
 
     public Partition of(Mailbox mailbox) {
-        return all.get(mailbox.lane());
+        return byLane[mailbox.lane()];
     }
 
     public List<Partition> of(List<Mailbox> mailboxes) {

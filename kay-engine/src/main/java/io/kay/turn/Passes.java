@@ -3,7 +3,6 @@ package io.kay.turn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,9 +27,9 @@ public final class Passes {
     /** By handler: limits the rows a broadcast handles before it checks whether the worker is wanted. */
     private final CallBudget[] budgets;
     /** To resume before the next user message: one after a panic, more after a restart. */
-    private final Deque<BroadcastPass> suspended = new ArrayDeque<>();
+    private final ArrayDeque<BroadcastPass> suspended = new ArrayDeque<>();
     /** Those that were under way when a snapshot was taken. They resume before anything else changes rows. */
-    private final Deque<BroadcastPass> interrupted = new ArrayDeque<>();
+    private final ArrayDeque<BroadcastPass> interrupted = new ArrayDeque<>();
     /** The current or last broadcast or collect. */
     private @Nullable BroadcastPass current;
     /** The broadcast that is at a safepoint for a cut. */
@@ -102,7 +101,7 @@ public final class Passes {
         resume(suspended);
     }
 
-    private static void resume(Deque<BroadcastPass> passes) {
+    private static void resume(ArrayDeque<BroadcastPass> passes) {
         for (int left = passes.size(); left > 0; left--) {
             passes.removeFirst().run();
         }

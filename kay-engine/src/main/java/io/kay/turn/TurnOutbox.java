@@ -93,6 +93,15 @@ public class TurnOutbox extends Outbox {
 
     /** Publishes everything a turn sent, as its worker is about to choose the next turn. */
     public void flush(NextTurn next) {
+        if (touchedCount == 1 && !spawns && handOver(touched[0], next)) { // the common case of a short turn
+            isTouched[touched[0]] = false;
+            touchedCount = 0;
+        } else {
+            flushEach(next);
+        }
+    }
+
+    private void flushEach(NextTurn next) {
         ending = next;
         try {
             beforePublishing();

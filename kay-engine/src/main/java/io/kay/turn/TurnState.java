@@ -61,9 +61,12 @@ public final class TurnState {
     }
 
     /** A turn begins. */
+    @SuppressWarnings("ReferenceEquality") // a worker equals only itself
     void enter(Runner worker) {
-        runner = worker;
-        dispatcher().runBy(worker.safepoint());
+        if (runner != worker) { // storing a reference costs the barriers of the garbage collector
+            runner = worker;
+            dispatcher().runBy(worker.safepoint());
+        }
         dispatcher().reached(0);
     }
 

@@ -15,7 +15,8 @@ class InliningDirectivesTest {
     @Test
     void theGuideNamesTheSameMethods() throws IOException {
         assertThat(Path.of("../docs/performance.md")).content()
-                .contains(InliningDirectives.METHODS.stream().map("\"+%s\""::formatted).toList());
+                .contains(InliningDirectives.METHODS.stream().map("\"+%s\""::formatted).toList())
+                .contains(InliningDirectives.APART);
     }
 
     @TestFactory

@@ -20,7 +20,7 @@ import io.kay.store.InstanceStore;
 
 class MessageBatchTest {
 
-    private static final int INSTANCES = 1000;
+    private static final int INSTANCES = 2000;
 
     private final List<ChunkPart> copied = new ArrayList<>();
     private final ChunkSink snapshot = new ChunkSink() {
@@ -59,7 +59,7 @@ class MessageBatchTest {
                 store.spawn(Id.bits(0, partition.type().number(), slot, 1));
             }
             int ofChunk = store.contiguous(0);
-            for (int row : new int[] {0, 1, ofChunk, 2 * ofChunk, 2, ofChunk + 1}) {
+            for (int row : new int[] {0, 1, ofChunk, 2 * ofChunk, 2, 3 * ofChunk, 4 * ofChunk}) {
                 system.send(new Id<Account>(store.id(row)), new Account.Refuse());
             }
             partition.fetchFromIngress();
@@ -72,8 +72,8 @@ class MessageBatchTest {
             for (int offset = block.readOffset(); offset < block.end(); offset = batch.end(batches.getLast() - 1)) {
                 batches.add(batch.decode(block, offset, MessageBatch.MAX));
             }
-            assertThat(batches).containsExactly(1, 2, 1, 2);
-            assertThat(copied).hasSize(3);
+            assertThat(batches).containsExactly(1, 2, 1, 2, 1);
+            assertThat(copied).as("also for the last message, which is decoded alone").hasSize(5);
         }
     }
 }

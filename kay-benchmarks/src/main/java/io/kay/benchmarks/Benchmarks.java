@@ -44,7 +44,8 @@ public final class Benchmarks {
 
     /** All tables. */
     public static List<Table> tables() {
-        return List.of(BroadcastTable.table(), PointToPointTable.table(), OutsideTable.table(), SpawnTable.table(),
+        return List.of(BroadcastTable.table(), BroadcastTable.columns(), PointToPointTable.table(),
+                OutsideTable.table(), SpawnTable.table(),
                 MemoryTable.table(), KeyTable.table(), KeyTable.sends(), StoreTable.table(), BacklogTable.table(),
                 AllocationTable.table(),
                 SavinaTable.table(),

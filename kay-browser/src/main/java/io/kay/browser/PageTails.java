@@ -72,7 +72,7 @@ final class PageTails extends Tails {
     /** An instance dies: frees its growing values and abandons its companions. */
     void remove(MemorySegment chunk, long row) {
         for (StateField field : layout().growing()) {
-            int ref = chunk.get(RowAccess.INT, row + field.offset());
+            int ref = ref(chunk, row, field.offset());
             if (ref != 0 && field.kind() != FieldKind.EXTERNAL) {
                 segments.set(ref - 1, NONE);
                 free.add(ref);

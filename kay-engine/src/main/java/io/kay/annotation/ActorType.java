@@ -30,4 +30,19 @@ public @interface ActorType {
      * with few instances is best kept in one.
      */
     int partitions() default 0;
+
+    /** {@return how the state of the instances lies in memory} Snapshots are converted when it changes. */
+    Layout layout() default Layout.ROWS;
+
+    /** How state lies in memory. Handlers are the same for both. */
+    enum Layout {
+
+        /** The state of each instance is in one piece. Best for messages to single instances. */
+        ROWS,
+        /**
+         * Each field is next to the same field of other instances. Best for broadcasts that use a few of many fields. Each
+         * partition takes memory for at least 1,024 instances. Not for types that live in pages of browsers.
+         */
+        COLUMNS
+    }
 }

@@ -9,7 +9,7 @@ import io.kay.state.RowAccess;
 import io.kay.state.StateField;
 
 /** A numeric field, read as a {@code double} without the code generated for its type. */
-record NumericField(String name, FieldKind kind, int offset) {
+record NumericField(String name, FieldKind kind, long distance) {
 
     /**
      * Finds a field by name.
@@ -25,7 +25,7 @@ record NumericField(String name, FieldKind kind, int offset) {
                     throw new IllegalArgumentException(
                             type.name() + "." + name + " is " + field.kind() + ", not a number; " + use(numeric));
                 }
-                return new NumericField(name, field.kind(), field.offset());
+                return new NumericField(name, field.kind(), type.layout().distance(field.offset()));
             }
         }
         throw new IllegalArgumentException(type.name() + " has no field " + name + "; " + use(numeric));
@@ -44,7 +44,7 @@ record NumericField(String name, FieldKind kind, int offset) {
 
     /** The value in a row; a {@code long} beyond 2^53 is rounded. */
     double read(MemorySegment chunk, long row) {
-        long at = row + offset;
+        long at = row + distance;
         return switch (kind) {
             case BYTE -> chunk.get(RowAccess.BYTE, at);
             case SHORT -> chunk.get(RowAccess.SHORT, at);

@@ -22,14 +22,14 @@ final class ProbedDispatcher extends Dispatcher {
     private final SimulationProbe probe;
     private final Dispatcher generated;
     private final List<MessageCodec<?>> handled;
-    private final int stride;
+    private final int step;
     private Id<?> self = Id.none();
 
     ProbedDispatcher(SimulationProbe probe, TurnState turn, Dispatcher generated) {
         this.probe = probe;
         this.generated = generated;
         this.handled = turn.type().definition().handled();
-        this.stride = turn.store().stride();
+        this.step = turn.store().layout().step();
     }
 
     @Override
@@ -102,7 +102,7 @@ final class ProbedDispatcher extends Dispatcher {
     @Override
     public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count, World world) {
         for (int i = 0; i < count; i++) {
-            long each = row + (long) i * stride;
+            long each = row + (long) i * step;
             at(chunk, each);
             int lives = handle(message, world, probed -> generated.broadcast(handler, message, chunk, each, 1, probed));
             if (lives == 0) {
@@ -116,7 +116,7 @@ final class ProbedDispatcher extends Dispatcher {
     public void collect(int handler, Object question, MemorySegment chunk, long row, int count, World world,
             Consumer<@Nullable Object> answers) {
         for (int i = 0; i < count; i++) {
-            long each = row + (long) i * stride;
+            long each = row + (long) i * step;
             at(chunk, each);
             handle(question, world, probed -> {
                 generated.collect(handler, question, chunk, each, 1, probed, answers);

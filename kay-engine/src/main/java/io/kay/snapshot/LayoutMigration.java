@@ -36,6 +36,9 @@ public final class LayoutMigration {
         this.type = type;
         this.old = old;
         this.now = now;
+        if (old.columnar() != now.columnar()) {
+            changes.add("now stored in " + (now.columnar() ? "columns" : "rows"));
+        }
         rows = new FieldMigration("", old.fields(), now.fields(), changes, problems);
         rows.pairs().forEach((field, before) -> {
             if (!field.element().isEmpty() && field.kind() == before.kind()) {

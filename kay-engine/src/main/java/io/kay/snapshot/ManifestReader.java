@@ -99,9 +99,13 @@ final class ManifestReader {
 
     private Manifest.Type type() {
         String[] words = take("type");
+        boolean columnar = isNext(ManifestWriter.COLUMNS);
+        if (columnar) {
+            take(ManifestWriter.COLUMNS);
+        }
         List<StateField> fields = fields("field");
         return new Manifest.Type(Integer.parseInt(words[1]), text(words[2]), Integer.parseInt(words[3]),
-                Integer.parseInt(words[4]), new StateLayout(fields, Integer.parseInt(words[5])));
+                Integer.parseInt(words[4]), new StateLayout(fields, Integer.parseInt(words[5]), columnar));
     }
 
     private List<StateField> fields(String what) {

@@ -29,6 +29,7 @@ import io.kay.store.TailImage;
  * messages 18
  * bytes 16625                              size of all other files
  * type 1 Account 2 256 48                  number, name, partitions, first slot never used, size of a row
+ * columns                                  if the rows of the type are stored by column
  * field balance LONG 16 8 0 -              name, kind, offset, size, size of an element, constants
  * element road ID 0 8 0 -                  as field, for a record in a list or map
  * trait 2 Payer                            number, name
@@ -52,6 +53,7 @@ final class ManifestWriter {
     static final String CHECKSUM = "crc32c ";
     /** Stands for an empty list or text. */
     static final String NONE = "-";
+    static final String COLUMNS = "columns";
 
     private final StringBuilder text = new StringBuilder();
 
@@ -68,7 +70,7 @@ final class ManifestWriter {
     /** A layout as the manifest shows it. Layouts that store the same fields in the same way are equal. */
     static String layout(StateLayout layout) {
         ManifestWriter writer = new ManifestWriter();
-        writer.fields("field", layout.fields());
+        writer.fields(layout);
         writer.line("stride", layout.stride());
         return writer.text.toString();
     }
@@ -86,7 +88,7 @@ final class ManifestWriter {
         for (Manifest.Type type : manifest.types()) {
             line("type", type.number(), word(type.name()), type.partitions(), type.freshSlot(),
                     type.layout().stride());
-            fields("field", type.layout().fields());
+            fields(type.layout());
         }
         manifest.traits().forEach(trait -> line("trait", trait.number(), word(trait.name())));
         manifest.retired().forEach(gone -> line("retired", gone.number(), word(gone.name())));
@@ -96,6 +98,13 @@ final class ManifestWriter {
         manifest.sections()
                 .forEach(section -> line("section", word(section.name()), section.offset(), section.length(),
                         Checksum.show(section.crc())));
+    }
+
+    private void fields(StateLayout layout) {
+        if (layout.columnar()) {
+            line(COLUMNS);
+        }
+        fields("field", layout.fields());
     }
 
     private void fields(String what, List<StateField> fields) {

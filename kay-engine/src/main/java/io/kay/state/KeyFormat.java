@@ -29,7 +29,8 @@ public final class KeyFormat {
     private final List<StateField> fields;
     /** The only field of a key without parts. */
     private final @Nullable StateField only;
-    private final int lastByte;
+    private final StateLayout layout;
+    private final long lastByte;
 
     /**
      * The format of one actor type.
@@ -44,7 +45,8 @@ public final class KeyFormat {
                 .filter(field -> field.name().equals(key) || field.name().startsWith(key + "."))
                 .toList();
         this.only = fields.size() == 1 ? fields.getFirst() : null;
-        this.lastByte = fields.getLast().offset() + fields.getLast().size() - 1;
+        this.layout = layout;
+        this.lastByte = layout.distance(fields.getLast().offset() + fields.getLast().size() - 1);
     }
 
     /**
@@ -138,8 +140,8 @@ public final class KeyFormat {
 
     // Rows
 
-    /** The offset in a row of the last byte of the key's fields. */
-    public int lastByte() {
+    /** The distance from the start of a row to the last byte of the key's fields. */
+    public long lastByte() {
         return lastByte;
     }
 
@@ -150,8 +152,10 @@ public final class KeyFormat {
             StateField field = fields.get(i);
             parts[i] = switch (field.kind()) {
                 case STRING -> tails.content(chunk, row, field);
-                case TEXT -> Tails.encode(RowAccess.getText(chunk, row + field.offset()));
-                default -> bytes(StateReader.value(field, chunk, row + field.offset()));
+                case TEXT -> Tails.encode(layout.columnar() ? Columns.getText(chunk, row, field.offset())
+                        : RowAccess.getText(chunk, row + field.offset()));
+                default -> bytes(StateReader.value(field, chunk, row + layout.distance(field.offset()),
+                        row + layout.distance(field.offset() + Long.BYTES)));
             };
         }
         return joined(parts);
@@ -164,11 +168,12 @@ public final class KeyFormat {
             return isContent(chunk, row, tails, field.offset(), bytes, at, length);
         }
         if (field != null && field.kind() == FieldKind.TEXT) {
-            return isText(chunk, row + field.offset(), bytes, at, length);
+            return isText(chunk, row, field.offset(), bytes, at, length);
         }
         if (field != null && field.kind() == FieldKind.LONG) {
             return length == Long.BYTES
-                    && chunk.get(RowAccess.LONG, row + field.offset()) == bytes.get(RowAccess.LONG, at);
+                    && chunk.get(RowAccess.LONG, row + layout.distance(field.offset()))
+                            == bytes.get(RowAccess.LONG, at);
         }
         byte[] key = read(chunk, row, tails);
         return MemorySegment.mismatch(MemorySegment.ofArray(key), 0, key.length, bytes, at, at + length) < 0;
@@ -176,17 +181,17 @@ public final class KeyFormat {
 
     private static boolean isContent(MemorySegment chunk, long row, Tails tails, int offset, MemorySegment bytes,
             long at, int length) {
-        if (Tails.size(chunk, row, offset) != length) {
+        if (tails.size(chunk, row, offset) != length) {
             return false;
         }
-        int ref = Tails.ref(chunk, row, offset);
+        int ref = tails.ref(chunk, row, offset);
         return length == 0 || MemorySegment.mismatch(tails.chunk(ref), tails.offset(ref), tails.offset(ref) + length,
                 bytes, at, at + length) < 0;
     }
 
-    /** Whether the text at an offset of a chunk equals one that is encoded as in a tail. */
-    private static boolean isText(MemorySegment chunk, long offset, MemorySegment bytes, long at, int length) {
-        int chars = chunk.get(RowAccess.INT, offset);
+    /** Whether the text at an offset of a row equals one that is encoded as in a tail. */
+    private boolean isText(MemorySegment chunk, long row, int offset, MemorySegment bytes, long at, int length) {
+        int chars = chunk.get(RowAccess.INT, row + layout.distance(offset));
         if (length == 0 || chars == 0) {
             return length == chars;
         }
@@ -199,7 +204,8 @@ public final class KeyFormat {
             int expected = charBytes == 1 ? bytes.get(RowAccess.BYTE, next) & 0xFF
                     : (bytes.get(RowAccess.BYTE, next) & 0xFF) << Byte.SIZE
                             | (bytes.get(RowAccess.BYTE, next + 1) & 0xFF);
-            if (chunk.get(RowAccess.CHAR, offset + Integer.BYTES + (long) i * Character.BYTES) != expected) {
+            if (chunk.get(RowAccess.CHAR, row + layout.distance(offset + Integer.BYTES + i * Character.BYTES))
+                    != expected) {
                 return false;
             }
         }
@@ -212,13 +218,21 @@ public final class KeyFormat {
     }
 
     private void write(StateField field, byte[] part, MemorySegment chunk, long row, Tails tails) {
-        long at = row + field.offset();
+        long at = row + layout.distance(field.offset());
         switch (field.kind()) {
             case STRING -> tails.content(chunk, row, field, part);
-            case TEXT -> RowAccess.setText(chunk, at, Tails.decode(part), Integer.MAX_VALUE, field.name());
+            case TEXT -> writeText(field, Tails.decode(part), chunk, row);
             case ENUM -> chunk.set(RowAccess.SHORT, at, (short) field.constants().indexOf(Tails.decode(part)));
             case INT -> chunk.set(RowAccess.INT, at, (int) MemorySegment.ofArray(part).get(RowAccess.LONG, 0));
-            default -> MemorySegment.copy(part, 0, chunk, RowAccess.BYTE, at, part.length); // a long or a UUID
+            default -> layout.write(part, 0, chunk, row, field); // a long or a UUID
+        }
+    }
+
+    private void writeText(StateField field, String text, MemorySegment chunk, long row) {
+        if (layout.columnar()) {
+            Columns.setText(chunk, row, field.offset(), text, Integer.MAX_VALUE, field.name());
+        } else {
+            RowAccess.setText(chunk, row + field.offset(), text, Integer.MAX_VALUE, field.name());
         }
     }
 

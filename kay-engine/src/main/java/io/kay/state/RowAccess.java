@@ -40,14 +40,18 @@ public final class RowAccess {
      * @throws IllegalArgumentException if the text is longer than declared
      */
     public static void setText(MemorySegment chunk, long offset, String value, int maxLength, String field) {
+        requireFit(value, maxLength, field);
         int length = value.length();
-        if (length > maxLength) {
-            throw new IllegalArgumentException(field + ": a text of " + length + " chars, but @MaxLength declares "
-                    + maxLength + "; raise it or shorten the text");
-        }
         chunk.set(INT, offset, length);
         for (int i = 0; i < length; i++) {
             chunk.set(CHAR, offset + Integer.BYTES + 2L * i, value.charAt(i));
+        }
+    }
+
+    static void requireFit(String value, int maxLength, String field) {
+        if (value.length() > maxLength) {
+            throw new IllegalArgumentException(field + ": a text of " + value.length()
+                    + " chars, but @MaxLength declares " + maxLength + "; raise it or shorten the text");
         }
     }
 

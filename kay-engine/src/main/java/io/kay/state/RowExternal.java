@@ -28,7 +28,7 @@ public final class RowExternal<T> implements External<T> {
         if (tails.call() != call || call == 0 || thread != Thread.currentThread()) {
             throw tails.stale(offset);
         }
-        return chunk.get(RowAccess.INT, row + offset);
+        return tails.ref(chunk, row, offset);
     }
 
     @Override

@@ -26,8 +26,7 @@ public final class RowImage {
 
     /** The current state. */
     public static RowImage of(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
-        byte[] bytes = new byte[layout.stride()];
-        MemorySegment.copy(chunk, RowAccess.BYTE, row, bytes, 0, bytes.length);
+        byte[] bytes = layout.copy(chunk, row);
         Map<StateField, byte[]> contents = new HashMap<>();
         for (StateField field : layout.growing()) {
             if (field.kind().hasTail()) {
@@ -80,7 +79,7 @@ public final class RowImage {
             if (field.kind().hasTail()) {
                 tails.content(chunk, at, field, Objects.requireNonNull(contents.get(field)));
             } else if (field.kind() != FieldKind.EXTERNAL) {
-                MemorySegment.copy(row, field.offset(), chunk, RowAccess.BYTE, at + field.offset(), field.size());
+                layout.write(row, field.offset(), chunk, at, field);
             }
         }
     }

@@ -32,7 +32,7 @@ abstract class RowValue {
 
     public final int size() {
         check();
-        return Tails.size(chunk, row, offset);
+        return tails.size(chunk, row, offset);
     }
 
     public final void clear() {
@@ -45,13 +45,13 @@ abstract class RowValue {
     abstract int elementBytes();
 
     final MemorySegment tail() {
-        return tails.chunk(Tails.ref(chunk, row, offset));
+        return tails.chunk(tails.ref(chunk, row, offset));
     }
 
     /** The location of an element in {@link #tail()}. */
     final long at(int index) {
         Objects.checkIndex(index, size());
-        return tails.offset(Tails.ref(chunk, row, offset)) + (long) index * elementBytes();
+        return tails.offset(tails.ref(chunk, row, offset)) + (long) index * elementBytes();
     }
 
     /** The location of an element that is about to be overwritten. */

@@ -36,8 +36,7 @@ public final class RowView {
 
     /** The current state. */
     public static RowView of(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
-        byte[] bytes = new byte[layout.stride()];
-        MemorySegment.copy(chunk, RowAccess.BYTE, row, bytes, 0, bytes.length);
+        byte[] bytes = layout.copy(chunk, row);
         Map<StateField, Beginning> contents = new HashMap<>();
         Set<String> written = new HashSet<>();
         for (StateField field : layout.growing()) {
@@ -48,8 +47,8 @@ public final class RowView {
                 }
             } else {
                 MemorySegment.ofArray(bytes)
-                        .set(RowAccess.INT, field.offset(), tails.isPresent(chunk.get(RowAccess.INT,
-                                row + field.offset())) ? 1 : 0);
+                        .set(RowAccess.INT, field.offset(),
+                                tails.isPresent(tails.ref(chunk, row, field.offset())) ? 1 : 0);
             }
         }
         return new RowView(layout, bytes, contents, written);

@@ -119,7 +119,7 @@ public final class StateBefore {
                         tails.rewind(chunk, at, field, undo);
                     }
                 } else if (field.kind() != FieldKind.EXTERNAL) {
-                    MemorySegment.copy(row, field.offset(), chunk, RowAccess.BYTE, at + field.offset(), field.size());
+                    layout.write(row, field.offset(), chunk, at, field);
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.kay.state;
 
+import java.lang.foreign.MemorySegment;
 import java.util.Comparator;
 import java.util.List;
 
@@ -7,9 +8,10 @@ import java.util.List;
  * The layout of an actor type's rows: the id in the first eight bytes, then the fields without overlap.
  *
  * @param fields in the order of declaration
- * @param stride bytes from one row to the next, a multiple of eight
+ * @param stride bytes of a row, a multiple of eight
+ * @param columnar whether chunks hold the rows as {@link Columns}. A copy of a row is in one piece in any case
  */
-public record StateLayout(List<StateField> fields, int stride) {
+public record StateLayout(List<StateField> fields, int stride, boolean columnar) {
 
     /** Offset of the instance's id in its row. */
     public static final int ID_OFFSET = 0;
@@ -25,9 +27,53 @@ public record StateLayout(List<StateField> fields, int stride) {
                         + " overlaps what ends at " + end);
             }
             end = field.offset() + field.size();
+            if (columnar && isTorn(field)) {
+                throw new IllegalArgumentException("Field " + field.name() + " at " + field.offset()
+                        + " has a number in two columns");
+            }
         }
         if (stride % Long.BYTES != 0 || stride < end) {
             throw new IllegalArgumentException("Stride " + stride + " does not fit fields that end at " + end);
+        }
+    }
+
+    /** Rows that are stored in one piece each. */
+    public StateLayout(List<StateField> fields, int stride) {
+        this(fields, stride, false);
+    }
+
+    private static boolean isTorn(StateField field) {
+        int first = field.kind() == FieldKind.TEXT ? Integer.BYTES : Math.min(field.size(), Long.BYTES);
+        return field.offset() % first != 0;
+    }
+
+    /** Bytes in a chunk from the start of a row to that of the next one in its group. */
+    public int step() {
+        return columnar ? Long.BYTES : stride;
+    }
+
+    /** Bytes in a chunk from the start of a row to its byte at an offset. */
+    public long distance(int offset) {
+        return columnar ? Columns.distance(offset) : offset;
+    }
+
+    /** A copy of a row in a chunk. */
+    public byte[] copy(MemorySegment chunk, long row) {
+        byte[] bytes = new byte[stride];
+        if (columnar) {
+            Columns.read(chunk, row, 0, bytes, 0, stride);
+        } else {
+            MemorySegment.copy(chunk, RowAccess.BYTE, row, bytes, 0, stride);
+        }
+        return bytes;
+    }
+
+    /** Writes a field of a row in a chunk, from the bytes at an index of an array. */
+    void write(byte[] source, int at, MemorySegment chunk, long row, StateField field) {
+        if (columnar) {
+            Columns.write(source, at, chunk, row, field.offset(), field.size());
+        } else {
+            MemorySegment.copy(source, at, chunk, RowAccess.BYTE, row + field.offset(), field.size());
         }
     }
 

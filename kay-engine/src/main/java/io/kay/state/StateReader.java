@@ -29,10 +29,11 @@ public final class StateReader {
     /** All fields by name, records as nested maps. */
     public static SequencedMap<String, Object> read(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
         SequencedMap<String, Object> state =
-                read(layout.fields(), chunk, row, field -> tails.content(chunk, row, field));
+                read(layout.fields(), MemorySegment.ofArray(layout.copy(chunk, row)), 0,
+                        field -> tails.content(chunk, row, field));
         for (StateField field : layout.growing()) {
             if (field.kind() == FieldKind.EXTERNAL) {
-                state.put(field.name(), tails.isPresent(chunk.get(RowAccess.INT, row + field.offset())));
+                state.put(field.name(), tails.isPresent(tails.ref(chunk, row, field.offset())));
             }
         }
         return state;
@@ -42,10 +43,11 @@ public final class StateReader {
     public static SequencedMap<String, Object> excerpt(StateLayout layout, MemorySegment chunk, long row,
             Tails tails) {
         SequencedMap<String, Object> state =
-                excerpt(layout.fields(), chunk, row, field -> tails.beginning(chunk, row, field));
+                excerpt(layout.fields(), MemorySegment.ofArray(layout.copy(chunk, row)), 0,
+                        field -> tails.beginning(chunk, row, field));
         for (StateField field : layout.growing()) {
             if (field.kind() == FieldKind.EXTERNAL) {
-                state.put(field.name(), tails.isPresent(chunk.get(RowAccess.INT, row + field.offset())));
+                state.put(field.name(), tails.isPresent(tails.ref(chunk, row, field.offset())));
             }
         }
         return state;
@@ -111,7 +113,7 @@ public final class StateReader {
             target.put(path[path.length - 1], switch (field.kind()) {
                 case TEXT -> text.apply(RowAccess.getText(chunk, row + field.offset()));
                 case FieldKind kind when kind.hasTail() -> growing.apply(field);
-                default -> value(field, chunk, row + field.offset());
+                default -> value(field, chunk, row + field.offset(), row + field.offset() + Long.BYTES);
             });
         }
         return state;
@@ -122,8 +124,12 @@ public final class StateReader {
         return (SequencedMap<String, Object>) map.computeIfAbsent(name, _ -> new LinkedHashMap<String, Object>());
     }
 
-    /** The value of a field that neither is a text nor grows, at an offset of the chunk. */
-    static Object value(StateField field, MemorySegment chunk, long offset) {
+    /**
+     * The value of a field that neither is a text nor grows, at an offset of the chunk.
+     *
+     * @param rest where its bytes after the first eight are
+     */
+    static Object value(StateField field, MemorySegment chunk, long offset, long rest) {
         return switch (field.kind()) {
             case BOOLEAN -> RowAccess.getBoolean(chunk, offset);
             case BYTE -> chunk.get(RowAccess.BYTE, offset);
@@ -136,12 +142,12 @@ public final class StateReader {
             case ENUM -> field.constants().get(Short.toUnsignedInt(chunk.get(RowAccess.SHORT, offset)));
             case ID -> new Id<>(chunk.get(RowAccess.LONG, offset));
             case INSTANT -> Instant.ofEpochSecond(chunk.get(RowAccess.LONG, offset),
-                    chunk.get(RowAccess.INT, offset + Long.BYTES));
+                    chunk.get(RowAccess.INT, rest));
             case DURATION -> Duration.ofSeconds(chunk.get(RowAccess.LONG, offset),
-                    chunk.get(RowAccess.INT, offset + Long.BYTES));
+                    chunk.get(RowAccess.INT, rest));
             case LOCAL_DATE -> LocalDate.ofEpochDay(chunk.get(RowAccess.LONG, offset));
             case UUID -> new UUID(chunk.get(RowAccess.LONG, offset),
-                    chunk.get(RowAccess.LONG, offset + Long.BYTES));
+                    chunk.get(RowAccess.LONG, rest));
             case EXTERNAL -> chunk.get(RowAccess.INT, offset) != 0;
             default -> throw new IllegalArgumentException(field.name() + " is not in the row");
         };

@@ -104,12 +104,19 @@ public abstract class Tails {
 
     // Values as bytes
 
-    static int ref(MemorySegment chunk, long row, int offset) {
-        return chunk.get(RowAccess.INT, row + offset);
+    /** The reference to the tail of a field, or the handle of its companion. */
+    protected final int ref(MemorySegment chunk, long row, int offset) {
+        return chunk.get(RowAccess.INT, row + layout.distance(offset));
     }
 
-    static int size(MemorySegment chunk, long row, int offset) {
-        return chunk.get(RowAccess.INT, row + offset + Integer.BYTES);
+    /** Sets what {@link #ref(MemorySegment, long, int)} returns. */
+    protected final void ref(MemorySegment chunk, long row, int offset, int ref) {
+        chunk.set(RowAccess.INT, row + layout.distance(offset), ref);
+    }
+
+    /** The number of elements of a field. */
+    protected final int size(MemorySegment chunk, long row, int offset) {
+        return chunk.get(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES);
     }
 
     /**
@@ -132,7 +139,7 @@ public abstract class Tails {
         }
         if (needed > capacity(ref)) {
             ref = grow(chunk, row, offset, ref, used, (int) needed);
-            chunk.set(RowAccess.INT, row + offset, ref);
+            ref(chunk, row, offset, ref);
         }
         if (needed == 0 && ref == 0) {
             return 0;
@@ -145,7 +152,7 @@ public abstract class Tails {
             MemorySegment.copy(tail, content + from + (long) removed * elementBytes, tail,
                     content + from + (long) inserted * elementBytes, rest);
         }
-        chunk.set(RowAccess.INT, row + offset + Integer.BYTES, size - removed + inserted);
+        chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES, size - removed + inserted);
         if (removed > inserted && needed < capacity(ref) / 4) {
             shrinkLater(chunk, row, offset, ref);
         }
@@ -224,9 +231,7 @@ public abstract class Tails {
 
     /** Keeps the current state of an instance. */
     public final StateBefore keep(MemorySegment chunk, long row) {
-        byte[] bytes = new byte[layout.stride()];
-        MemorySegment.copy(chunk, RowAccess.BYTE, row, bytes, 0, bytes.length);
-        return keep(new StateBefore(layout, StateReader.id(chunk, row), bytes, new HashMap<>()));
+        return keep(new StateBefore(layout, StateReader.id(chunk, row), layout.copy(chunk, row), new HashMap<>()));
     }
 
     private StateBefore keep(StateBefore state) {
@@ -256,7 +261,7 @@ public abstract class Tails {
         }
         if (undo.used() > capacity(ref)) {
             ref = grow(chunk, row, offset, ref, undo.savedFrom(), undo.used());
-            chunk.set(RowAccess.INT, row + offset, ref);
+            ref(chunk, row, offset, ref);
         }
         if (ref == 0) {
             return;
@@ -264,7 +269,7 @@ public abstract class Tails {
         touch(ref);
         undo.copySaved(chunk(ref), offset(ref) + undo.savedFrom(), undo.savedFrom(), undo.savedBytes());
         undo.applyLog(chunk(ref), offset(ref), undo.used());
-        chunk.set(RowAccess.INT, row + offset + Integer.BYTES, undo.used() / field.elementBytes());
+        chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES, undo.used() / field.elementBytes());
         if (undo.used() < capacity(ref) / 4) {
             shrinkLater(chunk, row, offset, ref);
         }
@@ -402,15 +407,15 @@ public abstract class Tails {
         int field = offset / Integer.BYTES;
         if (companionCalls[field] != calls) {
             companionCalls[field] = calls;
-            companionsWere[field] = chunk.get(RowAccess.INT, row + offset);
+            companionsWere[field] = ref(chunk, row, offset);
         }
-        chunk.set(RowAccess.INT, row + offset, handle);
+        ref(chunk, row, offset, handle);
     }
 
     /** The handle of a companion before the last handler call, which was on this row. */
     final int companionBefore(MemorySegment chunk, long row, int offset) {
         int field = offset / Integer.BYTES;
-        return companionCalls[field] == calls ? companionsWere[field] : chunk.get(RowAccess.INT, row + offset);
+        return companionCalls[field] == calls ? companionsWere[field] : ref(chunk, row, offset);
     }
 
     /** Whether a handle in a row refers to a companion; after a restart, none does. */
@@ -450,7 +455,7 @@ public abstract class Tails {
     protected final void abandonExternals(MemorySegment chunk, long row) {
         for (StateField field : layout.growing()) {
             if (field.kind() == FieldKind.EXTERNAL) {
-                externals().remove(chunk.get(RowAccess.INT, row + field.offset()));
+                externals().remove(ref(chunk, row, field.offset()));
             }
         }
     }

@@ -31,6 +31,8 @@ final class Chunks {
 
     private final ChunkStorage storage;
     private final int elementBytes;
+    /** Number of elements whose bytes are mixed, a power of two. They are allocated and saved together. */
+    private final int group;
     /** An element number shifted right by this is its chunk number. */
     private int shift;
     private long fullBytes;
@@ -46,9 +48,15 @@ final class Chunks {
     private long bytes;
 
     Chunks(ChunkStorage storage, int elementBytes) {
+        this(storage, elementBytes, 1);
+    }
+
+    Chunks(ChunkStorage storage, int elementBytes, int group) {
         this.storage = storage;
+        this.group = group;
         this.elementBytes = elementBytes;
-        this.shift = Long.numberOfTrailingZeros(Long.highestOneBit(Math.max(1, storage.chunkBytes() / elementBytes)));
+        this.shift =
+                Long.numberOfTrailingZeros(Long.highestOneBit(Math.max(group, storage.chunkBytes() / elementBytes)));
         this.fullBytes = (long) elementBytes << shift;
     }
 
@@ -98,8 +106,9 @@ final class Chunks {
         sink = snapshot;
         nextPending = 0;
         List<ChunkPart> image = new ArrayList<>();
+        long saved = Math.ceilDiv(count, group) * group;
         for (int i = 0; i < chunks.length; i++) {
-            long used = Math.min(count - ((long) i << shift), 1L << shift) * elementBytes;
+            long used = Math.min(saved - ((long) i << shift), 1L << shift) * elementBytes;
             ChunkPart before = parts[i];
             if (used <= 0) {
                 guards[i] = OPEN;
@@ -188,7 +197,8 @@ final class Chunks {
             if (chunks.length == 1 && chunks[0].byteSize() < fullBytes) {
                 growFirst();
             } else {
-                add(chunks.length == 0 ? Math.min(fullBytes, Math.max(FIRST_BYTES, elementBytes)) : fullBytes);
+                long first = Math.max(FIRST_BYTES, (long) group * elementBytes);
+                add(chunks.length == 0 ? Math.min(fullBytes, first) : fullBytes);
             }
         }
     }

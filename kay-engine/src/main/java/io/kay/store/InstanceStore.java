@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.guard.UserCode;
+import io.kay.state.Columns;
 import io.kay.state.KeyFormat;
 import io.kay.state.RowAccess;
 import io.kay.state.RowImage;
@@ -29,7 +30,7 @@ public final class InstanceStore implements Rows {
     public static final int NONE = -1;
 
     private final StateLayout layout;
-    private final int stride;
+    private final boolean columnar;
     private final int partitionBits;
     private final Chunks rows;
     private final SlotMap slots;
@@ -61,9 +62,9 @@ public final class InstanceStore implements Rows {
     public InstanceStore(ChunkStorage storage, StateLayout layout, int partitionBits, SlotReservations reservations,
             @Nullable KeyFormat keyFormat) {
         this.layout = layout;
-        this.stride = layout.stride();
+        this.columnar = layout.columnar();
         this.partitionBits = partitionBits;
-        this.rows = new Chunks(storage, stride);
+        this.rows = new Chunks(storage, layout.stride(), columnar ? Columns.ROWS : 1);
         this.slots = new SlotMap(storage);
         this.reservations = reservations;
         this.tails = new TailStore(storage, layout, this);
@@ -135,17 +136,16 @@ public final class InstanceStore implements Rows {
 
     @Override
     public long offset(int row) {
+        if (columnar) {
+            int inGroup = row & (Columns.ROWS - 1);
+            return rows.offset(row - inGroup) + (long) inGroup * Long.BYTES;
+        }
         return rows.offset(row);
     }
 
-    /** Number of consecutive rows in memory that start with this one, including it. */
+    /** Number of rows that follow each other by {@link StateLayout#step}, starting with this one. */
     public int contiguous(int row) {
-        return Math.min(rows.restOfChunk(row), count - row);
-    }
-
-    /** Bytes from one row to the next. */
-    public int stride() {
-        return stride;
+        return Math.min(columnar ? Columns.ROWS - (row & (Columns.ROWS - 1)) : rows.restOfChunk(row), count - row);
     }
 
     /** Announces a write to a row. The handler may then also write to the rows after it in the same chunk. */
@@ -160,7 +160,7 @@ public final class InstanceStore implements Rows {
 
     /** The id of the instance in a row. */
     public long id(int row) {
-        return StateReader.id(rows.chunk(row), rows.offset(row));
+        return StateReader.id(rows.chunk(row), offset(row));
     }
 
     /** The row of an instance, or {@link #NONE} if it is not alive. */
@@ -218,7 +218,7 @@ public final class InstanceStore implements Rows {
         rows.ensure(row + 1);
         rows.touch(row);
         MemorySegment chunk = rows.chunk(row);
-        long offset = rows.offset(row);
+        long offset = offset(row);
         clear(chunk, offset);
         chunk.set(RowAccess.LONG, offset + StateLayout.ID_OFFSET, id);
         slots.set(localSlot(id), row + 1);
@@ -233,12 +233,12 @@ public final class InstanceStore implements Rows {
             keys.remove(row);
         }
         if (grows) {
-            tails.remove(rows.chunk(row), rows.offset(row));
+            tails.remove(rows.chunk(row), offset(row));
         }
         int last = count - 1;
         if (row != last) {
             rows.touch(row);
-            MemorySegment.copy(rows.chunk(last), rows.offset(last), rows.chunk(row), rows.offset(row), stride);
+            copy(rows.chunk(last), offset(last), rows.chunk(row), offset(row));
             slots.set(localSlot(id(row)), row + 1);
         }
         slots.set(localSlot(id), -Id.version(id));
@@ -320,7 +320,7 @@ public final class InstanceStore implements Rows {
         for (int row = 0; row < before.count; row++) {
             rows.ensure(row + 1);
             MemorySegment chunk = rows.chunk(row);
-            long offset = rows.offset(row);
+            long offset = offset(row);
             clear(chunk, offset);
             long id = before.id(row);
             chunk.set(RowAccess.LONG, offset + StateLayout.ID_OFFSET, id);
@@ -334,8 +334,19 @@ public final class InstanceStore implements Rows {
     }
 
     private void clear(MemorySegment chunk, long row) {
-        for (int at = StateLayout.FIRST_FIELD; at < stride; at += Long.BYTES) {
-            chunk.set(RowAccess.LONG, row + at, 0);
+        for (int at = StateLayout.FIRST_FIELD; at < layout.stride(); at += Long.BYTES) {
+            chunk.set(RowAccess.LONG, row + layout.distance(at), 0);
+        }
+    }
+
+    private void copy(MemorySegment source, long from, MemorySegment target, long to) {
+        if (columnar) {
+            for (int at = 0; at < layout.stride(); at += Long.BYTES) {
+                long distance = layout.distance(at);
+                target.set(RowAccess.LONG, to + distance, source.get(RowAccess.LONG, from + distance));
+            }
+        } else {
+            MemorySegment.copy(source, from, target, to, layout.stride());
         }
     }
 

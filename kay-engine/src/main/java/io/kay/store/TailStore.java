@@ -10,7 +10,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.state.FieldKind;
-import io.kay.state.RowAccess;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.state.Tails;
@@ -161,20 +160,20 @@ final class TailStore extends Tails {
     }
 
     private void shrink(MemorySegment chunk, long row, int field) {
-        int ref = chunk.get(RowAccess.INT, row + field);
+        int ref = ref(chunk, row, field);
         if (ref == 0) {
             return;
         }
         SizeClass of = sizeClass(ref);
-        int used = chunk.get(RowAccess.INT, row + field + Integer.BYTES) * layout().at(field).elementBytes();
+        int used = size(chunk, row, field) * layout().at(field).elementBytes();
         of.field(index(ref), field);
         if (used == 0) {
             free(ref);
-            chunk.set(RowAccess.INT, row + field, 0);
+            ref(chunk, row, field, 0);
         } else if (used < capacity(ref) / 4) {
             int slot = of.slot(index(ref));
             try {
-                chunk.set(RowAccess.INT, row + field, move(ref, slot, field, used, classFor(used + used / 2)));
+                ref(chunk, row, field, move(ref, slot, field, used, classFor(used + used / 2)));
             } catch (OutOfMemoryError e) { // nothing is lost: the tail merely keeps its size
                 LOG.debug("A tail stays where it is, as there is no memory for a smaller one", e);
             }
@@ -206,15 +205,14 @@ final class TailStore extends Tails {
     private void moved(SizeClass of, int number, int index) {
         int row = instances.rowOfSlot(of.slot(index));
         instances.touch(row);
-        instances.chunk(row)
-                .set(RowAccess.INT, instances.offset(row) + (of.field(index) & ~SHRINK_MARK),
-                        (number << INDEX_BITS) | index);
+        ref(instances.chunk(row), instances.offset(row), of.field(index) & ~SHRINK_MARK,
+                (number << INDEX_BITS) | index);
     }
 
     /** An instance dies: frees its tails and abandons its companions. */
     void remove(MemorySegment chunk, long row) {
         for (StateField field : layout().growing()) {
-            int ref = chunk.get(RowAccess.INT, row + field.offset());
+            int ref = ref(chunk, row, field.offset());
             if (ref != 0 && field.kind() != FieldKind.EXTERNAL) {
                 free(ref);
             }

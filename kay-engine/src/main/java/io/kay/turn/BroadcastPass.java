@@ -127,7 +127,7 @@ public final class BroadcastPass {
             turn.undo(store.find(remaining[next]));
             suspend(Arrays.copyOfRange(remaining, next + 1, remaining.length));
         } else if (next < store.count()) {
-            int row = next + (int) ((turn.dispatcher().row() - store.offset(next)) / store.stride());
+            int row = next + (int) ((turn.dispatcher().row() - store.offset(next)) / store.layout().step());
             turn.undo(row);
             suspend(idsFrom(store, row + 1));
         }
@@ -210,7 +210,7 @@ public final class BroadcastPass {
             } catch (Throwable thrown) { // any of them: JVM errors are panics too
                 clock = 0;
                 int failed = count == 1 ? row
-                        : row + (int) ((turn.dispatcher().row() - store.offset(row)) / store.stride());
+                        : row + (int) ((turn.dispatcher().row() - store.offset(row)) / store.layout().step());
                 turn.counters().handled += failed - row;
                 if (failed(thrown, store.id(failed), () -> idsFrom(store, failed + 1))) {
                     return false;

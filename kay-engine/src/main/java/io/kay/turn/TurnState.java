@@ -16,7 +16,6 @@ import io.kay.panic.PanicEvidence;
 import io.kay.route.Counters;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
-import io.kay.state.RowAccess;
 import io.kay.state.RowView;
 import io.kay.state.StateBefore;
 import io.kay.state.StateReader;
@@ -157,8 +156,7 @@ public final class TurnState {
 
     /** The bytes of a row before the current or last handler call, which must be on this row. */
     private byte[] rowBefore(int changed) {
-        byte[] was = new byte[store.stride()];
-        MemorySegment.copy(store.chunk(changed), RowAccess.BYTE, store.offset(changed), was, 0, was.length);
+        byte[] was = store.layout().copy(store.chunk(changed), store.offset(changed));
         dispatcher().before(MemorySegment.ofArray(was));
         return was;
     }

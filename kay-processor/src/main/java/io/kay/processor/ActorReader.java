@@ -17,6 +17,8 @@ import javax.lang.model.util.ElementFilter;
 final class ActorReader {
 
     private static final int MAX_PARTITIONS = 64;
+    /** A group of such rows fills a chunk. */
+    private static final int MAX_COLUMNAR_BYTES = 4096;
 
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
@@ -58,8 +60,8 @@ final class ActorReader {
         if (diagnostics.count() > before) {
             return Optional.empty();
         }
-        return Optional.of(new ActorModel(type, label(type), partitions, members.leavesIdOpen(),
-                constructors.getFirst(), mirrors.traits(type), RowLayout.of(state),
+        return rows(type, state).map(rows -> new ActorModel(type, label(type), partitions, members.leavesIdOpen(),
+                constructors.getFirst(), mirrors.traits(type), rows,
                 mirrors.authority(type, Names.IN_BROWSER),
                 mirrors.authority(type, Names.FROM_BROWSER), key, handled));
     }
@@ -125,6 +127,26 @@ final class ActorReader {
                     + "; use a power of two, or 0 for kay.partitions");
         }
         return partitions;
+    }
+
+    private Optional<RowLayout> rows(TypeElement type, List<Property> state) {
+        AnnotationMirror annotation = mirrors.annotation(type, Names.ACTOR_TYPE).orElseThrow();
+        AnnotationValue value = mirrors.value(annotation, "layout");
+        boolean columnar = value.getValue() instanceof VariableElement layout
+                && layout.getSimpleName().contentEquals("COLUMNS");
+        RowLayout rows = RowLayout.of(state, columnar);
+        if (columnar && mirrors.has(type, Names.IN_BROWSER)) {
+            diagnostics.error(type, annotation, value,
+                    Names.display(type) + ": instances in pages cannot be stored in columns; remove layout = COLUMNS");
+            return Optional.empty();
+        }
+        if (columnar && rows.stride() > MAX_COLUMNAR_BYTES) {
+            diagnostics.error(type, annotation, value, Names.display(type) + ": a row takes " + rows.stride()
+                    + " bytes, but columns hold at most " + MAX_COLUMNAR_BYTES
+                    + "; remove @MaxLength from long texts, or remove layout = COLUMNS");
+            return Optional.empty();
+        }
+        return Optional.of(rows);
     }
 
     private List<ExecutableElement> constructors(TypeElement type) {

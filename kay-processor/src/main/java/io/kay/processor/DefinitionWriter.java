@@ -109,7 +109,8 @@ final class DefinitionWriter {
         return MethodSpec.methodBuilder("rowLayout")
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
                 .returns(Names.STATE_LAYOUT)
-                .addStatement("return new $T($L, (int) STRIDE)", Names.STATE_LAYOUT, LayoutCode.listOf(fields, ",\n"))
+                .addStatement("return new $T($L, (int) STRIDE$L)", Names.STATE_LAYOUT, LayoutCode.listOf(fields, ",\n"),
+                        actor.rows().columnar() ? ", true" : "")
                 .build();
     }
 

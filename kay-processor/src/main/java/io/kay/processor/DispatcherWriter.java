@@ -353,7 +353,7 @@ final class DispatcherWriter {
     private void beginLoop(MethodSpec.Builder method) {
         method.addStatement("$T self = this.self", row)
                 .beginControlFlow("for (int i = 0; i < count; i++)")
-                .addStatement("self.row = row + i * STRIDE");
+                .addStatement("self.row = row + i * $L", actor.rows().columnar() ? Long.BYTES + "L" : "STRIDE");
         undo.reset(method);
         if (actor.rows().grows()) {
             method.addStatement("tails.enter()");

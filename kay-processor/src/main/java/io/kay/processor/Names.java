@@ -40,6 +40,7 @@ final class Names {
     static final ClassName SPAWNING = ClassName.get("io.kay", "Spawning");
     static final ClassName WORLD = ClassName.get("io.kay", "World");
 
+    static final ClassName COLUMNS = ClassName.get("io.kay.state", "Columns");
     static final ClassName ELEMENT_CODEC = ClassName.get("io.kay.state", "ElementCodec");
     static final ClassName FIELD_KIND = ClassName.get("io.kay.state", "FieldKind");
     static final ClassName ROWS = ClassName.get("io.kay.state", "Rows");

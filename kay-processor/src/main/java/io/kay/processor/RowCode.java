@@ -48,17 +48,20 @@ final class RowCode {
         RowLayout.Field field = field(path);
         int offset = field.offset();
         return switch (shape) {
-            case Shape.Primitive primitive -> primitive.scalar().getFromRow(offset);
+            case Shape.Primitive primitive -> primitive.scalar().getFromRow(layout.distance(offset));
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.getString(chunk, row, $L)", offset);
             case Shape.Decimal _ ->
                 CodeBlock.of("$T.decimal(tails.getString(chunk, row, $L))", Names.ROW_ACCESS, offset);
             case Shape.Growing growing -> getGrowing(growing, offset);
+            case Shape.Text _ when layout.columnar() ->
+                CodeBlock.of("$T.getText(chunk, row, $L)", Names.COLUMNS, offset);
             case Shape.Text _ -> CodeBlock.of("$T.getText(chunk, row + $L)", Names.ROW_ACCESS, offset);
-            case Shape.Address _ -> CodeBlock.of("new $T<>($L)", Names.ID, Scalar.LONG.getFromRow(offset));
+            case Shape.Address _ ->
+                CodeBlock.of("new $T<>($L)", Names.ID, Scalar.LONG.getFromRow(layout.distance(offset)));
             case Shape.Value value -> value.value()
-                    .create((part, at) -> part.scalar().getFromRow(offset + at));
+                    .create((part, at) -> part.scalar().getFromRow(layout.distance(offset + at)));
             case Shape.Enumeration enumeration -> enums.constant(enumeration.type(),
-                    CodeBlock.of("$L & 0xFFFF", Scalar.SHORT.getFromRow(offset)));
+                    CodeBlock.of("$L & 0xFFFF", Scalar.SHORT.getFromRow(layout.distance(offset))));
             case Shape.Composite _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ ->
                 throw new IllegalArgumentException(path + " is no field");
         };
@@ -107,18 +110,22 @@ final class RowCode {
         int offset = field.offset();
         if (shape instanceof Shape.Value(_, JdkValue jdkValue)) {
             jdkValue.eachPart((part, at) -> writes.addStatement(
-                    part.scalar().setInRow(offset + at, CodeBlock.of("$L.$L()", value, part.accessor()))));
+                    part.scalar()
+                            .setInRow(layout.distance(offset + at), CodeBlock.of("$L.$L()", value, part.accessor()))));
             return;
         }
         writes.addStatement(switch (shape) {
-            case Shape.Primitive primitive -> primitive.scalar().setInRow(offset, value);
+            case Shape.Primitive primitive -> primitive.scalar().setInRow(layout.distance(offset), value);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.setString(chunk, row, $L, $L)", offset, value);
             case Shape.Decimal _ -> CodeBlock.of("tails.setString(chunk, row, $L, $L.toString())", offset, value);
             case Shape.Growing _ -> CodeBlock.of("tails.setBytes(chunk, row, $L, $L)", offset, value);
+            case Shape.Text _ when layout.columnar() -> CodeBlock.of("$T.setText(chunk, row, $L, $L, $L, $S)",
+                    Names.COLUMNS, offset, value, field.maxLength(), qualified(path));
             case Shape.Text _ -> CodeBlock.of("$T.setText(chunk, row + $L, $L, $L, $S)", Names.ROW_ACCESS, offset,
                     value, field.maxLength(), qualified(path));
-            case Shape.Address _ -> Scalar.LONG.setInRow(offset, CodeBlock.of("$L.bits()", value));
-            case Shape.Enumeration _ -> Scalar.SHORT.setInRow(offset, CodeBlock.of("(short) $L.ordinal()", value));
+            case Shape.Address _ -> Scalar.LONG.setInRow(layout.distance(offset), CodeBlock.of("$L.bits()", value));
+            case Shape.Enumeration _ ->
+                Scalar.SHORT.setInRow(layout.distance(offset), CodeBlock.of("(short) $L.ordinal()", value));
             case Shape.Value _,Shape.Composite _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ ->
                 throw new IllegalArgumentException(path + " is no field of one number");
         });

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import com.palantir.javapoet.CodeBlock;
+
 /**
  * The offsets of state in a row. Numbers come first, large ones before small ones: so they are aligned and share few
  * cache lines. Texts come last, each at a multiple of four.
@@ -14,9 +16,10 @@ import java.util.Optional;
  * @param properties the state in the order of declaration
  * @param fields the values the state consists of, in the order of declaration, by path from the actor type:
  *     {@code position.x}
- * @param stride bytes from one row to the next
+ * @param stride bytes of a row
+ * @param columnar whether each eight bytes of a row are in a column of their own
  */
-record RowLayout(List<Property> properties, Map<String, Field> fields, int stride) {
+record RowLayout(List<Property> properties, Map<String, Field> fields, int stride, boolean columnar) {
 
     private static final int FIRST_FIELD = 8;
 
@@ -65,22 +68,36 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
         return fields.values().stream().anyMatch(Field::grows);
     }
 
-    static RowLayout of(List<Property> properties) {
+    /** The distance from the start of a row to its byte at an offset. */
+    // 20
+    //
+    // 2L * Columns.BYTES + 4
+    CodeBlock distance(int offset) {
+        if (!columnar) {
+            return CodeBlock.of("$L", offset);
+        }
+        int inColumn = offset % Long.BYTES;
+        return CodeBlock.of("$LL * $T.BYTES$L", offset / Long.BYTES, Names.COLUMNS,
+                inColumn == 0 ? "" : " + " + inColumn);
+    }
+
+    static RowLayout of(List<Property> properties, boolean columnar) {
         List<Field> declared = new ArrayList<>();
         for (Property property : properties) {
             flatten(property.name(), property.formerly(), property.shape(), property.maxLength(), declared);
         }
-        return packed(properties, declared, FIRST_FIELD, Long.BYTES);
+        return packed(properties, declared, FIRST_FIELD, Long.BYTES, columnar);
     }
 
     /** The offsets of components in an element of a list or map; paths start at the record. */
     static RowLayout of(Shape.Composite element) {
         List<Field> declared = new ArrayList<>();
         flatten("", List.of(), element, 0, declared);
-        return packed(List.of(), declared, 0, 1);
+        return packed(List.of(), declared, 0, 1, false);
     }
 
-    private static RowLayout packed(List<Property> properties, List<Field> declared, int firstField, int alignment) {
+    private static RowLayout packed(List<Property> properties, List<Field> declared, int firstField, int alignment,
+            boolean columnar) {
         Map<String, Field> fields = new LinkedHashMap<>();
         declared.forEach(field -> fields.put(field.path(), field));
         int end = firstField;
@@ -91,10 +108,13 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
                 .toList();
         for (Field field : packed) {
             int offset = field.isText() || field.grows() ? aligned(end, Integer.BYTES) : end;
+            if (columnar && !field.isText() && field.size() > Long.BYTES) { // no number may lie in two columns
+                offset = aligned(offset, Long.BYTES);
+            }
             fields.put(field.path(), field.at(offset));
             end = Math.addExact(offset, field.size());
         }
-        return new RowLayout(properties, fields, aligned(end, alignment));
+        return new RowLayout(properties, fields, aligned(end, alignment), columnar);
     }
 
     /** The path of a component. */

@@ -58,27 +58,27 @@ enum Scalar {
 
     /** Reads its bytes from a row, whatever they stand for. */
     // chunk.get(RowAccess.BYTE, row + 178)
-    CodeBlock getStored(int offset) {
-        return CodeBlock.of("chunk.get($T.$L, row + $L)", Names.ROW_ACCESS, rowConstant(), offset);
+    CodeBlock getStored(CodeBlock distance) {
+        return CodeBlock.of("chunk.get($T.$L, row + $L)", Names.ROW_ACCESS, rowConstant(), distance);
     }
 
     /** Reads it from a row. */
     // RowAccess.getBoolean(chunk, row + 178)
     //
     // chunk.get(RowAccess.LONG, row + 8)
-    CodeBlock getFromRow(int offset) {
+    CodeBlock getFromRow(CodeBlock distance) {
         return this == BOOLEAN
-                ? CodeBlock.of("$T.getBoolean(chunk, row + $L)", Names.ROW_ACCESS, offset)
-                : CodeBlock.of("chunk.get($T.$L, row + $L)", Names.ROW_ACCESS, name(), offset);
+                ? CodeBlock.of("$T.getBoolean(chunk, row + $L)", Names.ROW_ACCESS, distance)
+                : CodeBlock.of("chunk.get($T.$L, row + $L)", Names.ROW_ACCESS, name(), distance);
     }
 
     /** Writes it to a row. */
     // RowAccess.setBoolean(chunk, row + 178, value)
     //
     // chunk.set(RowAccess.LONG, row + 8, value)
-    CodeBlock setInRow(int offset, CodeBlock value) {
+    CodeBlock setInRow(CodeBlock distance, CodeBlock value) {
         return this == BOOLEAN
-                ? CodeBlock.of("$T.setBoolean(chunk, row + $L, $L)", Names.ROW_ACCESS, offset, value)
-                : CodeBlock.of("chunk.set($T.$L, row + $L, $L)", Names.ROW_ACCESS, name(), offset, value);
+                ? CodeBlock.of("$T.setBoolean(chunk, row + $L, $L)", Names.ROW_ACCESS, distance, value)
+                : CodeBlock.of("chunk.set($T.$L, row + $L, $L)", Names.ROW_ACCESS, name(), distance, value);
     }
 }

@@ -94,11 +94,22 @@ final class UndoCode {
                 .addStatement("this.$L |= $L", writtenBits(number), bit(number));
         for (RowLayout.Field field : fields(property)) {
             code.addStatement(field.scalar()
-                    .map(scalar -> CodeBlock.of("this.$L = $L", savedField(field), scalar.getStored(field.offset())))
-                    .orElseGet(() -> CodeBlock.of("$T.copy(chunk, $T.BYTE, row + $L, this.$L, 0, $L)",
-                            Names.MEMORY_SEGMENT, Names.ROW_ACCESS, field.offset(), savedField(field), field.size())));
+                    .map(scalar -> CodeBlock.of("this.$L = $L", savedField(field),
+                            scalar.getStored(layout.distance(field.offset()))))
+                    .orElseGet(() -> saveBytes(field)));
         }
         return code.endControlFlow().build();
+    }
+
+    // MemorySegment.copy(chunk, RowAccess.BYTE, row + 16, this.was16, 0, 12)
+    //
+    // Columns.read(chunk, row, 16, this.was16, 0, 12)
+    private CodeBlock saveBytes(RowLayout.Field field) {
+        return layout.columnar()
+                ? CodeBlock.of("$T.read(chunk, row, $L, this.$L, 0, $L)", Names.COLUMNS, field.offset(),
+                        savedField(field), field.size())
+                : CodeBlock.of("$T.copy(chunk, $T.BYTE, row + $L, this.$L, 0, $L)", Names.MEMORY_SEGMENT,
+                        Names.ROW_ACCESS, field.offset(), savedField(field), field.size());
     }
 
     /** Puts back into a copy of the row what the handler call has overwritten. */

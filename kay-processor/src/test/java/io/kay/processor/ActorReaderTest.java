@@ -127,4 +127,25 @@ class ActorReaderTest extends RefusalTest {
                 "Tram: partitions = -1 is not a power of two from 1 to 64;"
                         + " use a power of two, or 0 for kay.partitions");
     }
+
+    @Test
+    void columnsAreRefusedInPagesAndForVeryLargeRows() {
+        assertRefused("""
+                @InBrowser
+                @ActorType(layout = ActorType.Layout.COLUMNS) // here
+                abstract class Car implements Actor<Car> {}
+                @ActorType(layout = ActorType.Layout.COLUMNS) // here
+                abstract class Bus implements Actor<Bus> {
+                    @MaxLength(2043) abstract String route();
+                    abstract void route(String value);
+                }
+                @ActorType(layout = ActorType.Layout.COLUMNS)
+                abstract class Fine implements Actor<Fine> {
+                    @MaxLength(2042) abstract String route();
+                    abstract void route(String value);
+                }
+                """, "Car: instances in pages cannot be stored in columns; remove layout = COLUMNS",
+                "Bus: a row takes 4104 bytes, but columns hold at most 4096;"
+                        + " remove @MaxLength from long texts, or remove layout = COLUMNS");
+    }
 }

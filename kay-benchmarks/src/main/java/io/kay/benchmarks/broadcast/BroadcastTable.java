@@ -26,6 +26,25 @@ public final class BroadcastTable {
                         churned("10M after churn", TEN), tells()));
     }
 
+    /** The two layouts of state. */
+    public static Table columns() {
+        return new Table("columns", "Rows and columns: a handler that uses 16 of 128 bytes, for each instance",
+                List.of("-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch"), List.of(Metric.WALL),
+                List.of(layouts("broadcast to 1M", new Scale(MILLION, 20, 8, 7)),
+                        layouts("broadcast to 10M", new Scale(10 * MILLION, 3, 4, 5)),
+                        new Case("single messages to 1M", new Scale(MILLION, 2, 5, 7),
+                                List.of(new Side("kay, columns", VesselMoves.inColumns(true)),
+                                        new Side("kay, rows", VesselMoves.inRows(true))),
+                                List.of())));
+    }
+
+    private static Case layouts(String name, Scale scale) {
+        return new Case(name, scale,
+                List.of(new Side("kay, columns", VesselMoves.inColumns(false)),
+                        new Side("kay, rows", VesselMoves.inRows(false)), new Side("double[] loop", new Columns())),
+                List.of(Goal.wall("kay, rows", 1.5), Goal.wall("double[] loop", 1)));
+    }
+
     /** The same over machines that share the processors of one, so that only CPU time can be compared. */
     public static Table linked() {
         Scale scale = new Scale(3 * MILLION, 20, 5, 7);

@@ -1,0 +1,76 @@
+package io.kay.benchmarks.broadcast;
+
+import io.kay.Actor;
+import io.kay.Message;
+import io.kay.Question;
+import io.kay.Spawning;
+import io.kay.annotation.ActorTrait;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.MaxLength;
+import io.kay.annotation.Receive;
+import io.kay.annotation.Spawn;
+
+/** Moves as a {@link Particle} does, but has more state: 128 bytes with its id, of which a move uses 16. */
+abstract class Vessel {
+
+    @ActorTrait
+    interface Afloat {}
+
+    record Move(double seconds) implements Message<Afloat> {}
+
+    record Checksum() implements Question<Afloat, Long> {}
+
+    @ActorType
+    abstract static class InRows extends Vessel implements Actor<InRows>, Afloat {
+
+        record Launch(int number) implements Spawning<InRows> {}
+
+        @Spawn
+        void launch(Launch launch) {
+            begin(launch.number());
+        }
+    }
+
+    @ActorType(layout = ActorType.Layout.COLUMNS)
+    abstract static class InColumns extends Vessel implements Actor<InColumns>, Afloat {
+
+        record Launch(int number) implements Spawning<InColumns> {}
+
+        @Spawn
+        void launch(Launch launch) {
+            begin(launch.number());
+        }
+    }
+
+    protected abstract double position();
+
+    protected abstract void position(double metres);
+
+    protected abstract double velocity();
+
+    protected abstract void velocity(double metresPerSecond);
+
+    @MaxLength(50)
+    protected abstract String name();
+
+    protected abstract void name(String value);
+
+    final void begin(int number) {
+        position(Track.position(number));
+        velocity(Track.velocity(number));
+    }
+
+    @Receive
+    void move(Move move) {
+        double next = position() + velocity() * move.seconds();
+        position(next);
+        if (next < 0 || next > Track.LENGTH) {
+            velocity(-velocity());
+        }
+    }
+
+    @Receive
+    long checksum(Checksum question) {
+        return Track.checksum(position(), velocity());
+    }
+}

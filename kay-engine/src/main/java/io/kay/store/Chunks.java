@@ -171,6 +171,19 @@ final class Chunks {
         return chunks[element >>> shift];
     }
 
+    /**
+     * Whether the first elements in an array have the same chunk. In a loop over one chunk, the JIT checks the segment once
+     * instead of for each element, which halves the instructions.
+     */
+    boolean areInOneChunk(int[] elements, int number) {
+        int first = elements[0];
+        int differences = 0;
+        for (int i = 1; i < number; i++) {
+            differences |= elements[i] ^ first;
+        }
+        return differences >>> shift == 0;
+    }
+
     /** The offset of an element in its chunk. */
     long offset(int element) {
         return (long) (element & ((1 << shift) - 1)) * elementBytes;

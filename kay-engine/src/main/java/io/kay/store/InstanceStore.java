@@ -29,8 +29,12 @@ public final class InstanceStore implements Rows {
     /** Returned instead of a row when an id is not alive. */
     public static final int NONE = -1;
 
+    private static final int CACHE_LINE = 64;
+
     private final StateLayout layout;
     private final boolean columnar;
+    /** Offset of the last word of a row that is prefetched. Even a short row may lie in two cache lines. */
+    private final long ahead;
     private final int partitionBits;
     private final Chunks rows;
     private final SlotMap slots;
@@ -43,6 +47,8 @@ public final class InstanceStore implements Rows {
     private int count;
     private long[] freed = new long[SlotReservations.RANGE];
     private int freedCount;
+    /** A sum of what was read only to prefetch it. Without it the JIT would leave the reads out. */
+    @SuppressWarnings("UnusedVariable") private long prefetched;
 
     /**
      * An empty store.
@@ -63,6 +69,7 @@ public final class InstanceStore implements Rows {
             @Nullable KeyFormat keyFormat) {
         this.layout = layout;
         this.columnar = layout.columnar();
+        this.ahead = columnar ? 0 : Math.min(layout.stride(), CACHE_LINE) - Long.BYTES;
         this.partitionBits = partitionBits;
         this.rows = new Chunks(storage, layout.stride(), columnar ? Columns.ROWS : 1);
         this.slots = new SlotMap(storage);
@@ -165,17 +172,43 @@ public final class InstanceStore implements Rows {
 
     /** The row of an instance, or {@link #NONE} if it is not alive. */
     public int find(long id) {
-        return verified(seek(id), id);
-    }
-
-    /** The first half of {@link #find}: the row the instance is in if it is alive. */
-    public int seek(long id) {
-        return Id.version(id) == 0 ? NONE : slots.get(localSlot(id)) - 1; // a key names it, so spare two cache misses
-    }
-
-    /** The second half of {@link #find}: the row that {@link #seek} found, or {@link #NONE} if the id is not alive. */
-    public int verified(int row, long id) {
+        int row = slots.get(slotToSeek(id)) - 1;
         return row >= 0 && id(row) == id ? row : NONE;
+    }
+
+    /**
+     * As {@link #find(long)} for several ids, and brings the beginnings of their rows into the processor's caches. Each step
+     * has a short loop of its own, so that the processor waits for the memory of many ids at once.
+     *
+     * @param found receives the rows
+     * @param number how many ids they are, at least 1
+     */
+    public void find(long[] ids, int[] found, int number) {
+        for (int i = 0; i < number; i++) {
+            found[i] = slotToSeek(ids[i]);
+        }
+        slots.replaceByRows(found, number);
+        if (found[0] >= 0 && rows.areInOneChunk(found, number)) {
+            MemorySegment chunk = rows.chunk(found[0]);
+            for (int i = 0; i < number; i++) {
+                found[i] = verified(chunk, found[i], ids[i]);
+            }
+        } else {
+            for (int i = 0; i < number; i++) {
+                found[i] = found[i] < 0 ? NONE : verified(rows.chunk(found[i]), found[i], ids[i]);
+            }
+        }
+    }
+
+    /** If a key names the instance, a slot beyond all others, which spares two cache misses. */
+    private int slotToSeek(long id) {
+        return Id.version(id) == 0 ? Integer.MAX_VALUE : localSlot(id);
+    }
+
+    private int verified(MemorySegment chunk, int row, long id) {
+        long offset = offset(row);
+        prefetched += chunk.get(RowAccess.LONG, offset + ahead);
+        return StateReader.id(chunk, offset) == id ? row : NONE;
     }
 
     /**

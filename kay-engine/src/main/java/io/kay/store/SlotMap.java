@@ -1,5 +1,7 @@
 package io.kay.store;
 
+import java.lang.foreign.MemorySegment;
+
 import io.kay.state.RowAccess;
 
 /**
@@ -22,6 +24,20 @@ final class SlotMap {
 
     int get(int slot) {
         return slot < initialised ? entries.chunk(slot).get(RowAccess.INT, entries.offset(slot)) : 0;
+    }
+
+    /** Replaces each of the first slots in an array by its row, or by a negative number if its instance is not alive. */
+    void replaceByRows(int[] slots, int number) {
+        if (slots[0] < initialised && entries.areInOneChunk(slots, number)) {
+            MemorySegment chunk = entries.chunk(slots[0]);
+            for (int i = 0; i < number; i++) {
+                slots[i] = slots[i] < initialised ? chunk.get(RowAccess.INT, entries.offset(slots[i])) - 1 : -1;
+            }
+        } else {
+            for (int i = 0; i < number; i++) {
+                slots[i] = get(slots[i]) - 1;
+            }
+        }
     }
 
     void set(int slot, int entry) {

@@ -58,7 +58,8 @@ final class MessageBatch {
             return 0;
         }
         set(0, offset, Envelope.size(Envelope.kind(head)), type.handler(Envelope.tag(head)), recipient);
-        int row = verify(block, 0);
+        rows[0] = store.find(recipient);
+        int row = rows[0] == InstanceStore.NONE ? byKey(block, 0) : rows[0];
         if (row != InstanceStore.NONE) {
             store.touch(row);
         }
@@ -98,9 +99,13 @@ final class MessageBatch {
             set(found++, at, envelope, handler, recipient);
             at += length;
         }
+        if (found == 0) {
+            return 0;
+        }
+        store.find(recipients, rows, found);
         named.prefetch(block, offsets, found);
         for (int i = 0; i < found; i++) {
-            int row = verify(block, i);
+            int row = rows[i] == InstanceStore.NONE ? byKey(block, i) : rows[i];
             if (row != InstanceStore.NONE) {
                 if (store.isPending(row) && i + 1 < found) {
                     found = i + 1;
@@ -114,29 +119,19 @@ final class MessageBatch {
         return found;
     }
 
-    /** Notes a message, with the row that its recipient has if it is alive. */
     private void set(int message, int offset, int envelope, int handler, long recipient) {
         offsets[message] = offset;
         recipients[message] = recipient;
-        rows[message] = store.seek(recipient);
         handlers[message] = handler;
         payloads[message] = offset + envelope;
     }
 
-    /** Checks the row of a message's recipient, and returns it. */
-    private int verify(Block block, int message) {
-        int row = store.verified(rows[message], recipients[message]);
-        if (row == InstanceStore.NONE) {
-            row = byKey(block, message);
-        }
-        rows[message] = row;
-        return row;
-    }
-
+    /** Finds the row of a recipient that no id names, and returns it. */
     private int byKey(Block block, int message) {
         int row = named.rowByKey(block, offsets[message]);
         if (row != InstanceStore.NONE) {
             recipients[message] = store.id(row);
+            rows[message] = row;
         }
         return row;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,8 @@ import java.util.Random;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
 import io.kay.state.FieldKind;
@@ -73,6 +76,36 @@ class InstanceStoreTest {
             assertThat(store.find(id)).isEqualTo(InstanceStore.NONE);
             assertThat(store.unborn(id)).isFalse();
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1 << 10, ChunkStorage.CHUNK_BYTES})
+    void severalIdsAreFoundAsEachOneAlone(int chunkBytes) {
+        try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
+            InstanceStore some = new InstanceStore(memory, LAYOUT, 0, reservations);
+            Random random = new Random(12);
+            List<Long> known = new ArrayList<>();
+            for (int i = 0; i < 5_000; i++) {
+                long id = range.next();
+                known.add(id);
+                if (i < 4_000) { // the others are not born
+                    some.spawn(id);
+                    int victim = some.find(known.get(random.nextInt(known.size())));
+                    if (victim != InstanceStore.NONE && random.nextBoolean()) {
+                        some.remove(victim);
+                    }
+                }
+            }
+
+            for (int round = 0; round < 5_000; round++) {
+                int near = 1 << random.nextInt(12);
+                int first = random.nextInt(known.size() - near);
+                long[] ids = random.ints(1 + random.nextInt(8), first, first + near).mapToLong(known::get).toArray();
+                int[] rows = new int[ids.length];
+                some.find(ids, rows, ids.length);
+                assertThat(rows).containsExactly(Arrays.stream(ids).mapToInt(some::find).toArray());
+            }
+        }
     }
 
     @Test

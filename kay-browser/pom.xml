@@ -15,8 +15,8 @@
 
     <properties>
         <java.module.name>io.kay.browser</java.module.name>
-        <javadoc.internal.packages>io.kay.browser.emulation.java.lang.foreign</javadoc.internal.packages>
-        <java17.classes>io/kay/browser/ForeignMemory.java</java17.classes>
+        <javadoc.internal.packages>io.kay.browser.emulation.java.lang.foreign:io.kay.browser.emulation.java.util</javadoc.internal.packages>
+        <java17.classes>io/kay/browser/JdkSubstitutions.java</java17.classes>
     </properties>
 
     <dependencies>

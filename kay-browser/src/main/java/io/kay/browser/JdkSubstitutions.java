@@ -4,16 +4,17 @@ import org.teavm.extension.spi.substitution.SimpleSubstitutionPolicy;
 import org.teavm.extension.spi.substitution.SubstitutionSink;
 
 /**
- * Tells TeaVM, which finds it as a service, to compile {@code java.lang.foreign} from the classes of
+ * Tells TeaVM, which finds it as a service, to compile {@code java.lang.foreign} and {@code UUID} from the classes of
  * {@code io.kay.browser.emulation}. It runs in the JVM of Maven, so it is compiled for Java 17.
  */
-public final class ForeignMemory extends SimpleSubstitutionPolicy {
+public final class JdkSubstitutions extends SimpleSubstitutionPolicy {
 
     /** For TeaVM. */
-    public ForeignMemory() {}
+    public JdkSubstitutions() {}
 
     @Override
     public void contribute(SubstitutionSink sink) {
         sink.selectClasses(inPackage("java.lang.foreign", true)).packagePrefix("io.kay.browser.emulation.");
+        sink.selectClasses(named("java.util.UUID")).packagePrefix("io.kay.browser.emulation.");
     }
 }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.kay.state.FieldKind;
-import io.kay.state.RowAccess;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.state.Tails;

@@ -2,9 +2,12 @@ package io.kay.browser.conformance;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 import io.kay.Actor;
 import io.kay.DoubleList;
@@ -66,6 +69,10 @@ abstract class Probe implements Actor<Probe>, Hearer {
 
     protected abstract void bytes(byte[] value);
 
+    protected abstract Booking booking();
+
+    protected abstract void booking(Booking value);
+
     protected abstract IntList ints();
 
     protected abstract LongList longs();
@@ -101,6 +108,12 @@ abstract class Probe implements Actor<Probe>, Hearer {
     record Trade(Map<String, Integer> stock, BigDecimal price, Optional<String> note)
             implements
             Question<Probe, Trade> {}
+
+    /** The values of the JDK that have a fixed size. */
+    record Booking(UUID code, Instant made, Duration stay, LocalDate arrival) {}
+
+    /** The answer is the booking before it. */
+    record Book(Booking booking) implements Question<Probe, Booking> {}
 
     record Tag(String tag) implements Message<Probe> {}
 
@@ -193,6 +206,13 @@ abstract class Probe implements Actor<Probe>, Hearer {
     @Receive
     Trade trade(Trade trade) {
         return new Trade(trade.stock(), trade.price().add(new BigDecimal("0.10")), trade.note().map(String::strip));
+    }
+
+    @Receive
+    Booking book(Book book) {
+        Booking before = booking();
+        booking(book.booking());
+        return before;
     }
 
     @Receive

@@ -1,11 +1,15 @@
 package io.kay.browser.conformance;
 
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 import io.kay.Fate;
 import io.kay.Id;
@@ -102,6 +106,19 @@ final class Scenario {
         }
         write("an answer with records and enums",
                 machine.ask(machine.spawn(new Probe.Born(2)), new Probe.Pairs(2)));
+        bookings();
+    }
+
+    private void bookings() {
+        Id<Probe> probe = machine.spawn(new Probe.Born(2));
+        Probe.Booking booking = new Probe.Booking(UUID.fromString("f81d4fae-7dec-11d0-A765-00a0c91e6bf6"),
+                Instant.ofEpochSecond(-5, 7), Duration.ofSeconds(1L << 40, 9), LocalDate.ofEpochDay(20_000));
+        for (int i = 0; i < 2; i++) {
+            Probe.Booking kept = machine.ask(probe, new Probe.Book(booking));
+            write("a UUID and times", kept.code() + " " + kept.code().hashCode() + " "
+                    + kept.code().compareTo(booking.code()) + " " + kept.made().getEpochSecond() + " "
+                    + kept.stay().getNano() + " " + kept.arrival().toEpochDay() + " " + kept.equals(booking));
+        }
     }
 
     private void texts() {

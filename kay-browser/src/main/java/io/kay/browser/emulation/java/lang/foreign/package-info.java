@@ -1,6 +1,6 @@
 /**
  * The part of {@code java.lang.foreign} that actors and generated code use, for compilers to WebAssembly, which do not
- * have it. {@link io.kay.browser.ForeignMemory} puts these classes in the place of the real ones.
+ * have it. {@link io.kay.browser.JdkSubstitutions} puts these classes in the place of the real ones.
  */
 @NullMarked
 package io.kay.browser.emulation.java.lang.foreign;

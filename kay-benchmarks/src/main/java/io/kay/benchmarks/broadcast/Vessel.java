@@ -23,10 +23,10 @@ abstract class Vessel {
     @ActorType
     abstract static class InRows extends Vessel implements Actor<InRows>, Afloat {
 
-        record Launch(int number) implements Spawning<InRows> {}
+        record LaunchInRows(int number) implements Spawning<InRows> {}
 
         @Spawn
-        void launch(Launch launch) {
+        void launch(LaunchInRows launch) {
             begin(launch.number());
         }
     }
@@ -34,10 +34,10 @@ abstract class Vessel {
     @ActorType(layout = ActorType.Layout.COLUMNS)
     abstract static class InColumns extends Vessel implements Actor<InColumns>, Afloat {
 
-        record Launch(int number) implements Spawning<InColumns> {}
+        record LaunchInColumns(int number) implements Spawning<InColumns> {}
 
         @Spawn
-        void launch(Launch launch) {
+        void launch(LaunchInColumns launch) {
             begin(launch.number());
         }
     }

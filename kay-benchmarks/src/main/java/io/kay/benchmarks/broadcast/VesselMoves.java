@@ -28,11 +28,11 @@ record VesselMoves<A extends Vessel.Afloat>(Class<A> type, IntFunction<Spawning<
         Scenario {
 
     static Scenario inRows(boolean singly) {
-        return new VesselMoves<>(Vessel.InRows.class, Vessel.InRows.Launch::new, singly);
+        return new VesselMoves<>(Vessel.InRows.class, Vessel.InRows.LaunchInRows::new, singly);
     }
 
     static Scenario inColumns(boolean singly) {
-        return new VesselMoves<>(Vessel.InColumns.class, Vessel.InColumns.Launch::new, singly);
+        return new VesselMoves<>(Vessel.InColumns.class, Vessel.InColumns.LaunchInColumns::new, singly);
     }
 
     @Override

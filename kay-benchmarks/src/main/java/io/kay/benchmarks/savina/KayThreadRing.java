@@ -22,8 +22,15 @@ import io.kay.benchmarks.harness.Scenario;
  * A ring of actors and tokens that go round.
  *
  * @param workers how many, 0 for the default
+ * @param step the distance from an actor to its next one, in order of birth. If it is the number of partitions, no token
+ *     leaves its partition
  */
-public record KayThreadRing(int tokens, int actors, int workers) implements Scenario {
+public record KayThreadRing(int tokens, int actors, int workers, int step) implements Scenario {
+
+    /** Each hop leads to the next partition. */
+    public KayThreadRing(int tokens, int actors, int workers) {
+        this(tokens, actors, workers, 1);
+    }
 
     @ActorType
     abstract static class Node implements Actor<Node> {
@@ -88,7 +95,7 @@ public record KayThreadRing(int tokens, int actors, int workers) implements Scen
     private List<Id<Node>> ring(ActorSystem system) {
         List<Id<Node>> ring = IntStream.range(0, actors).mapToObj(_ -> system.spawn(new Node.Start())).toList();
         for (int i = 0; i < actors; i++) {
-            system.send(ring.get(i), new Node.Link(ring.get((i + 1) % actors)));
+            system.send(ring.get(i), new Node.Link(ring.get((i + step) % actors)));
         }
         // A token must not overtake the link of the next one: all are linked when all have said so.
         system.collect(system.all(Node.class), new Node.Linked(), Collectors.counting()).join();

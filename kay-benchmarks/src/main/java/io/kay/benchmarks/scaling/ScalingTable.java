@@ -33,10 +33,11 @@ public final class ScalingTable {
                                 List.of(new Side("2 threads", new Threads(2, Threads.Kind.ROWS)),
                                         new Side("1 thread", new Threads(1, Threads.Kind.ROWS))),
                                 List.of()),
-                        new Case("kay, ring of 16,000 with 4,096 tokens", new Scale(2_000, 1, 3, 5),
-                                List.of(new Side("2 workers", new KayThreadRing(TOKENS, RING, 2)),
-                                        new Side("1 worker", new KayThreadRing(TOKENS, RING, 1))),
-                                List.of(Goal.wall("1 worker", WANTED))),
+                        ring("4,096", TOKENS, 2_000), ring("65,536", 16 * TOKENS, 100),
+                        new Case("the machine: steps on one cache line", new Scale(2_000_000, 1, 2, 5),
+                                List.of(new Side("2 threads", new SharedLine(2)),
+                                        new Side("1 thread", new SharedLine(1))),
+                                List.of()),
                         new Case("the machine: blocks of messages copied, every second one handed over",
                                 new Scale(400_000, 1, 3, 5),
                                 List.of(new Side("2 threads", new HandedBlocks(2)),
@@ -46,5 +47,14 @@ public final class ScalingTable {
                                 List.of(new Side("2 threads", new Threads(2, Threads.Kind.ARITHMETIC)),
                                         new Side("1 thread", new Threads(1, Threads.Kind.ARITHMETIC))),
                                 List.of())));
+    }
+
+    /** The last side does the same work on both cores without handing anything over. */
+    private static Case ring(String name, int tokens, int hops) {
+        return new Case("kay, ring of 16,000 with " + name + " tokens", new Scale(hops, 1, 5, 5),
+                List.of(new Side("2 workers", new KayThreadRing(tokens, RING, 2)),
+                        new Side("1 worker", new KayThreadRing(tokens, RING, 1)),
+                        new Side("2 workers, tokens stay", new KayThreadRing(tokens, RING, 2, 2))),
+                List.of(Goal.wall("1 worker", WANTED)));
     }
 }

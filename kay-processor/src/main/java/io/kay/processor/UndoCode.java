@@ -101,9 +101,9 @@ final class UndoCode {
         return code.endControlFlow().build();
     }
 
-    // MemorySegment.copy(chunk, RowAccess.BYTE, row + 16, this.was16, 0, 12)
+    // MemorySegment.copy(chunk, RowAccess.BYTE, row + 180, this.was180, 0, 18)
     //
-    // Columns.read(chunk, row, 16, this.was16, 0, 12)
+    // Columns.read(chunk, row, 24, this.was24, 0, 12)
     private CodeBlock saveBytes(RowLayout.Field field) {
         return layout.columnar()
                 ? CodeBlock.of("$T.read(chunk, row, $L, this.$L, 0, $L)", Names.COLUMNS, field.offset(),

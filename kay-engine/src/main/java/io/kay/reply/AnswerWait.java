@@ -7,12 +7,17 @@ import io.kay.lifecycle.Backoff;
 import io.kay.lifecycle.SpinHistory;
 
 /**
- * How external threads wait for answers before they sleep. A single one spins, as an answer of a worker that is awake takes
- * less time than waking this thread. Several let each other run. Any thread.
+ * How external threads wait for answers before they sleep. A single one spins, which saves waking it: that takes as long as
+ * waking the worker. Several let each other run. Any thread.
  */
 final class AnswerWait {
 
     static final int SPINS = 300;
+    /**
+     * How long a single thread spins: until a sleeping worker has woken up, on a slow virtual machine too. On a single
+     * processor it would only keep the worker from running.
+     */
+    private static final long ALONE_NANOS = Runtime.getRuntime().availableProcessors() > 1 ? 100_000 : 0;
 
     private final AtomicInteger waiting = new AtomicInteger();
     private final SpinHistory history = new SpinHistory();
@@ -32,11 +37,22 @@ final class AnswerWait {
             if (!alone) {
                 await(answer, true);
             } else if (history.isPromising()) {
-                history.ended(await(answer, false));
+                history.ended(spin(answer));
             }
         } finally {
             waiting.getAndDecrement();
         }
+    }
+
+    /** Returns whether the answer has come in time. */
+    private boolean spin(CompletableFuture<?> answer) {
+        long start = System.nanoTime();
+        while (!await(answer, false)) {
+            if (System.nanoTime() - start >= ALONE_NANOS || isCrowded()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean await(CompletableFuture<?> answer, boolean crowded) {

@@ -1,6 +1,7 @@
 package io.kay.benchmarks.ask;
 
 import java.util.List;
+import java.util.function.Function;
 
 import io.kay.benchmarks.harness.Case;
 import io.kay.benchmarks.harness.Goal;
@@ -12,32 +13,44 @@ import io.kay.benchmarks.harness.Table;
 /** From the call to the answer. */
 public final class AskTable {
 
-    private static final int MANY = 64;
-    private static final long PAUSE_NANOS = 1_000_000;
+    private static final String BY_HAND = "map and futures by hand";
+    private static final Callers MANY = new Callers(64, 0);
+    private static final Callers HURRIED = new Callers(1, 0);
+    private static final Callers RESTING = new Callers(1, 1_000_000);
+    /** Questions of the load before, for each one that is measured. */
+    private static final int LOAD = 25;
 
     private AskTable() {}
+
+    /** One of the things that are compared. */
+    private interface Answering {
+        Scenario to(Callers callers);
+    }
 
     public static Table table() {
         Scale few = new Scale(4_000, 1, 2, 1);
         return new Table("ask", "Ask from outside: until the calling thread has the answer", List.of("-Xmx2g"),
                 List.of(Callers.P50, Callers.P99, Callers.RATE),
-                List.of(named("64 callers", new Scale(256_000, 1, 4, 1), 2, kay(MANY, 0), pekko(MANY, 0)),
-                        named("1 caller", new Scale(100_000, 1, 4, 1), 1, kay(1, 0), pekko(1, 0)),
-                        named("1 caller, idle system", few, 1, kay(1, PAUSE_NANOS), pekko(1, PAUSE_NANOS)),
-                        named("1 caller, busy machine", few, 1, new BusyMachine(kay(1, PAUSE_NANOS)),
-                                new BusyMachine(pekko(1, PAUSE_NANOS)))));
+                List.of(named("64 callers", new Scale(256_000, 1, 4, 1), side -> side.to(MANY)),
+                        named("1 caller", new Scale(100_000, 1, 4, 1), side -> side.to(HURRIED)),
+                        named("1 caller, idle system", few, side -> side.to(RESTING)),
+                        named("1 caller, idle after load", few, AskTable::afterLoad),
+                        named("1 caller, busy machine", few, side -> new BusyMachine(side.to(RESTING)))));
     }
 
-    private static Scenario kay(int callers, long pauseNanos) {
-        return new KayAsk(new Callers(callers, pauseNanos));
+    /** A resting caller asks too seldom for the JIT to compile the code within the run. So a hurried one asks first. */
+    private static Scenario afterLoad(Answering side) {
+        return scale -> {
+            var _ = side.to(HURRIED).run(new Scale(LOAD * scale.count(), 1, 0, 1));
+            return side.to(RESTING).run(scale);
+        };
     }
 
-    private static Scenario pekko(int callers, long pauseNanos) {
-        return new PekkoAsk(new Callers(callers, pauseNanos));
-    }
-
-    private static Case named(String name, Scale scale, double ratio, Scenario kay, Scenario pekko) {
-        return new Case(name, scale, List.of(new Side("kay", kay), new Side("Pekko", pekko)),
-                List.of(new Goal.Ratio("Pekko", Callers.P50, ratio), new Goal.Ratio("Pekko", Callers.P99, ratio)));
+    private static Case named(String name, Scale scale, Function<Answering, Scenario> scenario) {
+        return new Case(name, scale,
+                List.of(new Side("kay", scenario.apply(KayAsk::new)), new Side("Pekko", scenario.apply(PekkoAsk::new)),
+                        new Side(BY_HAND, scenario.apply(MapAsk::new))),
+                List.of(new Goal.Ratio("Pekko", Callers.P50, 1), new Goal.Ratio("Pekko", Callers.P99, 1),
+                        new Goal.Ratio(BY_HAND, Callers.P50, 1), new Goal.Ratio(BY_HAND, Callers.P99, 1)));
     }
 }

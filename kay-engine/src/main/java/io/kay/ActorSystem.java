@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collector;
 
@@ -39,6 +40,24 @@ public interface ActorSystem extends AutoCloseable {
      * @throws ActorSystemStoppedException if the system was stopped
      */
     <A> void send(Id<A> to, Message<? super A> message);
+
+    /**
+     * Sends a message for each of many items, as {@link #send(Id, Message)} does, but at less cost. Messages leave in blocks,
+     * the last of them when this method returns. So the functions must not wait for the effect of an earlier message, and what
+     * they send themselves may overtake it. With a journal, this method waits once for all messages, as {@link #together} does.
+     *
+     * <p>If a function throws or an inbox stays full, the messages of the items before that one are sent, and no others.
+     *
+     * @param <T> type of the items
+     * @param <A> an actor type or a trait
+     * @param items what the messages are made from, in the order of sending
+     * @param to gives the recipient for an item
+     * @param message makes the message for an item
+     * @throws InboxFullException if an inbox stayed full
+     * @throws ActorSystemStoppedException if the system was stopped; then messages of earlier items may not be sent either
+     */
+    <T, A> void sendAll(Iterable<T> items, Function<? super T, Id<A>> to,
+            Function<? super T, ? extends Message<? super A>> message);
 
     /**
      * Runs code of this thread that sends many messages, such as those of a batch from Kafka. {@code send}, {@code spawn}

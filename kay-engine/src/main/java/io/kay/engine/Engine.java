@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collector;
 
@@ -32,6 +33,7 @@ import io.kay.Timer;
 import io.kay.guest.GuestGate;
 import io.kay.ingress.DomainGate;
 import io.kay.ingress.Ingress;
+import io.kay.ingress.SendBatch;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
@@ -138,6 +140,29 @@ public final class Engine implements ActorSystem {
             ingress.sendKept(to.bits(), type, message);
         } else {
             ingress.send(to.bits(), type, message);
+        }
+    }
+
+    @Override
+    public <T, A> void sendAll(Iterable<T> items, Function<? super T, Id<A>> to,
+            Function<? super T, ? extends Message<? super A>> message) {
+        if (ingress.isKept()) {
+            together(() -> items.forEach(item -> send(to.apply(item), message.apply(item))));
+            return;
+        }
+        parts.lifeCycle.whileRunning(() -> {
+            try (SendBatch batch = new SendBatch(parts.routing, ingress)) {
+                for (T item : items) {
+                    add(batch, to.apply(item), message.apply(item));
+                }
+                return batch;
+            }
+        });
+    }
+
+    private <A> void add(SendBatch batch, Id<A> to, Message<? super A> message) {
+        if (!batch.add(to.bits(), finder.find(message.getClass()), message)) {
+            send(to, message);
         }
     }
 

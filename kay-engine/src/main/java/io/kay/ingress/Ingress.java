@@ -331,7 +331,8 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
         }
     }
 
-    private IngressOutbox outbox() {
+    /** The outbox of the calling thread. */
+    IngressOutbox outbox() {
         return holding && repeated.getAsBoolean() ? forReplay() : outboxOf(execution.sender());
     }
 

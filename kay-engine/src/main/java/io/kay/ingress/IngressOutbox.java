@@ -19,7 +19,7 @@ import io.kay.route.Routing;
  * The outbox of some of the external threads. A bit tells the recipient's worker that messages wait. A block stays open
  * until it is full, or until that worker takes it or asks for it by clearing the bit. So messages gather while the
  * worker is busy, and hardly wait while it is not. Essential messages, and those to other domains, are published at
- * once. All methods need the lock.
+ * once. Methods need the lock, unless they say otherwise.
  */
 public class IngressOutbox extends Outbox {
 
@@ -211,6 +211,28 @@ public class IngressOutbox extends Outbox {
     /** Publishes the messages that wait for a partition. */
     void publishFor(Mailbox mailbox) {
         publish(mailbox.lane());
+    }
+
+    /** Publishes a block of a {@link SendBatch}, after the messages that wait for the same partition. */
+    void publish(int lane, Block batch) {
+        if (batch.messages() == 0) { // its only message could not be written
+            shelf().release(batch);
+            return;
+        }
+        publish(lane);
+        long now = now();
+        batch.fill(now);
+        if (held == null) {
+            shelf().publish(batch, registry.inbox(lane)); // no copy: its writer does not fence after each message
+        } else {
+            held.add(new HeldBlock(batch, registry.inbox(lane)));
+        }
+        schedule(registry.mailbox(lane), now);
+    }
+
+    /** A {@link SendBatch} has taken a message. Needs no lock. */
+    void batched(long to, Object message) {
+        sent(to, message);
     }
 
     /** Has all messages wait until {@link #publishAll}. */

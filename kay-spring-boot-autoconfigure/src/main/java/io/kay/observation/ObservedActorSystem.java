@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collector;
@@ -125,6 +126,12 @@ public final class ObservedActorSystem implements ActorSystem {
     @Override
     public <A> void send(Id<A> to, Message<? super A> message) {
         system.send(to, message);
+    }
+
+    @Override
+    public <T, A> void sendAll(Iterable<T> items, Function<? super T, Id<A>> to,
+            Function<? super T, ? extends Message<? super A>> message) {
+        system.sendAll(items, to, message);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kay.benchmarks.ptp;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -14,8 +15,12 @@ import io.kay.benchmarks.harness.Scenario;
 import io.kay.benchmarks.kay.Kay;
 import io.kay.benchmarks.kay.Witnesses;
 
-/** kay with one worker; each producer has the last word answered, which comes after all that it has sent. */
-record KayOutside(int producers) implements Scenario {
+/**
+ * kay with one worker; each producer has the last word answered, which comes after all that it has sent.
+ *
+ * @param all whether a producer sends its share with one call of {@code sendAll}
+ */
+record KayOutside(int producers, boolean all) implements Scenario {
 
     @Override
     public Outcome run(Scale scale) throws Exception {
@@ -30,15 +35,44 @@ record KayOutside(int producers) implements Scenario {
             witnesses.await(system, new Account.Checksum());
             long messages = (long) scale.count() * scale.rounds();
             Map<String, Double> figures = Meter.perUnit(scale, messages, () -> threads.send(messages, (from, to) -> {
-                for (long number = from; number < to; number++) {
-                    system.send(accounts.get((int) (number % accounts.size())),
-                            new Account.Pay(Payments.amount(number)));
+                if (all) {
+                    system.sendAll(() -> new Numbers(from, to),
+                            (Numbers number) -> accounts.get((int) (number.current % accounts.size())),
+                            number -> new Account.Pay(Payments.amount(number.current)));
+                } else {
+                    for (long number = from; number < to; number++) {
+                        system.send(accounts.get((int) (number % accounts.size())),
+                                new Account.Pay(Payments.amount(number)));
+                    }
                 }
                 witnesses.await(system, new Account.Checksum());
             }));
             return new Outcome(figures, system
                     .collect(system.all(Account.class), new Account.Checksum(), Collectors.summingLong(sum -> sum))
                     .join());
+        }
+    }
+
+    /** Stands for each number of a range in turn. An object for each would cost more than its message. */
+    private static final class Numbers implements Iterator<Numbers> {
+
+        private final long end;
+        private long current;
+
+        Numbers(long from, long to) {
+            this.current = from - 1;
+            this.end = to;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return current + 1 < end;
+        }
+
+        @Override
+        public Numbers next() {
+            current++;
+            return this;
         }
     }
 }

@@ -25,12 +25,13 @@ public final class OutsideTable {
     private static Case named(String name, int producers) {
         String floor = "JCTools queue of objects";
         return new Case(name, new Scale(100_000, 40, 3, 5),
-                List.of(new Side("kay", new KayOutside(producers)),
+                List.of(new Side("kay", new KayOutside(producers, false)),
+                        new Side("kay, sendAll", new KayOutside(producers, true)),
                         new Side(floor,
                                 new QueueOutside(
                                         () -> new MpscUnboundedXaddArrayQueue<>(PointToPointTable.QUEUE_CHUNK),
                                         producers)),
                         new Side("Pekko", new PekkoOutside(producers))),
-                List.of(Goal.wall("Pekko", 3), Goal.wall(floor, 2)));
+                List.of(Goal.wall("Pekko", 3), Goal.wall(floor, producers == 1 ? 2 : 1)));
     }
 }

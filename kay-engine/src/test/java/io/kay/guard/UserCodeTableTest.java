@@ -158,6 +158,10 @@ class UserCodeTableTest {
                 scene.system().send(scene.culprit, new Spoken("hello"));
                 return null;
             })),
+            Map.entry("function of `sendAll`", Place.of(scene -> {
+                scene.system().sendAll(List.of(1), _ -> scene.culprit, _ -> scene.code(new Add(1)));
+                return null;
+            })),
             Map.entry("work of `offload`", act((scene, self, world) -> world.offload(() -> scene.code(1))
                     .thenSend(self, _ -> new Add(1))
                     .orElseSend(self, scene::noReply))),

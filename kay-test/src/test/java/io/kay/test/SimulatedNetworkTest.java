@@ -45,6 +45,23 @@ class SimulatedNetworkTest {
     }
 
     @Test
+    void aBatchReachesInstancesHereAndOnOtherMachines() {
+        market.seeds(SEEDS, kay -> {
+            Id<Shop> shop = kay.machine(0).spawn(new Open(3));
+            Id<Buyer> near = kay.machine(0).spawn(new Enter(shop));
+            Id<Buyer> far = kay.machine(1).spawn(new Enter(shop));
+
+            kay.machine(0).system().sendAll(List.of(near, far, near), buyer -> buyer, _ -> new Want("pear"));
+
+            kay.expect(new Want("pear")).to(near);
+            kay.expect(new Want("pear")).to(far);
+            kay.run();
+            assertThat(kay.state(near)).containsEntry("parcels", 2);
+            assertThat(kay.state(far)).containsEntry("parcels", 1);
+        });
+    }
+
+    @Test
     void questionsAndBroadcastsReachAllMachines() {
         market.seeds(SEEDS, kay -> {
             Id<Shop> shop = kay.spawn(new Open(9));

@@ -32,6 +32,6 @@ public final class OutsideTable {
                                         () -> new MpscUnboundedXaddArrayQueue<>(PointToPointTable.QUEUE_CHUNK),
                                         producers)),
                         new Side("Pekko", new PekkoOutside(producers))),
-                List.of(Goal.wall("Pekko", 3), Goal.wall(floor, producers == 1 ? 2 : 1)));
+                List.of(Goal.wall("Pekko", 3), Goal.wall(floor, 2)));
     }
 }

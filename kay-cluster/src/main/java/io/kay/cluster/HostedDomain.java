@@ -98,7 +98,7 @@ final class HostedDomain {
     private void disconnect() {
         boolean saved = engine.snapshots().filter(snapshots -> snapshots.savesAtEnd()).isPresent();
         try {
-            var _ = links.drain(isolated ? Duration.ZERO : patience, !saved);
+            var _ = links.drain(engine.domain(), isolated ? Duration.ZERO : patience, !saved);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

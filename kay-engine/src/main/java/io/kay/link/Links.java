@@ -215,14 +215,16 @@ public final class Links implements AutoCloseable {
     }
 
     /**
-     * Waits until all other domains that run have confirmed what those of this machine sent.
+     * Waits until all other domains that run have confirmed what one of this machine sent. Its neighbours on this
+     * machine do not count, as they may never stop sending.
      *
+     * @param domain number of the sender
      * @param unreachable whether to wait also for machines that are not connected
      * @return false if the time was not enough
      */
-    public boolean drain(Duration atMost, boolean unreachable) throws InterruptedException {
+    public boolean drain(int domain, Duration atMost, boolean unreachable) throws InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();
-        while (!isDrained(unreachable)) {
+        while (!isDrained(domain, unreachable)) {
             if (System.nanoTime() - end >= 0) {
                 return false;
             }
@@ -232,14 +234,15 @@ public final class Links implements AutoCloseable {
     }
 
     /** What waits for a domain that runs nowhere stays with its sender. */
-    private boolean isDrained(boolean unreachable) {
+    private boolean isDrained(int domain, boolean unreachable) {
         Set<Integer> running = new HashSet<>();
         domains.topology().domains().forEach((number, location) -> {
             if (!location.machine().isEmpty() && (unreachable || isConnected(location.machine()))) {
                 running.add(number);
             }
         });
-        return domains.all().stream().allMatch(streams -> streams.isDrained(running));
+        DomainStreams streams = domains.streams(domain);
+        return streams == null || streams.isDrained(running);
     }
 
     private boolean isConnected(String other) {

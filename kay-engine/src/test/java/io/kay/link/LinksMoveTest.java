@@ -121,7 +121,7 @@ class LinksMoveTest {
 
             one.links.remove(1);
 
-            assertThat(one.links.drain(Duration.ofSeconds(1), true)).isTrue();
+            assertThat(one.links.drain(1, Duration.ofSeconds(1), true)).isTrue();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

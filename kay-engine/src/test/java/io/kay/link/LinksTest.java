@@ -49,7 +49,7 @@ class LinksTest {
                 awaitAll(one, two, channel, 20_000);
                 awaitAll(two, one, channel, 20_000);
             }
-            assertThat(one.links.drain(PATIENCE, true)).isTrue();
+            assertThat(one.links.drain(1, PATIENCE, true)).isTrue();
             LinkView view = one.links.views().getFirst();
             assertThat(view.machine()).isEqualTo("m2");
             assertThat(view.connected()).isTrue();
@@ -75,9 +75,26 @@ class LinksTest {
             one.domain.send(3, Channel.USER, 0, 1, 2);
 
             await().atMost(PATIENCE).until(() -> receiver.received(stream).size() == 3);
-            assertThat(one.links.drain(Duration.ofMillis(100), true)).isFalse();
+            assertThat(one.links.drain(1, Duration.ofMillis(100), true)).isFalse();
             receiver.keeping(true);
-            assertThat(one.links.drain(PATIENCE, true)).isTrue();
+            assertThat(one.links.drain(1, PATIENCE, true)).isTrue();
+        }
+    }
+
+    @Test
+    void aDomainDoesNotWaitForWhatItsNeighbourSent() throws InterruptedException {
+        try (TestMachine one = TestMachine.plain("m1", 1); TestMachine two = TestMachine.plain("m2", 2)) {
+            one.links.add(new DomainStreams(new TestDomain(3), 0));
+            two.domain.keeping(false);
+            Map<Integer, Location> where =
+                    Map.of(1, new Location("m1", 1, 0), 2, new Location("m2", 1, 0), 3, new Location("m1", 1, 0));
+            List.of(one, two)
+                    .forEach(each -> each.links.update(new Topology(1, List.of(one.machine(), two.machine()), where)));
+
+            one.domain.send(2, Channel.USER, 0);
+
+            assertThat(one.links.drain(1, Duration.ZERO, true)).isFalse();
+            assertThat(one.links.drain(3, Duration.ZERO, true)).isTrue();
         }
     }
 
@@ -92,8 +109,8 @@ class LinksTest {
 
             one.domain.send(2, Channel.USER, 0, 1);
 
-            assertThat(one.links.drain(Duration.ofMillis(100), true)).isFalse();
-            assertThat(one.links.drain(Duration.ZERO, false)).isTrue();
+            assertThat(one.links.drain(1, Duration.ofMillis(100), true)).isFalse();
+            assertThat(one.links.drain(1, Duration.ZERO, false)).isTrue();
         }
     }
 

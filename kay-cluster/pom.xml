@@ -15,6 +15,7 @@
 
     <properties>
         <java.module.name>io.kay.cluster</java.module.name>
+        <javadoc.internal.packages>io.kay.cluster.rehearsal</javadoc.internal.packages>
         <!-- Javadoc reads JGroups from the class path: jgroups-raft does not export a package that this module uses. -->
         <legacyMode>true</legacyMode>
     </properties>
@@ -74,6 +75,17 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <executions>
+                    <execution>
+                        <id>default-compile</id>
+                        <configuration>
+                            <annotationProcessorPaths combine.children="append">
+                                <path>
+                                    <groupId>io.kay</groupId>
+                                    <artifactId>kay-processor</artifactId>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                    </execution>
                     <execution>
                         <id>default-testCompile</id>
                         <configuration>

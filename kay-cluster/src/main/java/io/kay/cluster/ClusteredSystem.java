@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.cluster.rehearsal.MoveRehearsal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
 import io.kay.inbox.BlockPool;
@@ -106,7 +107,7 @@ public final class ClusteredSystem implements AutoCloseable {
                             luggage(types, guestTypes, directories.find(settings.machine()), directory.isPresent()));
             rehearsal.join();
             DomainHost host = new DomainHost(settings.machine(),
-                    domain -> build(domain, member, directories, factory), member, links, drainTimeout);
+                    domain -> build(domain, member, directories, factory), directories, member, links, drainTimeout);
             Engine system = home.owner().equals(settings.machine()) && home.isRunning()
                     ? build(home, member, directories, factory)
                     : awaitHome(home.number(), settings, member, host);
@@ -178,7 +179,8 @@ public final class ClusteredSystem implements AutoCloseable {
         directories.rollBackIfAgreed(domain.number(), member);
         int incarnation = domain.incarnation() + (domain.state() == ClusterDomain.State.RECOVERING ? 1 : 0);
         return factory.build(
-                new DomainIdentity(domain.number(), incarnation, ThreadLocalRandom.current().nextLong(), numbers),
+                new DomainIdentity(domain.number(), incarnation, ThreadLocalRandom.current().nextLong(), numbers,
+                        directories.read(domain.number())),
                 directories.of(domain.number()));
     }
 

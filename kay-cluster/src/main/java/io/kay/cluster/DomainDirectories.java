@@ -4,18 +4,24 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.file.Disk;
+import io.kay.file.FileChecksum;
+import io.kay.file.ReadAhead;
 import io.kay.file.Rollback;
 import io.kay.file.SnapshotDirectory;
 
 /**
  * Where domains keep their state: {@code domain-N} in one directory. If all machines reach that directory, any of them
- * can resume a domain. The lock of a domain's own directory then says who runs it. Any thread.
+ * can resume a domain. The lock of a domain's own directory then says who runs it. One thread at a time.
  */
 final class DomainDirectories {
 
@@ -23,6 +29,8 @@ final class DomainDirectories {
 
     /** Null if no state is kept. */
     private final @Nullable Path root;
+    /** By number: the domains for which this machine waits. */
+    private final Map<Integer, ReadAhead> awaited = new HashMap<>();
 
     DomainDirectories(@Nullable Path root) {
         this.root = root;
@@ -34,8 +42,8 @@ final class DomainDirectories {
     }
 
     /**
-     * Notes that a domain begins on its own machine, so that this one finds it again. A machine that waits for the domain
-     * calls it again and again, while another one saves its state to the same disk, so it writes only what has changed.
+     * Notes that a domain begins on its own machine, so that this one finds it again. It writes only what has changed, as
+     * handlers of a domain that returns wait for this.
      */
     void begin(StoredDomain domain) {
         of(domain.number()).filter(directory -> !StoredDomain.read(directory).equals(Optional.of(domain)))
@@ -53,6 +61,28 @@ final class DomainDirectories {
                 member.rollBack(domain, snapshot -> Rollback.to(locked, snapshot));
             }
         }
+    }
+
+    /**
+     * Reads what another machine has saved of a domain since the last call, as this one is to continue from that.
+     *
+     * @return whether the other machine still runs the domain
+     */
+    boolean readAhead(int domain) {
+        return of(domain).filter(
+                directory -> awaited.computeIfAbsent(domain, _ -> new ReadAhead(Disk.REAL, directory)).advance())
+                .isPresent();
+    }
+
+    /** The files of a domain that were read ahead. */
+    Set<FileChecksum> read(int domain) {
+        ReadAhead reader = awaited.get(domain);
+        return reader == null ? Set.of() : reader.checksums();
+    }
+
+    /** Forgets what was read ahead: the files may be damaged by the time that the domain comes here again. */
+    void forget(int domain) {
+        awaited.remove(domain);
     }
 
     /** The domain that belongs to a machine. */

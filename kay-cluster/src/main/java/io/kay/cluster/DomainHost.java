@@ -23,11 +23,14 @@ final class DomainHost {
 
     private final String machine;
     private final Function<ClusterDomain, Engine> systems;
+    private final DomainDirectories directories;
     private final ClusterMember member;
     private final Links links;
     private final Duration patience;
     /** By number. Other threads read it. */
     private final Map<Integer, HostedDomain> running = new ConcurrentHashMap<>();
+    /** Version of the last table. Following it again would only take time from a domain that moves here. */
+    private long followed = -1;
 
     /**
      * The domains of this machine.
@@ -35,10 +38,12 @@ final class DomainHost {
      * @param systems builds and restores the system of a domain
      * @param patience how long a domain drains its inboxes when it stops
      */
-    DomainHost(String machine, Function<ClusterDomain, Engine> systems, ClusterMember member, Links links,
+    DomainHost(String machine, Function<ClusterDomain, Engine> systems, DomainDirectories directories,
+            ClusterMember member, Links links,
             Duration patience) {
         this.machine = machine;
         this.systems = systems;
+        this.directories = directories;
         this.member = member;
         this.links = links;
         this.patience = patience;
@@ -63,8 +68,11 @@ final class DomainHost {
      * @return whether to try again soon, as another machine has not yet stopped a domain
      */
     boolean follow(ClusterTable table) {
-        links.update(table.topology());
-        running.values().forEach(domain -> domain.follow(table));
+        if (table.version() != followed) {
+            links.update(table.topology());
+            running.values().forEach(domain -> domain.follow(table));
+            followed = table.version();
+        }
         running.values().forEach(domain -> domain.participate(table.snapshots(), member));
         boolean waits = false;
         for (ClusterDomain domain : table.domains().values()) {
@@ -73,7 +81,10 @@ final class DomainHost {
                 // With an older table it could spawn an instance whose key it has passed on before.
                 resumed.ifPresent(engine -> start(engine, member.table()));
                 waits |= resumed.isEmpty();
-            } else if (domain.state() == ClusterDomain.State.MOVING && domain.owner().equals(machine)) {
+                continue;
+            }
+            directories.forget(domain.number());
+            if (domain.state() == ClusterDomain.State.MOVING && domain.owner().equals(machine)) {
                 release(domain);
             }
         }
@@ -92,11 +103,14 @@ final class DomainHost {
      * @return its system, not started; empty if another machine still runs it or this one must not
      */
     Optional<Engine> resume(ClusterDomain domain) {
+        if (directories.readAhead(domain.number())) {
+            return Optional.empty();
+        }
         Engine engine;
         try {
             engine = systems.apply(domain);
         } catch (DirectoryInUseException e) {
-            LOG.debug("Domain {} is still stopping", domain.number(), e);
+            LOG.debug("Another machine has just locked domain {}", domain.number(), e);
             return Optional.empty();
         } catch (RuntimeException e) { // whatever the application threw: another machine may succeed
             LOG.error("Domain {} cannot resume on {}; another machine may try", domain.number(), machine, e);
@@ -132,7 +146,9 @@ final class DomainHost {
     private void release(ClusterDomain domain) {
         HostedDomain hosted = running.remove(domain.number());
         if (hosted != null) {
-            var _ = hosted.engine().snapshot().handle((_, _) -> domain).join();
+            hosted.engine().snapshots().ifPresent(snapshots -> {
+                var _ = snapshots.prepareLast().handle((_, _) -> domain).join();
+            });
             hosted.engine().stop(patience);
             LOG.info("Domain {} has stopped on {} and moves to {}", domain.number(), machine, domain.target());
         }

@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
@@ -47,6 +49,8 @@ class ClusteredSystemTest {
     private final List<Integer> ports = new ArrayList<>();
     /** Machines whose application cannot read the state of some domain, by number. */
     private final Map<Integer, String> strangers = new ConcurrentHashMap<>();
+    /** By number: what the last system of each domain was built with. */
+    private final Map<Integer, DomainIdentity> identities = new ConcurrentHashMap<>();
 
     @TempDir Path directory;
 
@@ -86,6 +90,7 @@ class ClusteredSystemTest {
                 .actorType(Meter.class);
         directory.ifPresent(path -> builder.snapshots(SnapshotSettings.in(path)));
         Engine engine = builder.build();
+        identities.put(identity.number(), identity);
         if (machine.equals(strangers.get(identity.number()))) {
             engine.stop(Duration.ZERO);
             throw new SnapshotException("The snapshot does not match the actor types");
@@ -179,6 +184,26 @@ class ClusteredSystemTest {
         assertThat(machines.get(2).system().domain()).isEqualTo(Id.domain(meter.bits()));
         assertThat(stays.ask(meter, new Meter.Read()).join()).isEqualTo(8);
         assertThat(sum(stays)).isEqualTo(8);
+    }
+
+    /** A domain may stop before the next machine has looked, so it moves until that has once been early enough. */
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no key there, so nothing is read ahead")
+    void theNextMachineReadsTheStateWhileTheOtherOneStillSavesIt() {
+        startAll(Optional.of(directory.resolve("shared")));
+        Engine stays = machines.get(0).system();
+        Id<Meter> meter = machines.get(2).system().spawn(new Meter.Install());
+        int domain = Id.domain(meter.bits());
+        assertThat(stays.ask(meter, new Meter.Read()).join()).isZero();
+
+        await().atMost(PATIENCE).until(() -> {
+            ClusteredSystem next = machines.get(machines.get(1).systems().size() == 2 ? 2 : 1);
+            next.cluster().move(domain, next.machine());
+            await().atMost(PATIENCE).until(() -> next.systems().stream().anyMatch(each -> each.domain() == domain));
+            return !identities.get(domain).read().isEmpty();
+        });
+
+        assertThat(stays.ask(meter, new Meter.Read()).join()).isZero();
     }
 
     /** As while machines are upgraded one after the other. */

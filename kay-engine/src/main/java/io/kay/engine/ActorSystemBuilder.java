@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -427,7 +428,7 @@ public final class ActorSystemBuilder {
         Persistence persistence = null;
         boolean built = false;
         try {
-            persistence = Persistence.open(snapshots, journal, opening);
+            persistence = Persistence.open(snapshots, journal, opening, identity == null ? Set.of() : identity.read());
             if (identity == null || !identity.isRehearsal()) {
                 persistence.warnIfEmpty();
             }

@@ -41,7 +41,7 @@ final class ThreadedExecution implements Execution {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
     /** Maximum number of files written to disk at once. */
-    private static final int CHUNK_WRITERS = 4;
+    private static final int CHUNK_WRITERS = 16;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(1);
 
     @Override

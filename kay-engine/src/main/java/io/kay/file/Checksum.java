@@ -26,7 +26,12 @@ public final class Checksum {
     public static int of(FileChannel file, long offset, long length) throws IOException {
         CRC32C crc = new CRC32C();
         // On the heap: a direct buffer for each file would be new memory, and be kept until a garbage collection.
-        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(Disk.PIECE, Math.max(1, length)));
+        update(crc, file, offset, length, ByteBuffer.allocate((int) Math.min(Disk.PIECE, Math.max(1, length))));
+        return (int) crc.getValue();
+    }
+
+    /** Adds a range of bytes in a file to a checksum, through a buffer. */
+    static void update(CRC32C crc, FileChannel file, long offset, long length, ByteBuffer buffer) throws IOException {
         long at = offset;
         long end = offset + length;
         while (at < end) {
@@ -38,7 +43,6 @@ public final class Checksum {
             crc.update(buffer.flip());
             at += read;
         }
-        return (int) crc.getValue();
     }
 
     public static String show(int crc) {

@@ -90,6 +90,20 @@ final class DirectoryLock implements AutoCloseable {
         }
     }
 
+    /** Whether a system has locked a directory. False if that cannot be told: {@link #take} then says why. */
+    static boolean isTaken(Disk disk, Path directory) {
+        try {
+            Held held = lock(disk, directory);
+            if (held != null) {
+                held.close();
+            }
+            return held == null;
+        } catch (IOException e) {
+            LOG.debug("The lock in {} cannot be tried", directory, e);
+            return false;
+        }
+    }
+
     /** Null if another system holds the lock. */
     private static @Nullable Held lock(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(LOCK);

@@ -45,7 +45,7 @@ public class Disk {
      * that for ever. A large part of a snapshot would so take its size once more. Linux caches a larger write in larger pieces
      * of memory, and on a virtual machine that took twice as long.
      */
-    static final int PIECE = 64 << 10;
+    public static final int PIECE = 64 << 10;
 
     /** Work that must not be cut short by an interrupt. */
     @FunctionalInterface

@@ -28,6 +28,7 @@ public final class SnapshotDirectory implements AutoCloseable {
     /** An empty file in a snapshot that must stay, however old it is. */
     static final String PINNED = "pinned";
 
+    private static final String SPARE = "spare";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
     private static final Pattern NAME =
@@ -82,14 +83,28 @@ public final class SnapshotDirectory implements AutoCloseable {
 
     private void removeHalfDone() throws IOException {
         for (Path entry : disk.list(path)) {
-            String name = entry.getFileName().toString();
-            if (name.endsWith(HALF)) {
-                Path whole = path.resolve(name.substring(0, name.length() - HALF.length()));
-                if (number(whole) > 0 || journalNumber(whole).isPresent() || whole.endsWith(IdFile.NAME)) {
+            if (entry.getFileName().toString().endsWith(HALF)) {
+                Path whole = whole(entry);
+                if (number(whole) > 0 || journalNumber(whole).isPresent() || whole.endsWith(IdFile.NAME)
+                        || whole.endsWith(SPARE)) {
                     disk.deleteTree(entry);
                 }
             }
         }
+    }
+
+    /** The path that an entry has once it is complete. */
+    private static Path whole(Path entry) {
+        String name = entry.getFileName().toString();
+        return name.endsWith(HALF) ? entry.resolveSibling(name.substring(0, name.length() - HALF.length())) : entry;
+    }
+
+    /** The snapshot that was begun last in a directory, complete or not. */
+    static Optional<Path> latest(Disk disk, Path path) throws IOException {
+        return disk.list(path)
+                .stream()
+                .filter(entry -> number(whole(entry)) > 0)
+                .max(Comparator.comparingLong(entry -> number(whole(entry))));
     }
 
     /** The path of the directory. */
@@ -185,6 +200,11 @@ public final class SnapshotDirectory implements AutoCloseable {
     /** The path of the snapshot of this name once it is complete. */
     public Path complete(String name) {
         return path.resolve(name);
+    }
+
+    /** The directory for files that are prepared for a later snapshot. It counts as incomplete. */
+    public Path spare() {
+        return path.resolve(SPARE + HALF);
     }
 
     /** Creates a directory to write a snapshot to. */

@@ -1,6 +1,9 @@
 package io.kay.link;
 
 import java.util.Map;
+import java.util.Set;
+
+import io.kay.file.FileChecksum;
 
 /**
  * What makes a system one domain of a cluster.
@@ -9,15 +12,23 @@ import java.util.Map;
  * @param incarnation raised each time the domain resumes from an older state, as after a crash
  * @param start a random number of this start, so that late answers to questions of an earlier one fit no new question
  * @param typeNumbers the numbers that all domains give to actor types and traits in ids, by name
+ * @param read the files of its snapshots that this machine has read while another one ran the domain
  */
-public record DomainIdentity(int number, int incarnation, long start, Map<String, Integer> typeNumbers) {
+public record DomainIdentity(int number, int incarnation, long start, Map<String, Integer> typeNumbers,
+        Set<FileChecksum> read) {
 
-    /** An empty domain that meets no other. It runs only so that the JVM loads and links code. */
+    /** A domain that meets no other. It runs only so that the JVM loads and links code. */
     public static final DomainIdentity REHEARSAL = new DomainIdentity(8191, 0, 0, Map.of());
 
-    /** Copies the map. */
+    /** Copies the map and the set. */
     public DomainIdentity {
         typeNumbers = Map.copyOf(typeNumbers);
+        read = Set.copyOf(read);
+    }
+
+    /** A domain of which nothing was read ahead. */
+    public DomainIdentity(int number, int incarnation, long start, Map<String, Integer> typeNumbers) {
+        this(number, incarnation, start, typeNumbers, Set.of());
     }
 
     /** Whether this is {@link #REHEARSAL}. */

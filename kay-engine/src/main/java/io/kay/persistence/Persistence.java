@@ -3,6 +3,7 @@ package io.kay.persistence;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.JournalSettings;
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
+import io.kay.file.FileChecksum;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
 import io.kay.journal.JournalContents;
@@ -38,16 +40,17 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
     /**
      * Opens the stored state and verifies it as configured.
      *
+     * @param known checksums of files that were read ahead
      * @throws io.kay.SnapshotException if the directory is in use or the newest snapshot is damaged
      */
     public static Persistence open(SnapshotSettings settings, @Nullable JournalSettings journalSettings,
-            Function<Path, SnapshotDirectory> opening) {
+            Function<Path, SnapshotDirectory> opening, Set<FileChecksum> known) {
         SnapshotDirectory directory = opening.apply(settings.directory());
         boolean opened = false;
         try {
             SnapshotReader newest = directory.newest().map(path -> SnapshotReader.open(directory, path)).orElse(null);
             if (newest != null && settings.verification() == SnapshotSettings.Verification.START) {
-                newest.verify();
+                newest.verify(known);
             }
             IngressJournal.Start start = newest == null ? IngressJournal.Start.FIRST : IngressJournal.Start.of(newest);
             IdFile ids = IdFile.open(directory);

@@ -283,6 +283,11 @@ public final class SnapshotJob implements ChunkSink {
                 duration);
     }
 
+    /** The chunks with files of their own that have changed since the cut. */
+    List<ChunkPart> outdated() {
+        return image().parts().stream().filter(part -> part.isFull() && part.isOutdated()).toList();
+    }
+
     /** Removes the partial snapshot after a failure. */
     void abandon() {
         writer.abandon(image == null ? Set.of() : image.parts());

@@ -34,6 +34,7 @@ import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.snapshot.SnapshotWriter;
+import io.kay.snapshot.SpareFiles;
 import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
 import io.kay.turn.Partitions;
@@ -62,6 +63,7 @@ public final class Snapshots {
     private final ImageWriter.Sections sections;
     private final Executor thread;
     private final Executor chunkWriters;
+    private final SpareFiles spares;
     private long number;
     /** Whether the last snapshot is complete. Only the thread that takes snapshots. */
     private boolean ended;
@@ -84,6 +86,8 @@ public final class Snapshots {
         final CompletableFuture<Snapshot> result = new CompletableFuture<>();
         /** Whether the system stops and this is its last snapshot. Guarded by the enclosing object. */
         boolean isLast;
+        /** Whether the last snapshot follows this one. Set before it is submitted. */
+        boolean preparesLast;
         /** Actions at the cut of this snapshot only. */
         final List<AtCut> atCut;
 
@@ -115,6 +119,7 @@ public final class Snapshots {
         this.sections = services.sections();
         this.settings = settings;
         this.directory = directory;
+        this.spares = new SpareFiles(directory);
         this.last = restored;
         this.number = directory.newestNumber();
         this.thread = execution.snapshotThread(lifeCycle.system());
@@ -216,7 +221,7 @@ public final class Snapshots {
 
     private void verify(SnapshotReader newest) {
         try {
-            newest.verify();
+            newest.verify(Set.of());
             LOG.info("Snapshot {}, which the system was restored from, is intact", newest.manifest().name());
         } catch (RuntimeException damaged) {
             panics
@@ -242,6 +247,16 @@ public final class Snapshots {
     /** Takes a snapshot after all that were requested before, with an action that prepares and follows its cut. */
     public CompletableFuture<Snapshot> take(AtCut action) {
         return submit(new Request(action)).result;
+    }
+
+    /**
+     * Makes the last snapshot short, while handlers still run: takes one now, and creates {@link SpareFiles} for the chunks that
+     * have changed again by then.
+     */
+    public CompletableFuture<Snapshot> prepareLast() {
+        Request request = new Request();
+        request.preparesLast = true;
+        return submit(request).result;
     }
 
     /**
@@ -289,7 +304,7 @@ public final class Snapshots {
         boolean isLast = begins(request);
         underWay = true;
         try {
-            Snapshot taken = takeNow(isLast, Stream.concat(request.atCut.stream(), atCut.stream()).toList());
+            Snapshot taken = takeNow(request, isLast);
             ended = isLast;
             this.taken.incrementAndGet();
             last = taken;
@@ -312,7 +327,7 @@ public final class Snapshots {
         }
     }
 
-    private Snapshot takeNow(boolean isLast, List<AtCut> actions) {
+    private Snapshot takeNow(Request request, boolean isLast) {
         if (lifeCycle.phase().compareTo(LifeCycle.Phase.RUNNING) < 0 || lifeCycle.isStopped() || ended) {
             throw new SnapshotException(
                     lifeCycle.system() + " is not running; a snapshot needs a running system");
@@ -321,8 +336,10 @@ public final class Snapshots {
         number = Math.max(number, directory.newestNumber()) + 1; // one may have been put back while the system runs
         Instant now = time.now();
         String name = SnapshotDirectory.name(now, number);
+        List<AtCut> actions = Stream.concat(request.atCut.stream(), atCut.stream()).toList();
         SnapshotJob job = new SnapshotJob(cut, partitions, storage, sections.blocks(), sections,
-                new SnapshotWriter(directory, name, chunkWriters), number, name, now, actions, settings.patience(),
+                new SnapshotWriter(directory, name, spares, chunkWriters), number, name, now, actions,
+                settings.patience(),
                 isLast);
         boolean complete = false;
         try {
@@ -331,6 +348,9 @@ public final class Snapshots {
             execution.copyChunks(job);
             Snapshot taken = job.complete(settings.keep());
             complete = true;
+            if (request.preparesLast) {
+                spares.create(job.outdated());
+            }
             return taken;
         } finally {
             job.end();
@@ -371,6 +391,7 @@ public final class Snapshots {
 
     /** Closes the directory. Nothing uses it after this. */
     public void close() {
+        spares.remove();
         directory.close();
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.function.ObjIntConsumer;
 
 import io.kay.file.Checksum;
@@ -25,7 +26,13 @@ import io.kay.store.ChunkPart;
 final class ChunkFiles {
 
     private final Disk disk;
+    private final SpareFiles spares;
     private final Executor threads;
+    /**
+     * A permit for each core. If more threads filled files, they would all finish late and together, and the disk would be idle
+     * until then.
+     */
+    private final Semaphore filling = new Semaphore(Runtime.getRuntime().availableProcessors());
     private final List<Writing> all = new ArrayList<>();
     /** Volatile: set by the thread that writes a chunk, read before the next chunk is handed out. */
     private volatile boolean failed;
@@ -38,26 +45,25 @@ final class ChunkFiles {
      *
      * @param threads write the files; if all are busy, the caller writes the file itself
      */
-    ChunkFiles(Disk disk, Executor threads) {
+    ChunkFiles(Disk disk, SpareFiles spares, Executor threads) {
+        this.spares = spares;
         this.disk = disk;
         this.threads = threads;
     }
 
     /**
-     * Writes a chunk, now or soon.
+     * Writes a chunk, now or soon. Waits while all cores fill files.
      *
      * @param done called, on any thread, when the content is no longer needed, even after a failure; the chunk counts
      *     as written only afterwards
      * @throws IOException if another chunk could not be written
      */
     void write(Path file, ChunkPart part, MemorySegment content, Runnable done) throws IOException {
-        all.add(new Writing(part, begin(() -> {
-            try {
-                return write(file, part, content);
-            } finally {
-                done.run();
-            }
-        })));
+        filling.acquireUninterruptibly();
+        all.add(new Writing(part, begin(() -> save(file, part, content, () -> {
+            filling.release();
+            done.run();
+        }))));
         if (failed) {
             await((_, _) -> {});
         }
@@ -76,17 +82,28 @@ final class ChunkFiles {
         return result;
     }
 
-    private int write(Path file, ChunkPart part, MemorySegment content) throws IOException {
-        ByteBuffer bytes = content.asSlice(0, part.used()).asByteBuffer();
-        int crc = Checksum.of(bytes.duplicate());
-        try (FileChannel own = disk.create(file)) {
+    private int save(Path file, ChunkPart part, MemorySegment content, Runnable filled) throws IOException {
+        boolean isFilled = false;
+        Path spare = spares.take(part);
+        try (FileChannel own = spare == null ? disk.create(file) : disk.open(spare, StandardOpenOption.WRITE)) {
+            ByteBuffer bytes = content.asSlice(0, part.used()).asByteBuffer();
+            int crc = Checksum.of(bytes.duplicate());
             disk.write(own, bytes);
             if (part.used() < part.capacity()) { // so that the whole chunk can be mapped
                 disk.write(own, ByteBuffer.allocate(1), part.capacity() - 1);
             }
+            isFilled = true;
+            filled.run();
+            if (spare != null) { // not earlier: the next machine reads files as soon as it sees them
+                disk.move(spare, file);
+            }
             disk.force(own);
+            return crc;
+        } finally {
+            if (!isFilled) {
+                filled.run();
+            }
         }
-        return crc;
     }
 
     /**

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.file.Checksum;
 import io.kay.file.Disk;
+import io.kay.file.FileChecksum;
 import io.kay.file.FileProblems;
 import io.kay.file.SnapshotDirectory;
 import io.kay.store.ChunkLoader;
@@ -132,24 +134,34 @@ public final class SnapshotReader {
     /**
      * Verifies all checksums.
      *
+     * @param known checksums that were computed before; their files are not read again
      * @throws SnapshotException if one does not match
      */
-    public void verify() {
+    public void verify(Set<FileChecksum> known) {
         try (FileChannel common = open(SnapshotWriter.COMMON)) {
             for (Manifest.Section section : manifest.sections()) {
                 verify(common, SnapshotWriter.COMMON, section.offset(), section.length(), section.crc());
             }
             for (ChunkPart part : parts()) {
                 if (part.isFull()) {
-                    try (FileChannel own = open(part.name())) {
-                        verify(own, part.name(), 0, part.used(), saved(part).crc());
-                    }
+                    verify(part, known);
                 } else {
                     verify(common, SnapshotWriter.COMMON, saved(part).offset(), part.used(), saved(part).crc());
                 }
             }
         } catch (IOException e) {
             throw damaged(path, SnapshotWriter.COMMON, FileProblems.of(e), e);
+        }
+    }
+
+    private void verify(ChunkPart part, Set<FileChecksum> known) throws IOException {
+        int expected = saved(part).crc();
+        if (known.isEmpty()
+                || !known.contains(
+                        new FileChecksum(disk.attributes(path.resolve(part.name())), part.used(), expected))) {
+            try (FileChannel own = open(part.name())) {
+                verify(own, part.name(), 0, part.used(), expected);
+            }
         }
     }
 

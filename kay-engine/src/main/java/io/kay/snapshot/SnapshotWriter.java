@@ -59,14 +59,15 @@ public final class SnapshotWriter {
      *
      * @param directory directory of the snapshots
      * @param name name of the new snapshot
+     * @param spares are used instead of new files
      * @param threads write chunks; if all are busy, the caller writes the chunk itself
      * @throws SnapshotException if the snapshot cannot be written
      */
-    public SnapshotWriter(SnapshotDirectory directory, String name, Executor threads) {
+    public SnapshotWriter(SnapshotDirectory directory, String name, SpareFiles spares, Executor threads) {
         this.directory = directory;
         this.disk = directory.disk();
         this.name = name;
-        this.chunkFiles = new ChunkFiles(disk, threads);
+        this.chunkFiles = new ChunkFiles(disk, spares, threads);
         try {
             half = directory.begin(name);
         } catch (IOException e) {

@@ -17,6 +17,8 @@ public final class ChunkPart {
     private final long used;
     private final boolean full;
     private @Nullable SavedChunk saved;
+    /** Volatile: set by the owner of the chunk, read by the thread that takes snapshots. */
+    private volatile boolean outdated;
 
     /**
      * One of the chunks of a store that has not been saved yet. Its name is put together when somebody needs it: a cut
@@ -76,6 +78,15 @@ public final class ChunkPart {
     /** Sets where the chunk was written, linked, or taken over from a snapshot; null if it is no longer there. */
     public void saved(@Nullable SavedChunk where) {
         saved = where;
+    }
+
+    /** Whether the chunk has been written to since the cut. */
+    public boolean isOutdated() {
+        return outdated;
+    }
+
+    void outdate() {
+        outdated = true;
     }
 
     @Override

@@ -73,10 +73,14 @@ final class Chunks {
     }
 
     private void open(int index) {
+        ChunkPart part = parts[index];
+        if (part != null) {
+            part.outdate();
+        }
         if (guards[index] == PENDING) {
             copy(index);
         } else if (guards[index] == LENT) {
-            sink.awaitReturn(Objects.requireNonNull(parts[index]));
+            sink.awaitReturn(Objects.requireNonNull(part));
         }
         guards[index] = OPEN;
         parts[index] = null;

@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -150,7 +151,7 @@ class SnapshotJobTest {
         }
 
         assertThat(SnapshotDirectory.snapshots(directory)).hasSize(2)
-                .allSatisfy(snapshot -> SnapshotReader.open(snapshot).verify());
+                .allSatisfy(snapshot -> SnapshotReader.open(snapshot).verify(Set.of()));
         assertThat(workerWaited).isTrue();
     }
 

@@ -45,6 +45,8 @@ public final class MoveFigures {
     private static final long BURST_PAUSE_NANOS = 100_000;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int GOAL_MILLIS = 250;
+    /** Looking more often would take the cores from the move. */
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
     /** Until the JIT has compiled what the load runs. */
     private static final int WARM_UP_PAUSES = 15;
 
@@ -184,7 +186,7 @@ public final class MoveFigures {
         long start = System.nanoTime();
         machines.getLast().cluster().move(domain, to);
         while (!runsOn(domain, to)) {
-            pause(Duration.ofMillis(1));
+            pause(LOOK_AGAIN);
         }
         double shown = (System.nanoTime() - start) / NANOS_PER_MILLI;
         pause(pause);

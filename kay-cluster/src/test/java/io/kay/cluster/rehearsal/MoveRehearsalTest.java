@@ -1,4 +1,4 @@
-package io.kay.cluster;
+package io.kay.cluster.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,7 @@ class MoveRehearsalTest {
 
     /** Nothing else would tell of a failure. */
     @Test
-    void anEmptyDomainIsSavedAndResumed() {
+    void aSmallDomainIsSavedAndResumed() {
         assertThat(MoveRehearsal.run()).isTrue();
     }
 }

@@ -19,9 +19,9 @@ import io.kay.file.SnapshotDirectory;
 import io.kay.store.ChunkPart;
 
 /**
- * Files of zeros for chunks that the next snapshot will write. Overwriting one is faster than writing a new file, as the
- * system has already found room on the disk and in its cache. Databases prepare the files of their logs for the same reason.
- * A snapshot does not depend on them. Any thread.
+ * Files of zeros for chunks that the next snapshot will write. Overwriting a file is faster than writing a new one:
+ * the operating system has already allocated its blocks and cache pages. A snapshot also works without spare files.
+ * Any thread.
  */
 public final class SpareFiles {
 

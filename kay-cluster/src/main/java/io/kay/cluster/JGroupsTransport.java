@@ -13,6 +13,7 @@ import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCP;
+import org.jgroups.util.LazyThreadFactory;
 import org.jgroups.util.Util;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * that is cut off, or the healthy ones would lose each other and nobody could be removed. So connections are made by other
  * threads, and the goodbye that JGroups says before it closes one has a time limit: it waits until what was sent before has
  * left this machine, which can take minutes.
+ *
+ * <p>All threads are platform threads. Virtual ones share their carriers with the application, and nothing preempts them: a
+ * few requests that compute or load classes would stop the signs of life, and a healthy machine would be removed.
  */
 final class JGroupsTransport extends TCP {
 
@@ -45,6 +49,8 @@ final class JGroupsTransport extends TCP {
         setId(ClassConfigurator.getProtocolId(TCP.class));
         setTimeServiceInterval(interval / 4); // of the clock by which JGroups notes when something arrives
         enableSuspectEvents(true);
+        useVirtualThreads(false);
+        setThreadFactory(new LazyThreadFactory("jgroups", true, true)); // daemons, with numbers
     }
 
     @Override
@@ -63,7 +69,7 @@ final class JGroupsTransport extends TCP {
         Semaphore place = places.computeIfAbsent(to, _ -> new Semaphore(WAITING));
         if (place.tryAcquire()) {
             byte[] copy = Arrays.copyOfRange(data, offset, offset + length); // the caller uses its array again
-            Thread.startVirtualThread(() -> {
+            Thread.ofPlatform().daemon().name("kay-cluster-connect").start(() -> {
                 try {
                     super.send(to, copy, 0, length);
                 } catch (Exception e) {
@@ -109,7 +115,7 @@ final class JGroupsTransport extends TCP {
     }
 
     private static void close(Connection connection) {
-        Thread goodbye = Thread.startVirtualThread(() -> Util.close(connection));
+        Thread goodbye = Thread.ofPlatform().daemon().name("kay-cluster-goodbye").start(() -> Util.close(connection));
         try {
             goodbye.join(GOODBYE);
         } catch (InterruptedException e) {

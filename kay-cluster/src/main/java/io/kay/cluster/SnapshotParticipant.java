@@ -54,8 +54,10 @@ final class SnapshotParticipant implements AtCut {
     }
 
     void start() {
-        // All workers wait for the thread that cuts, and the application may occupy the common pool.
-        var _ = cut.thenRunAsync(() -> report(Step.CUT, 0), Thread::startVirtualThread);
+        // All workers wait for the thread that cuts, and the application may occupy the common pool and all
+        // carriers of virtual threads.
+        var _ = cut.thenRunAsync(() -> report(Step.CUT, 0),
+                Thread.ofPlatform().daemon().name("kay-cluster-cut")::start);
         var _ = saved.thenAcceptBoth(allCut, (snapshot, _) -> report(Step.SAVED, snapshot));
         CompletableFuture<?> taken = engine.snapshots()
                 .map(snapshots -> snapshots.take(this))

@@ -129,6 +129,10 @@ final class BankMain implements Commands {
                 system.send(account(arguments[0]), new Account.Begin(account(arguments[1])));
                 yield "";
             }
+            case "occupy" -> {
+                SharedThreads.occupy();
+                yield "";
+            }
             case "end" -> {
                 system.send(system.all(Account.class), new Account.End());
                 yield "";

@@ -16,6 +16,7 @@ import io.kay.cluster.ClusterMember.Luggage;
 
 /**
  * A machine of a cluster as a process of its own. It writes a line for each change that it sees, and does what it reads.
+ * Its application never gives back the {@link SharedThreads}, so membership must work without them.
  */
 final class MemberMain {
 
@@ -30,6 +31,7 @@ final class MemberMain {
 
     /** Name, voters, address, seeds, directory, join timeout in seconds, detection time in seconds, key store or nothing. */
     public static void main(String[] args) throws IOException {
+        SharedThreads.occupy();
         ClusterSettings settings = MemberProcesses.settings(args);
         if (args.length > 7) {
             SSLContext context = Certificates.context(Path.of(args[7]));

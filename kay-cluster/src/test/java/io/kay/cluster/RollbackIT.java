@@ -36,11 +36,19 @@ class RollbackIT {
         }
     }
 
+    @Test
+    void snapshotsCompleteWhileTheApplicationOccupiesTheSharedThreads(@TempDir Path directory) throws IOException {
+        try (Bank bank = new Bank(new MemberProcesses(directory), true, Recovery.CLUSTER)) {
+            MemberProcesses.VOTERS.forEach(name -> bank.tell(name, "occupy"));
+
+            awaitNewSnapshot(bank);
+        }
+    }
+
     private static void killAndStartAll(Bank bank, List<String> victims) throws IOException {
         bank.awaitPayments("a");
         long saved = bank.statement("a", "a").paid();
-        long before = newestSnapshot(bank);
-        await().atMost(Duration.ofMinutes(3)).until(() -> newestSnapshot(bank) > before + 1);
+        awaitNewSnapshot(bank);
         bank.awaitPayments("a");
         Watch watch = new Watch();
 
@@ -55,6 +63,12 @@ class RollbackIT {
 
         assertThat(bank.statement("a", "a").paid()).isGreaterThanOrEqualTo(saved);
         watch.say(victims + " killed, and all are back");
+    }
+
+    /** Waits for one that begins after this call. */
+    private static void awaitNewSnapshot(Bank bank) {
+        long before = newestSnapshot(bank);
+        await().atMost(Duration.ofMinutes(3)).until(() -> newestSnapshot(bank) > before + 1);
     }
 
     private static long newestSnapshot(Bank bank) {

@@ -67,6 +67,11 @@ final class Chunks {
         }
     }
 
+    /** Whether {@link #touch} has nothing to do for an element. */
+    boolean isOpen(int element) {
+        return guards[element >>> shift] == OPEN;
+    }
+
     /** Whether {@link #touch} will copy the chunk of an element. */
     boolean isPending(int element) {
         return guards[element >>> shift] == PENDING;

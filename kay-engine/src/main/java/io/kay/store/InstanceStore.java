@@ -182,22 +182,26 @@ public final class InstanceStore implements Rows {
      *
      * @param found receives the rows
      * @param number how many ids they are, at least 1
+     * @return true only if all are alive, and none of their rows needs a {@link #touch}
      */
-    public void find(long[] ids, int[] found, int number) {
+    public boolean find(long[] ids, int[] found, int number) {
         for (int i = 0; i < number; i++) {
             found[i] = slotToSeek(ids[i]);
         }
         slots.replaceByRows(found, number);
         if (found[0] >= 0 && rows.areInOneChunk(found, number)) {
             MemorySegment chunk = rows.chunk(found[0]);
+            int signs = 0;
             for (int i = 0; i < number; i++) {
                 found[i] = verified(chunk, found[i], ids[i]);
+                signs |= found[i];
             }
-        } else {
-            for (int i = 0; i < number; i++) {
-                found[i] = found[i] < 0 ? NONE : verified(rows.chunk(found[i]), found[i], ids[i]);
-            }
+            return signs >= 0 && rows.isOpen(found[0]);
         }
+        for (int i = 0; i < number; i++) {
+            found[i] = found[i] < 0 ? NONE : verified(rows.chunk(found[i]), found[i], ids[i]);
+        }
+        return false;
     }
 
     /** If a key names the instance, a slot beyond all others, which spares two cache misses. */
@@ -242,7 +246,7 @@ public final class InstanceStore implements Rows {
         return Math.max(NONE, slots.get(localSlot) - 1);
     }
 
-    /** Creates the row of an unborn instance, with all state zero. */
+    /** Creates the row of an unborn instance, with all state zero. The row needs no {@link #touch}. */
     public int spawn(long id) {
         if (!unborn(id)) {
             throw new IllegalStateException("Slot of " + new Id<>(id) + " is taken");

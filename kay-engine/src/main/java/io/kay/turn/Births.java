@@ -69,7 +69,6 @@ final class Births {
             return InstanceStore.NONE;
         } else {
             row = store.spawn(id);
-            store.touch(row);
         }
         if (keys != null) {
             keys.put(row, key(block, offset), hash(block, offset));

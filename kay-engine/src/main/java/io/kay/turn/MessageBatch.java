@@ -29,6 +29,8 @@ final class MessageBatch {
     final int[] rows = new int[MAX];
     private int count;
     private int end;
+    /** What {@link #sameHandler} has found last. Each death asks again, so it must not search again. */
+    private int runEnd;
 
     MessageBatch(RegisteredType<?> type, InstanceStore store, NamedRecipients named) {
         this.type = type;
@@ -43,6 +45,7 @@ final class MessageBatch {
      * @return the number of messages decoded
      */
     int decode(Block block, int offset, int atMost) {
+        runEnd = 0;
         long head = Envelope.head(block, offset);
         if (!isMessage(Envelope.kind(head))) {
             return 0;
@@ -80,6 +83,7 @@ final class MessageBatch {
         int length = 0;
         int handler = 0;
         int envelope = 0;
+        int lastRun = 0;
         while (found < most && at < behind) {
             long next = Envelope.head(block, at);
             if (next != head) { // rare: messages of one kind often come together
@@ -88,6 +92,7 @@ final class MessageBatch {
                     break;
                 }
                 head = next;
+                lastRun = found;
                 length = Envelope.length(head);
                 handler = type.handler(Envelope.tag(head));
                 envelope = Envelope.size(kind);
@@ -102,21 +107,29 @@ final class MessageBatch {
         if (found == 0) {
             return 0;
         }
-        store.find(recipients, rows, found);
-        named.prefetch(block, offsets, found);
-        for (int i = 0; i < found; i++) {
+        count = found;
+        end = at;
+        if (!store.find(recipients, rows, found)) {
+            prepareEach(block);
+        } else if (lastRun == 0) {
+            runEnd = found;
+        }
+        return count;
+    }
+
+    /** Finds the recipients that keys name, and announces the writes to all rows. */
+    private void prepareEach(Block block) {
+        named.prefetch(block, offsets, count);
+        for (int i = 0; i < count; i++) {
             int row = rows[i] == InstanceStore.NONE ? byKey(block, i) : rows[i];
             if (row != InstanceStore.NONE) {
-                if (store.isPending(row) && i + 1 < found) {
-                    found = i + 1;
-                    at = offsets[found];
+                if (store.isPending(row) && i + 1 < count) {
+                    count = i + 1;
+                    end = offsets[count];
                 }
                 store.touch(row);
             }
         }
-        count = found;
-        end = at;
-        return found;
     }
 
     private void set(int message, int offset, int envelope, int handler, long recipient) {
@@ -154,13 +167,17 @@ final class MessageBatch {
         return handlers[message];
     }
 
-    /** The first message after this one with another handler or no live recipient, or the end. */
+    /** The first message after this one with another handler or no live recipient, or the end. Ask in rising order. */
     int sameHandler(int message) {
+        if (message < runEnd) {
+            return runEnd;
+        }
         int handler = handlers[message];
         int other = message + 1;
         while (other < count && handlers[other] == handler && rows[other] != InstanceStore.NONE) {
             other++;
         }
+        runEnd = other;
         return other;
     }
 
@@ -170,6 +187,7 @@ final class MessageBatch {
         for (int i = message + 1; i < count; i++) {
             if (rows[i] == row) {
                 rows[i] = InstanceStore.NONE;
+                runEnd = Math.min(runEnd, i);
             } else if (rows[i] == lastRow) {
                 rows[i] = row;
             }

@@ -102,8 +102,11 @@ class InstanceStoreTest {
                 int first = random.nextInt(known.size() - near);
                 long[] ids = random.ints(1 + random.nextInt(8), first, first + near).mapToLong(known::get).toArray();
                 int[] rows = new int[ids.length];
-                some.find(ids, rows, ids.length);
+                boolean ready = some.find(ids, rows, ids.length);
                 assertThat(rows).containsExactly(Arrays.stream(ids).mapToInt(some::find).toArray());
+                if (ready) {
+                    assertThat(rows).doesNotContain(InstanceStore.NONE);
+                }
             }
         }
     }

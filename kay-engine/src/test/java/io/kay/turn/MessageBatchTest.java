@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
@@ -46,34 +48,69 @@ class MessageBatchTest {
         }
     };
 
+    @AutoClose private final Engine system = new ActorSystemBuilder().partitions(1)
+            .chunkBytes(4 << 10)
+            .actorType(Account.class)
+            .actorType(Bank.class)
+            .build();
+    private final Partition partition = CutProbe.partition(system, "Account");
+    private final InstanceStore store = partition.store();
+    private final MessageBatch batch = new MessageBatch(partition.type(), store, new NamedRecipients(store));
+
+    @BeforeEach
+    void spawn() {
+        for (int slot = 0; slot < INSTANCES; slot++) {
+            store.spawn(Id.bits(0, partition.type().number(), slot, 1));
+        }
+    }
+
+    private Block messagesTo(int... rows) {
+        for (int row : rows) {
+            system.send(new Id<Account>(store.id(row)), new Account.Refuse());
+        }
+        partition.fetchFromIngress();
+        return Objects.requireNonNull(partition.turn().user().current());
+    }
+
     @Test
     void aBatchEndsWhereAChunkIsCopiedSoThatHandlersDoNotWaitForMore() {
-        try (Engine system = new ActorSystemBuilder().partitions(1)
-                .chunkBytes(4 << 10)
-                .actorType(Account.class)
-                .actorType(Bank.class)
-                .build()) {
-            Partition partition = CutProbe.partition(system, "Account");
-            InstanceStore store = partition.store();
-            for (int slot = 0; slot < INSTANCES; slot++) {
-                store.spawn(Id.bits(0, partition.type().number(), slot, 1));
-            }
-            int ofChunk = store.contiguous(0);
-            for (int row : new int[] {0, 1, ofChunk, 2 * ofChunk, 2, 3 * ofChunk, 4 * ofChunk}) {
-                system.send(new Id<Account>(store.id(row)), new Account.Refuse());
-            }
-            partition.fetchFromIngress();
-            Block block = Objects.requireNonNull(partition.turn().user().current());
-            MessageBatch batch = new MessageBatch(partition.type(), store, new NamedRecipients(store));
+        int ofChunk = store.contiguous(0);
+        Block block = messagesTo(0, 1, ofChunk, 2 * ofChunk, 2, 3 * ofChunk, 4 * ofChunk);
 
-            store.image("rows", snapshot);
+        store.image("rows", snapshot);
 
-            List<Integer> batches = new ArrayList<>();
-            for (int offset = block.readOffset(); offset < block.end(); offset = batch.end(batches.getLast() - 1)) {
-                batches.add(batch.decode(block, offset, MessageBatch.MAX));
-            }
-            assertThat(batches).containsExactly(1, 2, 1, 2, 1);
-            assertThat(copied).as("also for the last message, which is decoded alone").hasSize(5);
+        List<Integer> batches = new ArrayList<>();
+        for (int offset = block.readOffset(); offset < block.end(); offset = batch.end(batches.getLast() - 1)) {
+            batches.add(batch.decode(block, offset, MessageBatch.MAX));
         }
+        assertThat(batches).containsExactly(1, 2, 1, 2, 1);
+        assertThat(copied).as("also for the last message, which is decoded alone").hasSize(5);
+    }
+
+    @Test
+    void aChunkIsCopiedAlsoIfItHasAllRecipients() {
+        Block block = messagesTo(0, 1, 2);
+
+        store.image("rows", snapshot);
+        batch.decode(block, block.readOffset(), MessageBatch.MAX);
+
+        assertThat(copied).hasSize(1);
+    }
+
+    @Test
+    void aDeathEndsARunOnlyBeforeTheNextMessageToTheDeadInstance() {
+        Block block = messagesTo(0, 1, 2, 1, 3);
+        batch.decode(block, block.readOffset(), MessageBatch.MAX);
+
+        die(0);
+        assertThat(batch.sameHandler(1)).isEqualTo(5);
+        die(1);
+        assertThat(batch.sameHandler(2)).isEqualTo(3);
+        assertThat(batch.sameHandler(4)).isEqualTo(5);
+    }
+
+    private void die(int message) {
+        store.remove(batch.rows[message]);
+        batch.died(message, store.count());
     }
 }

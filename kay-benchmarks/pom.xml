@@ -26,6 +26,7 @@
 
         <artemis-odb.version>2.3.0</artemis-odb.version>
         <commons-math3.version>3.6.1</commons-math3.version>
+        <commons-rng.version>1.6</commons-rng.version>
         <dominion.version>0.9.0</dominion.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <jmh.version>1.37</jmh.version>
@@ -82,6 +83,12 @@
             <groupId>org.apache.commons</groupId>
             <artifactId>commons-math3</artifactId>
             <version>${commons-math3.version}</version>
+        </dependency>
+        <dependency>
+            <!-- Draws a number below a bound without the division that the generators of the JDK need. -->
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-rng-core</artifactId>
+            <version>${commons-rng.version}</version>
         </dependency>
         <dependency>
             <groupId>org.apache.pekko</groupId>

@@ -1,7 +1,8 @@
 package io.kay.benchmarks.models.activation;
 
 import java.util.Arrays;
-import java.util.random.RandomGenerator;
+
+import org.apache.commons.rng.UniformRandomProvider;
 
 import io.kay.Id;
 import io.kay.World;
@@ -20,7 +21,7 @@ public final class Stage<A extends Agent> {
     private static final Agent.Act ACT = new Agent.Act();
     private static final long NOBODY = Id.none().bits();
 
-    private final RandomGenerator random;
+    private final UniformRandomProvider random;
     private Id<Conductor> conductor = Id.none();
     private long[] ids = new long[64];
     /** The numbers in use and, until the next time, those that were left. */
@@ -33,7 +34,7 @@ public final class Stage<A extends Agent> {
     private int waiting;
 
     /** Nobody yet. */
-    public Stage(RandomGenerator random) {
+    public Stage(UniformRandomProvider random) {
         this.random = random;
     }
 
@@ -92,7 +93,9 @@ public final class Stage<A extends Agent> {
 
     /** Has all agents act in random order (Fisher and Yates); whether there is one. */
     boolean begin(World world) {
-        forgetWhoLeft();
+        if (here < size) {
+            forgetWhoLeft();
+        }
         waiting = size;
         for (int left = size; left > 0; left--) {
             int drawn = random.nextInt(left);

@@ -1,7 +1,9 @@
 package io.kay.benchmarks.models.flocking;
 
 import java.util.List;
-import java.util.SplittableRandom;
+
+import org.apache.commons.rng.UniformRandomProvider;
+import org.apache.commons.rng.core.source64.SplitMix64;
 
 import io.kay.ActorSystem;
 import io.kay.benchmarks.models.Model;
@@ -14,14 +16,14 @@ public record Flocking(FlockingRules rules) implements Model {
 
     @Override
     public Run begin(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        UniformRandomProvider random = new SplitMix64(seed);
         Stage<Bird> birds = new Stage<>(random);
         Sky sky = new Sky(rules, birds);
         return new Performance(sky, List.of(Bird.class), List.of(birds), system -> populate(system, sky, random),
                 sky::view);
     }
 
-    private void populate(ActorSystem system, Sky sky, SplittableRandom random) {
+    private void populate(ActorSystem system, Sky sky, UniformRandomProvider random) {
         for (int i = 0; i < rules.birds(); i++) {
             double x = random.nextDouble(rules.width());
             double y = random.nextDouble(rules.width());

@@ -1,7 +1,9 @@
 package io.kay.benchmarks.models.schelling;
 
 import java.util.List;
-import java.util.SplittableRandom;
+
+import org.apache.commons.rng.UniformRandomProvider;
+import org.apache.commons.rng.core.source64.SplitMix64;
 
 import io.kay.ActorSystem;
 import io.kay.benchmarks.models.Model;
@@ -14,14 +16,14 @@ public record Schelling(SchellingRules rules) implements Model {
 
     @Override
     public Run begin(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        UniformRandomProvider random = new SplitMix64(seed);
         Stage<Resident> residents = new Stage<>(random);
         Town town = new Town(rules, random, residents);
         return new Performance(town, List.of(Resident.class), List.of(residents),
                 system -> populate(system, town, random), town::view);
     }
 
-    private void populate(ActorSystem system, Town town, SplittableRandom random) {
+    private void populate(ActorSystem system, Town town, UniformRandomProvider random) {
         for (int i = 0; i < rules.side() * rules.side(); i++) {
             int place = town.place(i / rules.side(), i % rules.side());
             if (random.nextDouble() < rules.settled()) {

@@ -2,7 +2,9 @@ package io.kay.benchmarks.models.schelling;
 
 import java.util.Arrays;
 import java.util.Map;
-import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+import org.apache.commons.rng.UniformRandomProvider;
 
 import io.kay.Id;
 import io.kay.benchmarks.models.activation.Stage;
@@ -16,26 +18,32 @@ final class Town {
     private static final int GROUP_BITS = 16;
 
     private final SchellingRules rules;
-    private final RandomGenerator random;
+    private final UniformRandomProvider random;
     private final Stage<Resident> residents;
     /** How far it is from a place to the one below. */
     private final int width;
     private final int radius;
     /** One of the group of who lives at a place: so the sum over places counts both groups. */
     private final int[] map;
+    /** How far it is from a place to each of its neighbours. */
+    private final int[] around;
     private final int[] empty;
     private int empties;
     /** Place and group by the number of the resident. */
     private final int[] places;
     private final byte[] groups;
 
-    Town(SchellingRules rules, RandomGenerator random, Stage<Resident> residents) {
+    Town(SchellingRules rules, UniformRandomProvider random, Stage<Resident> residents) {
         this.rules = rules;
         this.random = random;
         this.residents = residents;
         radius = rules.radius();
         width = rules.side() + 2 * radius;
         map = new int[width * width];
+        around = IntStream.rangeClosed(-radius, radius)
+                .flatMap(row -> IntStream.rangeClosed(-radius, radius).map(column -> row * width + column))
+                .filter(distance -> distance != 0)
+                .toArray();
         int inside = rules.side() * rules.side();
         empty = new int[inside];
         places = new int[inside];
@@ -79,13 +87,9 @@ final class Town {
 
     /** Whether a place has enough neighbours of the group. */
     boolean content(int place, byte group) {
-        int neighbours = -map[place];
-        int first = place - radius * (width + 1);
-        for (int row = 0; row <= 2 * radius; row++) {
-            for (int at = first; at <= first + 2 * radius; at++) {
-                neighbours += map[at];
-            }
-            first += width;
+        int neighbours = 0;
+        for (int distance : around) {
+            neighbours += map[place + distance];
         }
         return count(neighbours, group) >= rules.wanted();
     }

@@ -4,47 +4,52 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
+
+import org.apache.commons.rng.UniformRandomProvider;
 
 import io.kay.Id;
 import io.kay.benchmarks.models.activation.Stage;
 import io.kay.benchmarks.models.grid.Cells;
 
-/** Where the sheep are and where there is grass. A cell is a number, row by row. */
+/** Where the sheep are and where there is grass. A cell is a number: its row, then the bits of its column. */
 final class Pasture {
 
     private static final int NONE = -1;
 
     private final WolfSheepRules rules;
-    private final RandomGenerator random;
+    private final UniformRandomProvider random;
     private final Stage<Sheep> sheep;
     private final Stage<Wolf> wolves;
     private final Stage<Grass> grass;
     private final Cells sheepByCell;
     private final int side;
+    private final int columnBits;
     private final boolean[] grown;
     /** Steps that a cell waits when it is eaten next. */
     private final int[] countdown;
     /** By step, again and again, the last cell that will be grown then; by cell the one before it; or {@link #NONE}. */
     private final int[] lastDue;
     private final int[] dueBefore;
-    private int step;
+    /** The place of this step in {@link #lastDue}. */
+    private int now;
 
-    Pasture(WolfSheepRules rules, RandomGenerator random) {
+    Pasture(WolfSheepRules rules, UniformRandomProvider random) {
         this.rules = rules;
         this.random = random;
         sheep = new Stage<>(random);
         wolves = new Stage<>(random);
         grass = new Stage<>(random);
         side = rules.side();
-        int cells = side * side;
+        columnBits = Integer.SIZE - Integer.numberOfLeadingZeros(side - 1);
+        int cells = side << columnBits;
         sheepByCell = new Cells(cells);
         grown = new boolean[cells];
         countdown = new int[cells];
         lastDue = new int[rules.regrowth() + 1];
         Arrays.fill(lastDue, NONE);
         dueBefore = new int[cells];
-        for (int cell = 0; cell < cells; cell++) {
+        for (int i = 0; i < side * side; i++) {
+            int cell = cell(i / side, i % side);
             grown[cell] = random.nextBoolean();
             if (grown[cell]) {
                 countdown[cell] = random.nextInt(rules.regrowth());
@@ -82,12 +87,16 @@ final class Pasture {
 
     /** Any cell. */
     int anywhere() {
-        return random.nextInt(grown.length);
+        return cell(random.nextInt(side), random.nextInt(side));
+    }
+
+    private int cell(int row, int column) {
+        return row << columnBits | column;
     }
 
     /** A random one of the cell and those that touch it. */
     int besides(int cell) {
-        return near(cell / side) * side + near(cell % side);
+        return cell(near(cell >> columnBits), near(cell & ((1 << columnBits) - 1)));
     }
 
     private int near(int coordinate) {
@@ -134,20 +143,25 @@ final class Pasture {
     }
 
     private void growLater(int cell) {
-        int due = (step + countdown[cell]) % lastDue.length;
+        int due = after(countdown[cell]);
         dueBefore[cell] = lastDue[due];
         lastDue[due] = cell;
     }
 
+    /** The place of a later step in {@link #lastDue}. */
+    private int after(int steps) {
+        int place = now + steps;
+        return place < lastDue.length ? place : place - lastDue.length;
+    }
+
     /** Grows the cells that are due in this step. */
     void grow() {
-        int due = step % lastDue.length;
-        for (int cell = lastDue[due]; cell != NONE; cell = dueBefore[cell]) {
+        for (int cell = lastDue[now]; cell != NONE; cell = dueBefore[cell]) {
             grown[cell] = true;
             countdown[cell] = rules.regrowth();
         }
-        lastDue[due] = NONE;
-        step++;
+        lastDue[now] = NONE;
+        now = after(1);
     }
 
     Map<String, Double> view() {

@@ -1,7 +1,9 @@
 package io.kay.benchmarks.models.wolfsheep;
 
 import java.util.List;
-import java.util.SplittableRandom;
+
+import org.apache.commons.rng.UniformRandomProvider;
+import org.apache.commons.rng.core.source64.SplitMix64;
 
 import io.kay.ActorSystem;
 import io.kay.benchmarks.models.Model;
@@ -13,13 +15,13 @@ public record WolfSheep(WolfSheepRules rules) implements Model {
 
     @Override
     public Run begin(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+        UniformRandomProvider random = new SplitMix64(seed);
         Pasture pasture = new Pasture(rules, random);
         return new Performance(pasture, List.of(Sheep.class, Wolf.class, Grass.class), pasture.stages(),
                 system -> populate(system, pasture, random), pasture::view);
     }
 
-    private void populate(ActorSystem system, Pasture pasture, SplittableRandom random) {
+    private void populate(ActorSystem system, Pasture pasture, UniformRandomProvider random) {
         for (int i = 0; i < rules.sheep(); i++) {
             int cell = pasture.anywhere();
             int energy = random.nextInt(2 * 4);

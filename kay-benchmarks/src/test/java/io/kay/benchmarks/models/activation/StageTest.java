@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 
 import org.apache.commons.math3.stat.inference.ChiSquareTest;
+import org.apache.commons.rng.core.source64.SplitMix64;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
@@ -22,7 +22,7 @@ class StageTest {
 
     private static final long SEED = 4711;
 
-    private final Stage<Agent> stage = new Stage<>(new SplittableRandom(SEED));
+    private final Stage<Agent> stage = new Stage<>(new SplitMix64(SEED));
     private final List<Long> told = new ArrayList<>();
     private final World world = (World) Proxy.newProxyInstance(World.class.getClassLoader(),
             new Class<?>[] {World.class}, (_, method, arguments) -> {

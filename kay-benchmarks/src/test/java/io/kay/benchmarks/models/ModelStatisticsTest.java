@@ -23,7 +23,8 @@ import io.kay.benchmarks.models.wolfsheep.WolfSheepRules;
 /** The models against what was recorded of those for MASON. More runs: {@code -Dkay.models.runs=100}. */
 class ModelStatisticsTest {
 
-    private static final int RUNS = Integer.getInteger("kay.models.runs", 25);
+    /** With 25 runs, only three of five seeds showed 5 % more lambs. */
+    private static final int RUNS = Integer.getInteger("kay.models.runs", 60);
     private static final long SEED = Long.getLong("kay.models.seed", 10_001);
 
     @ParameterizedTest

@@ -37,18 +37,28 @@ final class InliningDirectives {
             "io/kay/route/Outbox.spawn",
             "io/kay/route/Outbox.ask", "io/kay/route/Outbox.write", "io/kay/guard/UserCode.call");
 
-    private static final String INLINED = Stream
-            .concat(METHODS.stream(),
-                    Stream.of(GENERATED + "Row.*", "*__Codec.write", "io/kay/route/MessageFinderMade*.find"))
-            .map("\"+%s\""::formatted)
-            .collect(Collectors.joining(", "));
+    /**
+     * The loops over a block of another domain. Inlined into the link, they lie so deep that the JIT no longer inlines
+     * the accesses to memory.
+     */
+    static final List<String> APART = List.of("io/kay/ingress/Adoption.adoptAll", "io/kay/ingress/Arrivals.deliver");
     /** The loops over single messages. Inlined into the engine, one uses up what the JIT allows before it reaches sending. */
-    static final String APART = "\"-" + GENERATED + "*.receive*\"";
-    private static final String DIRECTIVE = "[{match: [\"*.*\"], inline: [" + INLINED + ", " + APART + "]}]";
+    static final String GENERATED_APART = GENERATED + "*.receive*";
+
+    private static final String DIRECTIVE = "[{match: [\"*.*\"], inline: ["
+            + entries('+', METHODS, GENERATED + "Row.*", "*__Codec.write", "io/kay/route/MessageFinderMade*.find")
+            + ", "
+            + entries('-', APART, GENERATED_APART) + "]}]";
     /** Occurs once for each directive in the JVM's listing, which includes one of its own. */
     private static final String EACH_DIRECTIVE = "Directive:";
 
     private InliningDirectives() {}
+
+    private static String entries(char sign, List<String> methods, String... patterns) {
+        return Stream.concat(methods.stream(), Stream.of(patterns))
+                .map(method -> "\"" + sign + method + "\"")
+                .collect(Collectors.joining(", "));
+    }
 
     /** A directive applies to the whole JVM, so the first system requests it for all systems. */
     private static final class Once {

@@ -1,9 +1,7 @@
 package io.kay.ingress;
 
-import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.Set;
 
 import io.kay.Id;
@@ -14,9 +12,7 @@ import io.kay.link.Arrival;
 import io.kay.link.MalformedFrameException;
 import io.kay.link.PeerMessages;
 import io.kay.message.Block;
-import io.kay.message.BrowserCodec;
 import io.kay.message.Envelope;
-import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.message.PageRequest;
@@ -48,12 +44,8 @@ public final class Arrivals {
     private final TurnOutbox outbox;
     /** Those that received answers of the block that is being delivered, in the order of their first answer. */
     private final Set<DomainAnswers.Receiver> collecting = new LinkedHashSet<>();
-    private final KeyArrivals keys;
+    private final Adoption adoption;
     private final Run run = new Run();
-    /** Whether the block that is being delivered has messages by key. */
-    private boolean byKey;
-    /** Names of the classes that this build does not know, of the block that is being delivered, message by message. */
-    private final Queue<String> unknown = new ArrayDeque<>();
 
     /**
      * The parts of a system that arriving messages meet.
@@ -78,16 +70,19 @@ public final class Arrivals {
         private int count;
 
         void add(Block block, int offset, int to) {
+            add(block, offset, offset + Envelope.length(block, offset), 1, to);
+        }
+
+        void add(Block block, int offset, int end, int messages, int to) {
             if (lane != to || offset != start + length) { // a message between them may have been a dead letter
                 end(block);
             }
             if (count == 0) {
                 lane = to;
                 start = offset;
-                length = 0;
             }
-            length += Envelope.length(block, offset);
-            count++;
+            length = end - start;
+            count += messages;
         }
 
         void end(Block block) {
@@ -106,7 +101,7 @@ public final class Arrivals {
         this.registry = services.routing().registry();
         this.messages = registry.messages();
         this.outbox = new TurnOutbox(services.routing());
-        this.keys = new KeyArrivals(registry, services.ingress());
+        this.adoption = new Adoption(messages, new KeyArrivals(registry, services.ingress()));
     }
 
     /**
@@ -117,16 +112,8 @@ public final class Arrivals {
      */
     void deliver(Arrival arrival, PeerMessages theirs) {
         Block block = arrival.messages();
-        unknown.clear();
-        byKey = false;
-        try {
-            for (int offset = 0; offset < block.end(); offset += Envelope.length(block, offset)) {
-                adopt(block, offset, theirs);
-            }
-        } catch (MalformedMessageException e) {
-            throw new MalformedFrameException(String.valueOf(e.getMessage()));
-        }
-        if (byKey && log.isOn()) {
+        adoption.adoptAll(block, theirs);
+        if (adoption.hasKeys() && log.isOn()) {
             var _ = services.ingress().inOrderOfKeys(() -> {
                 deliver(arrival);
                 return block;
@@ -140,21 +127,25 @@ public final class Arrivals {
         keep(arrival);
         Block block = arrival.messages();
         outbox.begin(services.time().nanoTime());
-        for (int offset = 0; offset < block.end(); offset += Envelope.length(block, offset)) {
-            short tag = Envelope.tag(block, offset);
-            switch (Envelope.kind(block, offset)) {
-                case Envelope.MESSAGE -> message(block, offset, tag);
-                case Envelope.SPAWN -> birth(block, offset, tag);
-                case Envelope.QUESTION, Envelope.COLLECT, Envelope.PAGE, Envelope.TRY_SPAWN, Envelope.FIND_OR_SPAWN,
-                        Envelope.FIND ->
-                    question(block, offset, tag);
-                default -> answer(block, offset, tag);
-            }
+        int offset = 0;
+        while (offset < block.end()) {
+            offset = Envelope.kind(block, offset) == Envelope.MESSAGE ? messages(block, offset) : other(block, offset);
         }
         run.end(block);
         outbox.flush();
         collecting.forEach(DomainAnswers.Receiver::flush);
         collecting.clear();
+    }
+
+    /** Passes on a birth, a question or an answer, and returns the offset after it. */
+    private int other(Block block, int offset) {
+        short tag = Envelope.tag(block, offset);
+        switch (Envelope.kind(block, offset)) {
+            case Envelope.SPAWN -> birth(block, offset, tag);
+            case Envelope.ANSWER -> answer(block, offset, tag);
+            default -> question(block, offset, tag);
+        }
+        return offset + Envelope.length(block, offset);
     }
 
     private void keep(Arrival arrival) {
@@ -168,62 +159,36 @@ public final class Arrivals {
         }
     }
 
-    private static boolean travels(byte kind) {
-        return switch (kind) {
-            case Envelope.MESSAGE, Envelope.QUESTION, Envelope.ANSWER, Envelope.COLLECT, Envelope.PAGE -> true;
-            default -> Envelope.isSpawn(kind) || kind == Envelope.FIND;
-        };
+    /**
+     * Passes a message on. Those that follow it to the same partition with the same head go with it.
+     *
+     * @return the offset after the last of them
+     */
+    private int messages(Block block, int first) {
+        long head = Envelope.head(block, first);
+        short tag = Envelope.tag(head);
+        int lane = tag == PeerMessages.UNKNOWN ? registry.lanes() : lane(block, first, messages.of(tag));
+        int end = first + Envelope.length(head);
+        if (registry.leaves(lane)) {
+            toNoPartition(block, first, tag);
+            return end;
+        }
+        MessageType type = messages.of(tag);
+        int count = 1;
+        while (end < block.end() && Envelope.head(block, end) == head && lane(block, end, type) == lane) {
+            end += Envelope.length(head);
+            count++;
+        }
+        run.add(block, first, end, count, lane);
+        return end;
     }
 
-    /** Gives a message the tag of this build. One that passes can be read without a look at another byte. */
-    private void adopt(Block block, int offset, PeerMessages theirs) {
-        int left = block.end() - offset;
-        byte kind = left < Envelope.size(Envelope.MESSAGE) ? Envelope.OPERATION : Envelope.kind(block, offset);
-        if (!travels(kind)) {
-            throw new MalformedFrameException("A message of kind " + kind + " cannot come from another domain");
-        }
-        int length = Envelope.length(block, offset);
-        int payload = Envelope.size(kind)
-                + (kind == Envelope.ANSWER ? 1 : kind == Envelope.PAGE ? PageRequest.BYTES : 0);
-        if (length < payload || length > left) {
-            throw new MalformedFrameException("A message of " + length + " bytes in " + left);
-        }
-        short sent = Envelope.tag(block, offset);
-        short known = theirs.tag(sent);
-        short tag = known != PeerMessages.UNKNOWN && isRefused(block, offset, known) ? PeerMessages.UNKNOWN : known;
-        Envelope.adopt(block, offset, tag, Envelope.recipient(block, offset));
-        if (tag == PeerMessages.UNKNOWN) {
-            if (kind == Envelope.MESSAGE || kind == Envelope.SPAWN) {
-                unknown.add(theirs.name(sent));
-            }
-            return; // nobody reads it
-        }
-        int from = offset + payload;
-        int to = offset + length;
-        if (KeyArrivals.isByKey(block, offset, kind)) {
-            to = keys.adopt(block, offset, from, messages.of(tag));
-            byKey = true;
-        }
-        int end = to;
-        if (kind == Envelope.FIND) {
-            end = from;
-        } else if (kind != Envelope.ANSWER) {
-            end = messages.of(tag).codec().check(block, from, to);
-        } else if (block.getByte(from - 1) == Envelope.ANSWERED) {
-            end = messages.of(tag).question().checkAnswer(block, from, to);
-        }
-        if (end != to) {
-            throw new MalformedFrameException("A message ends " + (to - end) + " bytes before its envelope");
-        }
+    private int lane(Block block, int offset, MessageType type) {
+        return registry.lane(Envelope.recipient(block, offset), type);
     }
 
-    /** Whether a page of another build has sent what pages of this build may not send. */
-    private boolean isRefused(Block block, int offset, short tag) {
-        BrowserCodec browser = messages.of(tag).codec().browser();
-        return Envelope.isFromGuest(block, offset) && (browser == null || browser.authority() == null);
-    }
-
-    private void message(Block block, int offset, short tag) {
+    /** Passes on a message that is not for one partition: it is for many instances, for a page, or for nobody. */
+    private void toNoPartition(Block block, int offset, short tag) {
         long to = Envelope.recipient(block, offset);
         if (Id.domain(to) == Id.EVERYWHERE) { // its sender has written to every domain
             passToPages(block, offset, tag, to);
@@ -231,7 +196,7 @@ public final class Arrivals {
             Envelope.adopt(block, offset, tag, to);
         }
         if (tag == PeerMessages.UNKNOWN) {
-            services.routing().unrouted().unknown(to, unknown.remove());
+            services.routing().unrouted().unknown(to, adoption.nextUnknown());
             return;
         }
         MessageType type = messages.of(tag);
@@ -263,7 +228,7 @@ public final class Arrivals {
     private void birth(Block block, int offset, short tag) {
         long id = Envelope.recipient(block, offset);
         if (tag == PeerMessages.UNKNOWN) {
-            services.routing().unrouted().unknown(id, unknown.remove());
+            services.routing().unrouted().unknown(id, adoption.nextUnknown());
         } else {
             Mailbox owner = Objects.requireNonNull(registry.mailboxOf(id));
             run.add(block, offset, registry.lane(owner, messages.of(tag)));

@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * 24 long  number
  * 32 long  position
  * 40 int   count
- * 44 int   CRC-32C of the 44 bytes before and of the payload
+ * 44 int   CRC-32C of the 44 bytes before, and without TLS of the payload
  * </pre>
  *
  * @param length bytes of the payload
@@ -35,7 +35,16 @@ record FrameHeader(int length, byte kind, StreamId stream, int opening, int epoc
     private static final int CHECKSUM = 44;
     private static final byte ESSENTIAL = 1;
 
-    /** Writes the header at the position of a buffer, with the checksum of it and the payload. */
+    /** The part of a payload that the checksum covers on a wire. */
+    static ByteBuffer covered(ByteBuffer payload, Wire wire) {
+        return wire.detectsDamage() ? payload.slice(0, 0) : payload;
+    }
+
+    /**
+     * Writes the header at the position of a buffer, with its checksum.
+     *
+     * @param payload as far as it is {@linkplain #covered covered}
+     */
     void write(ByteBuffer target, ByteBuffer payload) {
         int start = target.position();
         target.putInt(length)
@@ -81,6 +90,7 @@ record FrameHeader(int length, byte kind, StreamId stream, int opening, int epoc
      * Compares the checksum of a frame.
      *
      * @param header begins with the header
+     * @param payload as far as it is {@linkplain #covered covered}
      * @throws MalformedFrameException if a byte changed on its way
      */
     static void verify(ByteBuffer header, ByteBuffer payload) {

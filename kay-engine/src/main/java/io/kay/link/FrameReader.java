@@ -62,7 +62,8 @@ final class FrameReader implements AutoCloseable {
         FrameCodec.checkLength(header);
         from += FrameHeader.BYTES;
         require(header.length());
-        FrameHeader.verify(head, view.duplicate().limit(from + header.length()).position(from));
+        FrameHeader.verify(head,
+                FrameHeader.covered(view.duplicate().limit(from + header.length()).position(from), wire));
         Frame frame = FrameCodec.frame(header, buffer.bytes().asSlice(from, header.length()));
         from += header.length();
         return frame;

@@ -30,7 +30,7 @@ final class FrameWriter {
     void add(Frame frame) {
         ByteBuffer payload = FrameCodec.payload(frame);
         int start = headers.position();
-        FrameCodec.header(frame, payload.remaining()).write(headers, payload);
+        FrameCodec.header(frame, payload.remaining()).write(headers, FrameHeader.covered(payload, wire));
         bytes += FrameHeader.BYTES + payload.remaining();
         buffers[count++] = headers.slice(start, FrameHeader.BYTES);
         if (payload.hasRemaining()) {

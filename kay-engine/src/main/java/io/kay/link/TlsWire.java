@@ -152,6 +152,12 @@ final class TlsWire implements Wire {
         }
     }
 
+    /** TLS authenticates each record before it hands out a byte. */
+    @Override
+    public boolean detectsDamage() {
+        return true;
+    }
+
     /** Without a farewell of TLS, which could wait for a peer that does not read. */
     @Override
     public void close() {

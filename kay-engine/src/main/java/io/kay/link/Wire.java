@@ -16,6 +16,11 @@ interface Wire extends AutoCloseable {
     /** Writes all bytes of the first buffers. */
     void write(ByteBuffer[] buffers, int count) throws IOException;
 
+    /** Whether a byte that changes on its way ends the connection. Payloads then need no checksum of their own. */
+    default boolean detectsDamage() {
+        return false;
+    }
+
     /** Closes the connection at once, whatever the other threads do. */
     @Override
     void close();

@@ -191,6 +191,11 @@ public final class Envelope {
         return block.getLong(offset);
     }
 
+    /** Replaces the first eight bytes of an envelope. */
+    public static void head(Block block, int offset, long head) {
+        block.putLong(offset, head);
+    }
+
     /** The length in a head. */
     public static int length(long head) {
         return (int) (LITTLE ? head : head >>> 32);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -16,12 +17,14 @@ class InliningDirectivesTest {
     void theGuideNamesTheSameMethods() throws IOException {
         assertThat(Path.of("../docs/performance.md")).content()
                 .contains(InliningDirectives.METHODS.stream().map("\"+%s\""::formatted).toList())
-                .contains(InliningDirectives.APART);
+                .contains(InliningDirectives.APART.stream().map("\"-%s\""::formatted).toList())
+                .contains(InliningDirectives.GENERATED_APART);
     }
 
     @TestFactory
     Iterable<DynamicTest> knowsMethodsByTheNamesThatTheyHave() {
-        return InliningDirectives.METHODS.stream().map(method -> DynamicTest.dynamicTest(method, () -> {
+        Stream<String> methods = Stream.concat(InliningDirectives.METHODS.stream(), InliningDirectives.APART.stream());
+        return methods.map(method -> DynamicTest.dynamicTest(method, () -> {
             int dot = method.lastIndexOf('.');
             Class<?> owner = Class.forName(method.substring(0, dot).replace('/', '.'));
             assertThat(Arrays.stream(owner.getDeclaredMethods()).map(declared -> declared.getName()))

@@ -58,7 +58,7 @@ public final class IdFile implements IdMarks {
     private final SnapshotDirectory directory;
     private final Optional<Contents> before;
     private long number;
-    private final long starts;
+    private long starts;
     private final Map<Integer, Noted> notes = new TreeMap<>();
     private boolean failing;
     private long failedAt;
@@ -93,7 +93,7 @@ public final class IdFile implements IdMarks {
     private IdFile(SnapshotDirectory directory, @Nullable Entry newest, boolean whole) {
         this.directory = directory;
         if (newest == null) {
-            before = Optional.empty();
+            before = whole ? Optional.empty() : Optional.of(new Contents(0, Map.of(), false));
             starts = 1;
         } else {
             before = Optional.of(new Contents(newest.contents.starts, newest.contents.types, whole));
@@ -164,7 +164,7 @@ public final class IdFile implements IdMarks {
         return (int) crc.getValue();
     }
 
-    /** What earlier processes noted; empty if there is nothing to read. */
+    /** What earlier processes noted; empty if there is no file. */
     public Optional<Contents> before() {
         return before;
     }
@@ -176,8 +176,16 @@ public final class IdFile implements IdMarks {
                 .orElse(0);
     }
 
+    /**
+     * Gives this process a higher number than another one, which the file may not know: it wrote a snapshot and died
+     * before it made a note, or the file was lost. Call before anything is saved.
+     */
+    public synchronized void follow(long process) {
+        starts = Math.max(starts, process + 1);
+    }
+
     /** The number of this process among those that make notes. */
-    public long starts() {
+    public synchronized long starts() {
         return starts;
     }
 

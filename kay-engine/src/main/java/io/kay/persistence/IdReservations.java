@@ -49,6 +49,7 @@ public final class IdReservations implements AtCut {
         Saved saved = newest == null ? Saved.NOTHING : read(newest);
         Contents noted = file.before().orElse(new Contents(saved.starts, Map.of(), newest == null && !journal));
         int starts = (int) Math.max(0, noted.starts() - saved.starts);
+        file.follow(saved.starts);
         for (RegisteredType<?> type : registry.types()) {
             GivenIds given = saved.types.getOrDefault(type.number(), GivenIds.NONE);
             Noted since = noted.types().getOrDefault(type.number(), Noted.NOTHING);

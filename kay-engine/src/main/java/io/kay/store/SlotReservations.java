@@ -173,12 +173,15 @@ public final class SlotReservations {
      * @param given from the snapshot
      * @param slots number of slots, as last noted by any process
      * @param noted number of versions, as last noted by any process
-     * @param starts number of earlier processes that continued from the same snapshot, excluding the one that wrote it
+     * @param starts number of earlier processes that started after the snapshot, from it or from a newer one
      * @param here where this process makes its notes
      */
     public void goOn(GivenIds given, int slots, int noted, int starts, IdMarks here) {
         int since = Math.max(0, noted - given.versions());
         int left = since + starts + 1;
+        // The slot of an instance that lives in the snapshot was used again only if the number of versions was raised.
+        // But then it may have been free in a newer snapshot, and each start from that one skipped a version.
+        int penalty = since > 0 ? since + starts : 0;
         List<long[]> free = recycled();
         clear();
         free.forEach(ids -> add(later(ids, left), Batch.RESTORED));
@@ -189,7 +192,7 @@ public final class SlotReservations {
             renewed = 1;
         }
         versions.set(Math.max(given.versions(), noted));
-        before = new GivenIds(versions.get(), renewedBelow, renewed, given.penalty() + since,
+        before = new GivenIds(versions.get(), renewedBelow, renewed, given.penalty() + penalty,
                 since > 0 ? Math.max(given.penaltyBelow(), slots) : given.penaltyBelow());
         marks = here;
         reserved = 0;

@@ -287,7 +287,7 @@ class JournaledSystemTest {
 
     /** Without the file that says how far ids were given out nobody knows: many are left out. */
     @Test
-    void whereTheNoteOfIdsIsGoneTheyBeginFarBehind() throws Exception {
+    void whereTheNoteOfIdsIsGoneTheyBeginFarBehindAlsoAfterMoreCrashes() throws Exception {
         Set<Id<Loan>> seen;
         Path copy;
         try (Engine system = builder(root.resolve("a")).start()) {
@@ -298,8 +298,46 @@ class JournaledSystemTest {
         }
         Files.delete(copy.resolve("ids"));
 
-        try (Engine system = builder(copy).start()) {
-            assertThat(loans(system, 10 * MANY)).doesNotContainAnyElementsOf(seen);
+        crashThrice(copy, seen);
+    }
+
+    /** The process died between its snapshot and the note that follows it. */
+    @Test
+    void noIdIsGivenOutAgainIfTheNoteOfIdsIsOlderThanTheSnapshot() throws Exception {
+        Path directory = root.resolve("a");
+        Set<Id<Loan>> seen;
+        try (Engine system = builder(directory).start()) {
+            seen = loans(system, 10);
+        }
+        byte[] note = Files.readAllBytes(directory.resolve("ids"));
+        try (Engine system = builder(directory).start()) {
+            system.snapshot().get(1, TimeUnit.MINUTES);
+        }
+        Files.write(directory.resolve("ids"), note);
+
+        crashThrice(directory, seen);
+    }
+
+    @Test
+    void noIdIsGivenOutAgainIfOnlyADamagedNoteOfIdsIsLeft() throws Exception {
+        Path directory = root.resolve("a");
+        Set<Id<Loan>> seen;
+        try (Engine system = builder(directory).start()) {
+            seen = loans(system, 10);
+        }
+        Files.writeString(directory.resolve("ids"), "damaged");
+
+        crashThrice(directory, seen);
+    }
+
+    /** Without a snapshot at its end, a process leaves what a killed one leaves. */
+    private static void crashThrice(Path directory, Set<Id<Loan>> seen) {
+        for (int crash = 0; crash < 3; crash++) {
+            try (Engine system = builder(directory).start()) {
+                Set<Id<Loan>> ids = loans(system, 3 * MANY);
+                assertThat(ids).noneMatch(seen::contains);
+                seen.addAll(ids);
+            }
         }
     }
 

@@ -21,8 +21,9 @@ import io.kay.Id;
  */
 class GivenIdsTest {
 
-    private static final int RUNS = Integer.getInteger("kay.ids.runs", 150);
-    private static final int STEPS = 3000;
+    private static final int RUNS = Integer.getInteger("kay.ids.runs", 500);
+    /** Snapshots and starts in one history. */
+    private static final int EVENTS = 40;
     private static final long SEED = Long.getLong("kay.random.seed", System.nanoTime());
 
     /** What is on the disk. */
@@ -52,16 +53,16 @@ class GivenIdsTest {
             return !isFull;
         }
 
-        void restart() {
+        void restart(Saved from) {
             notedSlots = slots;
             notedVersions = versions;
-            thisStart = starts + 1;
+            thisStart = Math.max(starts, from.starts) + 1;
         }
     }
 
-    private record Saved(int fresh, long[] free, Set<Long> alive, GivenIds given, long starts) {
+    private record Saved(int fresh, long[] free, List<Long> alive, GivenIds given, long starts) {
 
-        static final Saved NOTHING = new Saved(0, new long[0], Set.of(), GivenIds.NONE, 1);
+        static final Saved NOTHING = new Saved(0, new long[0], List.of(), GivenIds.NONE, 1);
     }
 
     /** One history of processes. */
@@ -71,6 +72,8 @@ class GivenIdsTest {
         private final Disk disk = new Disk();
         private final Set<Long> seen = new HashSet<>();
         private final boolean journaling;
+        /** The most births and deaths between two events. With few, the same slots are used again and again. */
+        private final int pace;
         private final List<Saved> snapshots = new ArrayList<>(List.of(Saved.NOTHING));
         /** Born from outside since the newest snapshot. */
         private final List<Long> journal = new ArrayList<>();
@@ -78,12 +81,18 @@ class GivenIdsTest {
         private SlotReservations reservations;
         private SlotRange inside;
         private SlotRange outside;
-        private long[] freed = new long[SlotReservations.RANGE];
+        private final long[] freed;
         private int freedCount;
 
         World(Random random) {
+            this(random, random.nextInt(3) == 0, 2 << random.nextInt(9));
+        }
+
+        World(Random random, boolean journaling, int pace) {
             this.random = random;
-            this.journaling = random.nextBoolean();
+            this.journaling = journaling;
+            this.pace = pace;
+            this.freed = new long[Math.max(1, pace / 2)];
             start(Saved.NOTHING);
         }
 
@@ -92,7 +101,7 @@ class GivenIdsTest {
         }
 
         private void start(Saved from) {
-            disk.restart();
+            disk.restart(from);
             reservations = fresh();
             reservations.restore(from.fresh, List.of(from.free));
             reservations.goOn(from.given, disk.slots, disk.versions, (int) Math.max(0, disk.starts - from.starts),
@@ -133,8 +142,7 @@ class GivenIdsTest {
                 freed[freedCount++] = next;
             }
             if (freedCount == freed.length) {
-                reservations.recycle(freed);
-                freed = new long[SlotReservations.RANGE];
+                reservations.recycle(freed.clone());
                 freedCount = 0;
             }
         }
@@ -144,9 +152,9 @@ class GivenIdsTest {
             List<long[]> free = new ArrayList<>(reservations.recycled());
             free.addAll(List.of(inside.rest(), outside.rest(), Arrays.copyOf(freed, freedCount)));
             Saved saved = new Saved(reservations.fresh(), free.stream().flatMapToLong(Arrays::stream).toArray(),
-                    Set.copyOf(alive), reservations.given(), disk.thisStart);
+                    List.copyOf(alive), reservations.given(), disk.thisStart);
             int since = journal.size();
-            move(random.nextInt(300)); // the system continues while it is written
+            move(random.nextInt(pace)); // the system continues while it is written
             if (succeeds) {
                 snapshots.add(saved);
                 journal.subList(0, since).clear();
@@ -174,10 +182,8 @@ class GivenIdsTest {
         }
 
         void live() {
-            for (int step = 0; step < STEPS;) {
-                int steps = random.nextInt(400);
-                move(steps);
-                step += 100 + steps;
+            for (int event = 0; event < EVENTS; event++) {
+                move(random.nextInt(pace));
                 switch (random.nextInt(6)) {
                     case 0, 1 -> snapshot(true);
                     case 2 -> snapshot(false);
@@ -206,6 +212,29 @@ class GivenIdsTest {
                 throw new AssertionError("Replay with -Dkay.random.seed=" + seed, e);
             }
         }
+    }
+
+    /** Each start from the newer snapshot gave the slot out with another version. */
+    @Test
+    void anInstanceThatLivesOnlyInAnOlderSnapshotLeavesItsSlotWithANewVersion() {
+        World world = new World(new Random(1), false, 2);
+        world.spawn(world.inside);
+        world.snapshot(true);
+        Saved older = world.snapshots.getLast();
+        while (!world.alive.isEmpty()) {
+            world.die();
+        }
+        world.snapshot(true);
+        for (int crash = 0; crash < 5; crash++) {
+            world.start(world.snapshots.getLast());
+            for (int i = 0; i < 4 * SlotReservations.RANGE; i++) {
+                world.seen.add(world.inside.next());
+            }
+        }
+
+        world.start(older);
+
+        assertThat(world.alive).isNotEmpty().map(world.reservations::successor).noneMatch(world.seen::contains);
     }
 
     @Test

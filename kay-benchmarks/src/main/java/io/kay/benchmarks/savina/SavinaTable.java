@@ -40,6 +40,6 @@ public final class SavinaTable {
 
     private static Case named(String name, int count, int warmups, Scenario kay, Scenario pekko) {
         return new Case(name, new Scale(count, 1, warmups, 9), List.of(new Side("kay", kay), new Side("Pekko", pekko)),
-                List.of(Goal.wall("Pekko", 1)));
+                List.of(Goal.wall("Pekko", 2)));
     }
 }

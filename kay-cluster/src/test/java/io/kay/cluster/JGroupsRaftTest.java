@@ -1,24 +1,37 @@
 package io.kay.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.DataInput;
 import java.io.DataOutput;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 
+import org.jgroups.Address;
 import org.jgroups.JChannel;
+import org.jgroups.Message;
+import org.jgroups.ObjectMessage;
 import org.jgroups.protocols.SHARED_LOOPBACK;
 import org.jgroups.protocols.SHARED_LOOPBACK_PING;
 import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.NAKACK2;
+import org.jgroups.protocols.raft.AppendEntriesRequest;
+import org.jgroups.protocols.raft.AppendEntriesResponse;
 import org.jgroups.protocols.raft.ELECTION2;
-import org.jgroups.protocols.raft.InMemoryLog;
+import org.jgroups.protocols.raft.FileBasedLog;
+import org.jgroups.protocols.raft.LogEntries;
+import org.jgroups.protocols.raft.LogEntry;
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.raft.StateMachine;
+import org.jgroups.stack.Protocol;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JGroupsRaftTest {
 
@@ -26,10 +39,17 @@ class JGroupsRaftTest {
 
     private final String cluster = UUID.randomUUID().toString();
 
-    private static final class Nothing implements StateMachine {
+    /** The terms of the entries that were applied, and the answers to the leader. */
+    private final List<Integer> applied = new CopyOnWriteArrayList<>();
+    private final List<String> answers = new CopyOnWriteArrayList<>();
+
+    @TempDir private Path directory;
+
+    private final class Terms implements StateMachine {
 
         @Override
         public byte[] apply(byte[] data, int offset, int length, boolean serialize) {
+            applied.add((int) data[offset]);
             return data;
         }
 
@@ -59,14 +79,93 @@ class JGroupsRaftTest {
         }
     }
 
+    @Test
+    void aFollowerNeitherAppliesNorConfirmsWhatAnEarlierLeaderLeftUnchecked() throws Exception {
+        RAFT follower = new JGroupsRaft();
+        try (JChannel _ = connect(follower, "a")) {
+            append(follower, 1, 0, 0, 1, 1, 1);
+
+            append(follower, 2, 0, 0, 2);
+            assertThat(answers.getLast()).contains("true, index=1,");
+            append(follower, 2, 0, 0, 2, 1);
+            assertThat(answers.getLast()).contains("true, index=1,");
+            assertThat(applied).containsExactly(1);
+
+            append(follower, 2, 1, 1, 2, 2);
+            assertThat(answers.getLast()).contains("true, index=2,");
+            assertThat(applied).containsExactly(1, 2);
+        }
+    }
+
+    @Test
+    void aFollowerReplacesAnEntryThatDiffersBehindOnesThatDoNot() throws Exception {
+        RAFT follower = new JGroupsRaft();
+        try (JChannel _ = connect(follower, "a")) {
+            append(follower, 1, 0, 0, 0, 1, 1, 1);
+
+            append(follower, 2, 0, 0, 4, 1, 1, 2, 2);
+
+            assertThat(applied).containsExactly(1, 1, 2, 2);
+        }
+    }
+
+    @Test
+    void aFollowerKeepsItsEntriesUntilItGetsOthers() throws Exception {
+        RAFT follower = new JGroupsRaft();
+        try (JChannel _ = connect(follower, "a")) {
+            append(follower, 1, 0, 0, 1, 1, 1, 1);
+
+            append(follower, 2, 3, 2, 4, 2);
+
+            assertThat(answers.getLast()).contains("false", "index=1,");
+            assertThat(follower.lastAppended()).isEqualTo(3);
+            assertThat(applied).containsExactly(1);
+        }
+    }
+
+    @Test
+    void olderEntriesDoNotLowerTheTermOnDisk() throws Exception {
+        RAFT follower = new JGroupsRaft();
+        try (JChannel _ = connect(follower, "a")) {
+            append(follower, 3, 0, 0, 0, 1);
+
+            assertThat(follower.log().currentTerm()).isEqualTo(3);
+        }
+    }
+
+    /** Acts as the leader of a term. Each entry contains its own term. */
+    private static void append(RAFT follower, int term, int previous, int previousTerm, int agreed, int... terms) {
+        LogEntries entries = new LogEntries();
+        Arrays.stream(terms).forEach(of -> entries.add(new LogEntry(of, new byte[] {(byte) of})));
+        Address leader = new org.jgroups.util.UUID(0, term);
+        follower.handleUpRequest(new ObjectMessage(null, terms.length == 0 ? null : entries).setSrc(leader),
+                new AppendEntriesRequest(leader, term, previous, previousTerm, terms.length == 0 ? term : terms[0],
+                        agreed));
+    }
+
+    /** Notes the answers to a leader, as text: the header shows its fields in no other way. */
+    private final class Answers extends Protocol {
+
+        @Override
+        public Object down(Message message) {
+            message.getHeaders()
+                    .values()
+                    .stream()
+                    .filter(AppendEntriesResponse.class::isInstance)
+                    .forEach(answer -> answers.add(answer.toString()));
+            return super.down(message);
+        }
+    }
+
     private JChannel connect(RAFT raft, String name) throws Exception {
         raft.raftId(name)
                 .members(List.of("a", "b"))
-                .logClass(InMemoryLog.class.getName())
+                .logClass(FileBasedLog.class.getName())
+                .logDir(directory.toString())
                 .logPrefix(cluster + name)
-                .stateMachine(new Nothing())
+                .stateMachine(new Terms())
                 .resendInterval(Duration.ofDays(1).toMillis());
         return new JChannel(new SHARED_LOOPBACK(), new SHARED_LOOPBACK_PING(), new NAKACK2(), new UNICAST3(),
-                new GMS().printLocalAddress(false), new ELECTION2(), raft).name(name).connect(cluster);
+                new GMS().printLocalAddress(false), new ELECTION2(), new Answers(), raft).name(name).connect(cluster);
     }
 }

@@ -16,6 +16,11 @@ final class Chromium {
 
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
     private static final Path CHROMEDRIVER = Path.of("/usr/bin/chromedriver");
+    private static final int LOADS = 5;
+    private static final String LACKS_SCRIPTS = """
+            return performance.getEntriesByType('resource')
+                .some(({name, responseStatus}) => name.endsWith('.js') && responseStatus === 0);
+            """;
 
     private Chromium() {}
 
@@ -42,6 +47,18 @@ final class Chromium {
         ChromeDriver browser = new ChromeDriver(options);
         beforeEachPage(browser, "performance.setResourceTimingBufferSize(100000)");
         return browser;
+    }
+
+    /**
+     * Opens a page, and again if its scripts got no response. Chromium drops the requests that wait for a connection when
+     * the machine gets a network interface, as it does when another test starts a container.
+     */
+    static void open(ChromeDriver browser, String url) {
+        browser.get(url);
+        for (int load = 1; load < LOADS && Boolean.TRUE.equals(browser.executeScript(LACKS_SCRIPTS)); load++) {
+            browser.manage().logs().get(LogType.BROWSER); // forgets the errors of the failed load
+            browser.navigate().refresh();
+        }
     }
 
     /** Has a script run in each page before its own ones. */

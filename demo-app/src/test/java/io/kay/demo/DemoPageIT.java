@@ -68,7 +68,7 @@ class DemoPageIT {
     void open(@LocalServerPort int port) {
         browser = Chromium.start(profile);
         wait = new WebDriverWait(browser, Patience.LONG, Duration.ofMillis(100));
-        browser.get("http://localhost:" + port + "/");
+        Chromium.open(browser, "http://localhost:" + port + "/");
         wait.until(_ -> drawnPixels() > 0 && !text("users").equals("–"));
     }
 

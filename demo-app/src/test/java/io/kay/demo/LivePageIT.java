@@ -80,7 +80,7 @@ class LivePageIT {
 
     @Test
     void carsMoveWithoutRequests() {
-        browser.get(page);
+        Chromium.open(browser, page);
 
         wait.until(_ -> {
             awaitMoves();
@@ -90,7 +90,7 @@ class LivePageIT {
 
     @Test
     void aTabInTheBackgroundWatchesNothingAndIsLiveAgainWhenItIsShown() {
-        browser.get(page);
+        Chromium.open(browser, page);
         wait.until(_ -> !watchers().isEmpty());
         String tab = browser.getWindowHandle();
 
@@ -114,7 +114,7 @@ class LivePageIT {
     void withoutWebSocketsThePageRequestsTheCars() {
         Chromium.beforeEachPage(browser,
                 "WebSocket = class { constructor() { throw new Error('This network has no WebSockets'); } }");
-        browser.get(page);
+        Chromium.open(browser, page);
 
         awaitMoves();
 
@@ -124,12 +124,12 @@ class LivePageIT {
 
     @Test
     void visitorsSeeEachOthersCursors() {
-        browser.get(page);
+        Chromium.open(browser, page);
         wait.until(_ -> text("#visitors").startsWith("You are "));
         String one = text("#visitors").substring("You are ".length());
         String first = browser.getWindowHandle();
         String second = browser.switchTo().newWindow(WindowType.WINDOW).getWindowHandle();
-        browser.get(page);
+        Chromium.open(browser, page);
         wait.until(_ -> text("#visitors").startsWith("You are "));
         String other = text("#visitors").substring("You are ".length());
 

@@ -105,7 +105,7 @@ class ThreeMachinesIT {
         seenBy(city).awaitStates("home", "there", "there");
         ChromeDriver browser = Chromium.start(profile);
         try {
-            browser.get(city.client().base());
+            Chromium.open(browser, city.client().base());
 
             // a few are crossing a border
             city.await(() -> Chromium.isLive(browser)

@@ -305,10 +305,7 @@ class JournaledSystemTest {
     @Test
     void noIdIsGivenOutAgainIfTheNoteOfIdsIsOlderThanTheSnapshot() throws Exception {
         Path directory = root.resolve("a");
-        Set<Id<Loan>> seen;
-        try (Engine system = builder(directory).start()) {
-            seen = loans(system, 10);
-        }
+        Set<Id<Loan>> seen = spawnAndCrash(directory);
         byte[] note = Files.readAllBytes(directory.resolve("ids"));
         try (Engine system = builder(directory).start()) {
             system.snapshot().get(1, TimeUnit.MINUTES);
@@ -321,23 +318,24 @@ class JournaledSystemTest {
     @Test
     void noIdIsGivenOutAgainIfOnlyADamagedNoteOfIdsIsLeft() throws Exception {
         Path directory = root.resolve("a");
-        Set<Id<Loan>> seen;
-        try (Engine system = builder(directory).start()) {
-            seen = loans(system, 10);
-        }
+        Set<Id<Loan>> seen = spawnAndCrash(directory);
         Files.writeString(directory.resolve("ids"), "damaged");
 
         crashThrice(directory, seen);
     }
 
     /** Without a snapshot at its end, a process leaves what a killed one leaves. */
+    private static Set<Id<Loan>> spawnAndCrash(Path directory) {
+        try (Engine system = builder(directory).start()) {
+            return loans(system, 10 * MANY);
+        }
+    }
+
     private static void crashThrice(Path directory, Set<Id<Loan>> seen) {
         for (int crash = 0; crash < 3; crash++) {
-            try (Engine system = builder(directory).start()) {
-                Set<Id<Loan>> ids = loans(system, 3 * MANY);
-                assertThat(ids).noneMatch(seen::contains);
-                seen.addAll(ids);
-            }
+            Set<Id<Loan>> ids = spawnAndCrash(directory);
+            assertThat(ids).noneMatch(seen::contains);
+            seen.addAll(ids);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.kay.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -13,20 +14,25 @@ import org.jgroups.protocols.raft.AppendEntriesRequest;
 import org.jgroups.protocols.raft.AppendEntriesResponse;
 import org.jgroups.protocols.raft.AppendResult;
 import org.jgroups.protocols.raft.AppendResult.Result;
+import org.jgroups.protocols.raft.InternalCommand;
 import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.protocols.raft.RaftHeader;
 import org.jgroups.raft.util.CommitTable;
 import org.jgroups.util.ByteArrayDataInputStream;
+import org.jgroups.util.Streamable;
 import org.jgroups.util.Util;
 
 /**
- * The Raft of jgroups-raft 1.1.4, with two changes.
+ * The Raft of jgroups-raft 1.1.4, with three changes.
  *
  * <p>A follower applies and confirms only entries that it has compared with those of the current leader, as in figure 2 of
  * Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm". The library's follower also applies an entry
  * that an earlier leader could not get agreed. Its log then differs from all others for ever.
+ *
+ * <p>A leader counts confirmations only for entries of its own term, as in figure 8 of that paper. The library's leader also
+ * applies an older entry that a majority has, although a later leader may still replace it.
  *
  * <p>The leader says at once that an entry is agreed. By itself it does so only after it was idle for a while, and a
  * domain that moves waits that long. {@code sendCommitsImmediately} also tells machines that lack entries, and again at
@@ -41,6 +47,8 @@ final class JGroupsRaft extends RAFT {
     /** Up to which entry the log equals that of the leader of a term. Only Raft's own thread. */
     private long matched;
     private long matchedTerm;
+    /** The last term in which this leader asked for an empty entry. Only Raft's own thread. */
+    private long emptyEntryTerm;
 
     JGroupsRaft() {
         setId(RAFT_ID);
@@ -73,7 +81,7 @@ final class JGroupsRaft extends RAFT {
             appendMissing(request.previous() + 1, entries);
             matched = Math.max(matched, request.previous() + entries.length);
         }
-        commitLogTo(Math.min(request.agreed(), matched), false);
+        super.commitLogTo(Math.min(request.agreed(), matched), false);
         return new AppendResult(Result.OK, matched);
     }
 
@@ -91,6 +99,32 @@ final class JGroupsRaft extends RAFT {
                 deleteAllLogEntriesStartingFrom(first + known);
             }
             append(first + known, LogEntries.create(Arrays.copyOfRange(entries, known, entries.length)));
+        }
+    }
+
+    /** A majority has confirmed an entry to this leader. One of an earlier term waits for one of this term, if only an empty one. */
+    @Override
+    protected RAFT commitLogTo(long index, boolean serializeResponse) {
+        if (index <= commitIndex() || isOfThisTerm(index)) {
+            return super.commitLogTo(index, serializeResponse);
+        }
+        if (!isOfThisTerm(lastAppended()) && emptyEntryTerm != currentTerm()) {
+            emptyEntryTerm = currentTerm();
+            byte[] empty = bytesOf(new InternalCommand(InternalCommand.Type.noop, ""));
+            var _ = setAsync(empty, 0, empty.length, true, null); // fails only if other entries or another leader follow
+        }
+        return this;
+    }
+
+    private boolean isOfThisTerm(long index) {
+        return log().get(index).term() == currentTerm();
+    }
+
+    private static byte[] bytesOf(Streamable value) {
+        try {
+            return Util.streamableToByteBuffer(value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(value + " cannot be written to an array", e);
         }
     }
 
@@ -118,7 +152,7 @@ final class JGroupsRaft extends RAFT {
         static Append of(AppendEntriesRequest request) {
             Append copy = new Append();
             try {
-                copy.readFrom(new ByteArrayDataInputStream(Util.streamableToByteBuffer(request)));
+                copy.readFrom(new ByteArrayDataInputStream(bytesOf(request)));
             } catch (IOException | ClassNotFoundException e) {
                 throw new IllegalStateException("A request that was just received cannot be copied", e);
             }

@@ -45,7 +45,7 @@ class JGroupsRaftTest {
 
     @TempDir private Path directory;
 
-    private final class Terms implements StateMachine {
+    private class Terms implements StateMachine {
 
         @Override
         public byte[] apply(byte[] data, int offset, int length, boolean serialize) {
@@ -133,6 +133,31 @@ class JGroupsRaftTest {
         }
     }
 
+    @Test
+    void aLeaderAppliesAnEntryOfAnEarlierTermOnlyWithOneOfItsOwn() throws Exception {
+        List<Long> agreed = new CopyOnWriteArrayList<>();
+        RAFT a = new JGroupsRaft();
+        try (JChannel _ = connect(a, "a", Duration.ofMillis(50))) {
+            append(a, 1, 0, 0, 0, 1);
+            a.leader(null);
+            a.stateMachine(new Terms() {
+                @Override
+                public byte[] apply(byte[] data, int offset, int length, boolean serialize) {
+                    agreed.add(a.log().get(a.lastAppended()).term());
+                    return data;
+                }
+            });
+
+            try (JChannel _ = connect(new JGroupsRaft(), "b")) {
+                await().atMost(PATIENCE).until(() -> !agreed.isEmpty());
+
+                assertThat(agreed).as("the newest term in the log when the old entry is applied")
+                        .singleElement()
+                        .isNotEqualTo(1L);
+            }
+        }
+    }
+
     /** Acts as the leader of a term. Each entry contains its own term. */
     private static void append(RAFT follower, int term, int previous, int previousTerm, int agreed, int... terms) {
         LogEntries entries = new LogEntries();
@@ -158,13 +183,17 @@ class JGroupsRaftTest {
     }
 
     private JChannel connect(RAFT raft, String name) throws Exception {
+        return connect(raft, name, Duration.ofDays(1));
+    }
+
+    private JChannel connect(RAFT raft, String name, Duration resendInterval) throws Exception {
         raft.raftId(name)
                 .members(List.of("a", "b"))
                 .logClass(FileBasedLog.class.getName())
                 .logDir(directory.toString())
                 .logPrefix(cluster + name)
                 .stateMachine(new Terms())
-                .resendInterval(Duration.ofDays(1).toMillis());
+                .resendInterval(resendInterval.toMillis());
         return new JChannel(new SHARED_LOOPBACK(), new SHARED_LOOPBACK_PING(), new NAKACK2(), new UNICAST3(),
                 new GMS().printLocalAddress(false), new ELECTION2(), new Answers(), raft).name(name).connect(cluster);
     }

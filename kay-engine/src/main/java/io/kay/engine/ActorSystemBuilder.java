@@ -71,7 +71,7 @@ public final class ActorSystemBuilder {
     private Duration slowHandler = Duration.ofSeconds(1);
     private PanicScope panicScope = PanicScope.SYSTEM;
     private final PanicScopes panicScopes = new PanicScopes();
-    private Execution execution = new ThreadedExecution();
+    private Execution execution = new ThreadedExecution(types.keySet());
     private Function<Path, SnapshotDirectory> opening = SnapshotDirectory::open;
     private ThreadFactory threads = Thread::new;
     private LongConsumer allocations = _ -> {

@@ -2,6 +2,7 @@ package io.kay.engine;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -15,11 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.DeadLetter;
 import io.kay.Snapshot;
+import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dispatcher;
 import io.kay.guard.Durations;
 import io.kay.guard.UserCode;
@@ -44,9 +47,23 @@ final class ThreadedExecution implements Execution {
     private static final int CHUNK_WRITERS = 16;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(1);
 
+    private final Collection<ActorTypeDefinition<?>> types;
+    /** Volatile: any thread may be the first to ask. Two that ask at once both wait for the same request. */
+    private volatile @Nullable CompletableFuture<?> prepared;
+
+    /** @param types the actor types of the system, complete by the time it is built */
+    ThreadedExecution(Collection<ActorTypeDefinition<?>> types) {
+        this.types = types;
+    }
+
     @Override
-    public CompletableFuture<Void> prepare() {
-        return InliningDirectives.request();
+    public CompletableFuture<?> prepare() {
+        CompletableFuture<?> request = prepared;
+        if (request == null) {
+            request = InliningDirectives.request(types);
+            prepared = request;
+        }
+        return request;
     }
 
     @Override

@@ -189,7 +189,7 @@ final class SteppedExecution implements Execution, StepSource {
     }
 
     @Override
-    public CompletableFuture<Void> prepare() {
+    public CompletableFuture<?> prepare() {
         return CompletableFuture.completedFuture(null);
     }
 

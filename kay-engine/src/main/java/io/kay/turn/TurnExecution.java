@@ -12,7 +12,7 @@ public interface TurnExecution {
      * Starts, on the first call, the work to be done before the JIT compiles handlers. The future completes when it is
      * done, never exceptionally. Calls after that cost nothing. Any thread.
      */
-    CompletableFuture<Void> prepare();
+    CompletableFuture<?> prepare();
 
     /** The dispatcher for the handlers of a partition, given the generated one. */
     Dispatcher dispatcher(TurnState turn, Dispatcher generated);

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+
+import io.kay.ActorSystem;
 
 class InliningDirectivesTest {
 
@@ -18,7 +22,38 @@ class InliningDirectivesTest {
         assertThat(Path.of("../docs/performance.md")).content()
                 .contains(InliningDirectives.METHODS.stream().map("\"+%s\""::formatted).toList())
                 .contains(InliningDirectives.APART.stream().map("\"-%s\""::formatted).toList())
-                .contains(InliningDirectives.GENERATED_APART);
+                .contains(InliningDirectives.GENERATED_APART.stream().map("\"-%s\""::formatted).toList());
+    }
+
+    @Test
+    void theJitMustInlineTheHandlersOfALaterSystemIntoTheirLoops() throws Exception {
+        Process jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xbatch",
+                "-XX:-TieredCompilation", "-XX:CompileCommand=compileonly,*Voter*::*", "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:+PrintInlining", "-cp",
+                System.getProperty("java.class.path"), TwoSystems.class.getName()).redirectErrorStream(true).start();
+        List<String> lines = jvm.inputReader().lines().filter(line -> line.contains("Voter::count ")).toList();
+
+        assertThat(jvm.waitFor()).isZero();
+        assertThat(lines).anyMatch(line -> line.contains("force inline by CompileCommand"));
+    }
+
+    /** Asks voters until their loop is compiled, in the second system of a JVM. */
+    static final class TwoSystems {
+
+        private TwoSystems() {}
+
+        public static void main(String[] arguments) {
+            new ActorSystemBuilder().actorType(Counter.class).start().close();
+            try (ActorSystem system = new ActorSystemBuilder().actorType(Voter.class).start()) {
+                for (int i = 0; i < 1000; i++) {
+                    var _ = system.spawn(new Voter.Register(1));
+                }
+                for (int i = 0; i < 100; i++) {
+                    system.collect(system.all(Voter.class), new Voter.Count(Long.MAX_VALUE), Collectors.counting())
+                            .join();
+                }
+            }
+        }
     }
 
     @TestFactory

@@ -2,6 +2,7 @@ package io.kay.benchmarks.broadcast;
 
 import java.util.List;
 
+import io.kay.benchmarks.broadcast.VesselWork.Kind;
 import io.kay.benchmarks.harness.Case;
 import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
@@ -32,17 +33,28 @@ public final class BroadcastTable {
                 List.of("-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch"), List.of(Metric.WALL),
                 List.of(layouts("broadcast to 1M", new Scale(MILLION, 20, 8, 7)),
                         layouts("broadcast to 10M", new Scale(10 * MILLION, 3, 4, 5)),
+                        integers("integers, 32k", new Scale(1 << 15, 1000, 30, 7)),
+                        integers("integers, 1M", new Scale(MILLION, 50, 20, 7)),
                         new Case("single messages to 1M", new Scale(MILLION, 2, 5, 7),
-                                List.of(new Side("kay, columns", VesselMoves.inColumns(true)),
-                                        new Side("kay, rows", VesselMoves.inRows(true))),
+                                List.of(new Side("kay, columns", VesselWork.inColumns(Kind.MOVE_SINGLY)),
+                                        new Side("kay, rows", VesselWork.inRows(Kind.MOVE_SINGLY))),
                                 List.of())));
     }
 
     private static Case layouts(String name, Scale scale) {
         return new Case(name, scale,
-                List.of(new Side("kay, columns", VesselMoves.inColumns(false)),
-                        new Side("kay, rows", VesselMoves.inRows(false)), new Side("double[] loop", new Columns())),
+                List.of(new Side("kay, columns", VesselWork.inColumns(Kind.MOVE)),
+                        new Side("kay, rows", VesselWork.inRows(Kind.MOVE)), new Side("double[] loop", new Columns())),
                 List.of(Goal.wall("kay, rows", 1.5), Goal.wall("double[] loop", 1)));
+    }
+
+    private static Case integers(String name, Scale scale) {
+        return new Case(name, scale,
+                List.of(new Side("kay, columns", VesselWork.inColumns(Kind.BURN)),
+                        new Side("kay, columns, not vectorised", VesselWork.inColumns(Kind.BURN),
+                                List.of("-XX:-UseSuperWord")),
+                        new Side("long[] loop", new Tanks())),
+                List.of(Goal.wall("long[] loop", 1)));
     }
 
     /** The same over machines that share the processors of one, so that only CPU time can be compared. */

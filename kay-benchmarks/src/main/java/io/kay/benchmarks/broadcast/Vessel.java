@@ -10,7 +10,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 
-/** Moves as a {@link Particle} does, but has more state: 128 bytes with its id, of which a move uses 16. */
+/** Moves as a {@link Particle} does, but has more state: 128 bytes with its id, of which each handler uses 16. */
 abstract class Vessel {
 
     @ActorTrait
@@ -19,6 +19,10 @@ abstract class Vessel {
     record Move(double seconds) implements Message<Afloat> {}
 
     record Checksum() implements Question<Afloat, Long> {}
+
+    record Burn() implements Message<Afloat> {}
+
+    record Fuel() implements Question<Afloat, Long> {}
 
     @ActorType
     abstract static class InRows extends Vessel implements Actor<InRows>, Afloat {
@@ -50,7 +54,15 @@ abstract class Vessel {
 
     protected abstract void velocity(double metresPerSecond);
 
-    @MaxLength(50)
+    protected abstract long fuel();
+
+    protected abstract void fuel(long millilitres);
+
+    protected abstract long consumption();
+
+    protected abstract void consumption(long millilitresPerBurn);
+
+    @MaxLength(42)
     protected abstract String name();
 
     protected abstract void name(String value);
@@ -58,6 +70,8 @@ abstract class Vessel {
     final void begin(int number) {
         position(Track.position(number));
         velocity(Track.velocity(number));
+        fuel(Tanks.FULL);
+        consumption(Tanks.consumption(number));
     }
 
     @Receive
@@ -72,5 +86,15 @@ abstract class Vessel {
     @Receive
     long checksum(Checksum question) {
         return Track.checksum(position(), velocity());
+    }
+
+    @Receive
+    void burn(Burn burn) {
+        fuel(fuel() - consumption());
+    }
+
+    @Receive
+    long left(Fuel question) {
+        return fuel();
     }
 }

@@ -3,6 +3,7 @@ package io.kay.processor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -209,7 +210,8 @@ final class DispatcherWriter {
             method.addParameter(Names.WORLD, "world");
         }
         method.beginControlFlow("for (int i = from; i < to; i++)").addStatement("reach(i, rows, store)");
-        call(method, handler, CodeBlock.of("$T.INSTANCE.read(block, payloads[i])", handler.codec()));
+        call(method, handler, CodeBlock.of("$T.INSTANCE.read(block, payloads[i])", handler.codec()),
+                CodeBlock.of("i"));
         method.beginControlFlow("if (safepoint.isWanted())").addStatement("return ~i").endControlFlow();
         return method.endControlFlow().addStatement("return to").build();
     }
@@ -227,10 +229,12 @@ final class DispatcherWriter {
 
     /** Calls a handler in a loop that ends where an instance dies. */
     // if (self.close(Stall__Codecs.Close__Codec.INSTANCE.read(block, payloads[i]), world) == Fate.DIE) { return i; }
-    private void call(MethodSpec.Builder loop, Handler handler, CodeBlock message) {
+    private void call(MethodSpec.Builder loop, Handler handler, CodeBlock message, CodeBlock index) {
         CodeBlock call = call(handler, message);
         if (handler.returnsFate()) {
-            loop.beginControlFlow("if ($L == $T.DIE)", call, Names.FATE).addStatement("return i").endControlFlow();
+            loop.beginControlFlow("if ($L == $T.DIE)", call, Names.FATE)
+                    .addStatement("return $L", index)
+                    .endControlFlow();
         } else {
             loop.addStatement(call);
         }
@@ -303,22 +307,22 @@ final class DispatcherWriter {
     }
 
     // private int eachClose(Stall.Close message, long row, int count, World world) {
-    //     Row self = this.self;
+    //     Row self = Objects.requireNonNull(this.self);
     //     for (…) {
     //         …
-    //         if (self.close(message, world) == Fate.DIE) { return i; }
+    //         if (self.close(message, world) == Fate.DIE) { return (int) ((at - row) / STRIDE); }
     //     }
     //     return count;
     // }
     private MethodSpec broadcastLoop(Handler handler) {
         MethodSpec.Builder method = withRows("each" + loopNames.get(handler), handler, "message").returns(int.class);
         beginLoop(method);
-        call(method, handler, CodeBlock.of("message"));
+        call(method, handler, CodeBlock.of("message"), CodeBlock.of("(int) ((at - row) / $L)", step()));
         return method.endControlFlow().addStatement("return count").build();
     }
 
     // private void collectPrice(Sellable.Price question, long row, int count, Consumer<Object> answers) {
-    //     Row self = this.self;
+    //     Row self = Objects.requireNonNull(this.self);
     //     for (…) {
     //         …
     //         answers.accept(self.price(question));
@@ -346,18 +350,28 @@ final class DispatcherWriter {
         return method;
     }
 
-    // Row self = this.self;
-    // for (int i = 0; i < count; i++) {
-    //     self.row = row + i * STRIDE;
+    /**
+     * The form of this loop was found by measuring. HotSpot vectorises it only if the offset is the loop's variable, and if the
+     * flyweight is checked for null before the loop.
+     */
+    // Row self = Objects.requireNonNull(this.self);
+    // for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+    //     self.row = at;
     //     self.wrote0 = 0;
     private void beginLoop(MethodSpec.Builder method) {
-        method.addStatement("$T self = this.self", row)
-                .beginControlFlow("for (int i = 0; i < count; i++)")
-                .addStatement("self.row = row + i * $L", actor.rows().columnar() ? Long.BYTES + "L" : "STRIDE");
+        method.addStatement("$T self = $T.requireNonNull(this.self)", row, Objects.class)
+                .beginControlFlow("for (long at = row, end = row + count * $1L; at < end; at += $1L)", step())
+                .addStatement("self.row = at");
         undo.reset(method);
         if (actor.rows().grows()) {
             method.addStatement("tails.enter()");
         }
+    }
+
+    /** The distance between two rows. */
+    // STRIDE
+    private String step() {
+        return actor.rows().columnar() ? Long.BYTES + "L" : "STRIDE";
     }
 
     /** Java allows no switch expression without a result, hence the other branch. */

@@ -170,9 +170,9 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
         }
 
         private int eachPut(Basket.Put message, long row, int count) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * STRIDE;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
                 tails.enter();
                 self.put(message);
             }

@@ -21,6 +21,7 @@ import java.lang.SuppressWarnings;
 import java.lang.Thread;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
@@ -213,9 +214,9 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
         }
 
         private int eachWatch(Board.Watch message, long row, int count) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * STRIDE;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
                 tails.enter();
                 self.watch(message);
             }
@@ -223,9 +224,9 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
         }
 
         private int eachPost(Board.Post message, long row, int count, World world) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * STRIDE;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
                 tails.enter();
                 self.post(message, world);
             }
@@ -233,9 +234,9 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
         }
 
         private int eachGoods(Board.Goods message, long row, int count) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * STRIDE;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
                 tails.enter();
                 self.goods(message);
             }
@@ -244,9 +245,9 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
         private void collectGoods(Board.Goods question, long row, int count,
                 Consumer<Object> answers) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * STRIDE;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
                 tails.enter();
                 answers.accept(self.goods(question));
             }

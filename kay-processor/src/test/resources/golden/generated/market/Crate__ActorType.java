@@ -235,9 +235,9 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
         }
 
         private int eachAge(Crate.Age message, long row, int count) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * 8L;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * 8L; at < end; at += 8L) {
+                self.row = at;
                 self.wrote0 = 0;
                 self.age(message);
             }

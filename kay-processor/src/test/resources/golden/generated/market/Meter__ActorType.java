@@ -18,6 +18,7 @@ import java.lang.SuppressWarnings;
 import java.lang.Thread;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
+import java.util.Objects;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
 
@@ -197,9 +198,9 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
         }
 
         private int eachMeasure(Meter.Measure message, long row, int count) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * STRIDE;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
                 self.wrote0 = 0;
                 self.measure(message);
             }

@@ -20,6 +20,7 @@ import java.lang.SuppressWarnings;
 import java.lang.Thread;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;
@@ -205,9 +206,9 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
         }
 
         private int eachPrice(Sellable.Price message, long row, int count) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * STRIDE;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
                 self.wrote0 = 0;
                 self.price(message);
             }
@@ -215,12 +216,12 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
         }
 
         private int eachClose(Stall.Close message, long row, int count, World world) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * STRIDE;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
                 self.wrote0 = 0;
                 if (self.close(message, world) == Fate.DIE) {
-                    return i;
+                    return (int) ((at - row) / STRIDE);
                 }
             }
             return count;
@@ -228,9 +229,9 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
 
         private void collectPrice(Sellable.Price question, long row, int count,
                 Consumer<Object> answers) {
-            Row self = this.self;
-            for (int i = 0; i < count; i++) {
-                self.row = row + i * STRIDE;
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
                 self.wrote0 = 0;
                 answers.accept(self.price(question));
             }

@@ -16,7 +16,7 @@ final class Tanks implements Scenario {
 
     /** Millilitres for each burn. */
     static long consumption(int number) {
-        return 1 + number % 100;
+        return 1L + number % 100;
     }
 
     @Override

@@ -104,7 +104,8 @@ final class JGroupsRaft extends RAFT {
 
     /** A majority has confirmed an entry to this leader. One of an earlier term waits for one of this term, if only an empty one. */
     @Override
-    protected RAFT commitLogTo(long index, boolean serializeResponse) {
+    protected RAFT commitLogTo(long confirmed, boolean serializeResponse) {
+        long index = Math.min(confirmed, lastAppended()); // a sole voter names the entry after its last
         if (index <= commitIndex() || isOfThisTerm(index)) {
             return super.commitLogTo(index, serializeResponse);
         }
@@ -130,7 +131,11 @@ final class JGroupsRaft extends RAFT {
 
     @Override
     protected void process(List<Request> requests) {
-        super.process(requests);
+        try {
+            super.process(requests);
+        } catch (RuntimeException e) { // Raft's own thread would drop it without a word
+            log.warn(raftId() + " could not finish " + requests.size() + " requests of Raft", e);
+        }
         CommitTable followers = commitTable();
         if (followers == null || !isLeader()) {
             return;

@@ -137,7 +137,7 @@ class JGroupsRaftTest {
     void aLeaderAppliesAnEntryOfAnEarlierTermOnlyWithOneOfItsOwn() throws Exception {
         List<Long> agreed = new CopyOnWriteArrayList<>();
         RAFT a = new JGroupsRaft();
-        try (JChannel _ = connect(a, "a", Duration.ofMillis(50))) {
+        try (JChannel _ = connect(a, "a", Duration.ofMillis(50), List.of("a", "b"))) {
             append(a, 1, 0, 0, 0, 1);
             a.leader(null);
             a.stateMachine(new Terms() {
@@ -155,6 +155,21 @@ class JGroupsRaftTest {
                         .singleElement()
                         .isNotEqualTo(1L);
             }
+        }
+    }
+
+    @Test
+    void aSoleVoterAppliesItsEntriesOfThisAndOfEarlierTerms() throws Exception {
+        RAFT a = new JGroupsRaft();
+        try (JChannel _ = connect(a, "a", Duration.ofDays(1), List.of("a"))) {
+            await().atMost(PATIENCE).until(() -> a.commitTable() != null);
+            long term = a.currentTerm();
+            append(a, (int) term + 1, 0, 0, 0, 1);
+            a.setLeaderAndTerm(a.getAddress(), term + 2);
+
+            assertThat(a.setAsync(new byte[] {8}, 0, 1)).succeedsWithin(PATIENCE);
+
+            assertThat(applied).containsExactly(1, 8);
         }
     }
 
@@ -183,12 +198,12 @@ class JGroupsRaftTest {
     }
 
     private JChannel connect(RAFT raft, String name) throws Exception {
-        return connect(raft, name, Duration.ofDays(1));
+        return connect(raft, name, Duration.ofDays(1), List.of("a", "b"));
     }
 
-    private JChannel connect(RAFT raft, String name, Duration resendInterval) throws Exception {
+    private JChannel connect(RAFT raft, String name, Duration resendInterval, List<String> voters) throws Exception {
         raft.raftId(name)
-                .members(List.of("a", "b"))
+                .members(voters)
                 .logClass(FileBasedLog.class.getName())
                 .logDir(directory.toString())
                 .logPrefix(cluster + name)

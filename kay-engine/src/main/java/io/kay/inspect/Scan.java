@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.lifecycle.DutyCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
@@ -27,10 +28,8 @@ final class Scan<V> {
     private static final long SLICE_NANOS = 250_000;
     /** Instances between two clock reads. */
     private static final int STEP = 256;
-    /** Ratio of a pause to the slice before it: a scan takes 3 % of one worker. */
-    private static final int PAUSE_FACTOR = 32;
-    /** Long enough for a turn between two slices. */
-    private static final long SHORTEST_PAUSE_NANOS = 10_000;
+    /** A scan takes 3 % of one worker. Its shortest pause is long enough for a turn. */
+    private static final DutyCycle SHARE = new DutyCycle(32, Duration.ofNanos(10_000), Duration.ofMillis(50));
 
     private final Timers timers;
     private final TimeSource time;
@@ -65,12 +64,12 @@ final class Scan<V> {
         try {
             long start = time.nanoTime();
             slice(partition, start);
-            long pause = Math.max(SHORTEST_PAUSE_NANOS, PAUSE_FACTOR * (time.nanoTime() - start));
+            Duration pause = SHARE.pauseAfter(time.nanoTime() - start);
             V found = at.equals(SlotCursor.END) ? finish() : null;
             if (found != null) {
                 partition.turn().completions().afterTurn(() -> result.complete(found));
             } else {
-                timers.after(Duration.ofNanos(pause), this::next);
+                timers.after(pause, this::next);
             }
         } catch (Throwable thrown) { // any of them: an inspection must not panic the system
             partition.turn().completions().afterTurn(() -> fail(thrown));

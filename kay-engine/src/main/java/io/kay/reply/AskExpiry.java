@@ -9,6 +9,7 @@ import io.kay.Id;
 import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.lifecycle.Callbacks;
+import io.kay.lifecycle.DutyCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.Panics;
 import io.kay.route.PageIncarnations;
@@ -19,7 +20,7 @@ public final class AskExpiry {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
     /** The check for asks that have timed out may use about 1/20 of its thread's time. */
-    private static final int CHECK_SHARE = 20;
+    private static final DutyCycle CHECK_SHARE = new DutyCycle(20, CHECK_INTERVAL, Duration.ofSeconds(1));
 
     private final PendingAsks asks;
     private final DomainAnswers answers;
@@ -102,8 +103,7 @@ public final class AskExpiry {
             }
         }
         if (left && checkDue.compareAndSet(false, true)) {
-            Duration pause = Duration.ofNanos(CHECK_SHARE * (time.nanoTime() - start));
-            timers.after(pause.compareTo(CHECK_INTERVAL) > 0 ? pause : CHECK_INTERVAL, this::check);
+            timers.after(CHECK_SHARE.pauseAfter(time.nanoTime() - start), this::check);
         }
     }
 }

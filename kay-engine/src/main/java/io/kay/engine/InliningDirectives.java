@@ -26,8 +26,9 @@ import io.kay.message.MessageCodec;
  * Makes HotSpot inline code that it would not inline by default: the generated accessors of actor types in the loops
  * generated for them, and sending in handlers. By default it calls a setter on a rarely taken branch. For that call it
  * gives up what it knows about the flyweight, and a broadcast takes twice as long. It finds sending too big to inline.
- * For that call it allocates an object for each message. It also leaves a handler out of a loop over rows once it has
- * compiled that handler by itself into much code, as happens if two actor types inherit it.
+ * For that call it allocates an object for each message. It also leaves a handler out of its loop once it has compiled
+ * that handler by itself into much code, as happens if it sends or if two actor types inherit it. The message that the handler
+ * gets is then an object, too.
  *
  * <p>A running JVM accepts compiler directives from itself, so no flag is needed. They are hints: on other JVMs, or where
  * users have their own directives, everything works without them.
@@ -41,6 +42,7 @@ final class InliningDirectives {
     /** Methods of the engine. As text, since this class is to depend on none of theirs; a test knows them. */
     static final List<String> METHODS = List.of("io/kay/world/TurnWorld.send", "io/kay/world/TurnWorld.spawn",
             "io/kay/world/TurnWorld.ask", "io/kay/reply/PendingReply.thenSend", "io/kay/reply/PendingReply.orElseSend",
+            "io/kay/reply/PendingReply.message", "io/kay/reply/PendingReply.send",
             "io/kay/engine/Engine.send", "io/kay/ingress/Ingress.send", "io/kay/route/Outbox.send",
             "io/kay/route/Outbox.spawn",
             "io/kay/route/Outbox.ask", "io/kay/route/Outbox.write", "io/kay/guard/UserCode.call",
@@ -48,9 +50,10 @@ final class InliningDirectives {
 
     /**
      * The loops over a block of another domain. Inlined into the link, they lie so deep that the JIT no longer inlines
-     * the accesses to memory.
+     * the accesses to memory. Also the part of an ask that would use up what the JIT allows for the handler.
      */
-    static final List<String> APART = List.of("io/kay/ingress/Adoption.adoptAll", "io/kay/ingress/Arrivals.deliver");
+    static final List<String> APART = List.of("io/kay/ingress/Adoption.adoptAll", "io/kay/ingress/Arrivals.deliver",
+            "io/kay/world/TurnWorld.awaitAnswer");
     /**
      * The generated loops. Inlined into the engine, one uses up what the JIT allows before it reaches sending. It would also
      * be compiled by the directive of the engine's method, which knows no handlers.
@@ -122,7 +125,7 @@ final class InliningDirectives {
     }
 
     /**
-     * The directive for the loops over the rows of these types. A handler is a method whose signature begins with its message.
+     * The directive for the generated loops of these types. A handler is a method whose signature begins with its message.
      * The JVM uses only the newest directive that matches a method, so this one repeats the one for all.
      */
     private static String forLoopsOf(List<ActorTypeDefinition<?>> types) {
@@ -130,7 +133,7 @@ final class InliningDirectives {
         Set<String> handlers = new LinkedHashSet<>();
         for (ActorTypeDefinition<?> type : types) {
             String definition = type.getClass().getName().replace('.', '/');
-            loops.addAll(List.of(definition + "$*.each*", definition + "$*.collect*"));
+            loops.addAll(List.of(definition + "$*.each*", definition + "$*.collect*", definition + "$*.receive*"));
             for (MessageCodec<?> message : type.handled()) {
                 handlers.add("*.*(" + message.type().descriptorString());
             }

@@ -160,11 +160,17 @@ public final class TurnWorld implements World {
             outbox.operation(asker.mailbox(), false, asker.replies().expect(reply).of(null, refused));
             return typed(reply);
         }
-        PendingReply<Object> reply = asker.replies().add(services.time.nanoTime() + nanos);
-        reply.expect(asker.turn().dispatcher().id(), question.getClass(), to.bits(), type.essential(), nanos);
+        PendingReply<Object> reply = awaitAnswer(asker, to.bits(), type, nanos);
         outbox.ask(to.bits(), type, question, reply.number(), asker.mailbox().lane());
-        services.expiry.begin();
         return typed(reply);
+    }
+
+    /** The part of an ask that needs no object of the handler. The JIT compiles it apart, so that it can inline the rest. */
+    private PendingReply<Object> awaitAnswer(Partition asker, long to, MessageType type, long nanos) {
+        PendingReply<Object> reply = asker.replies().add(services.time.nanoTime() + nanos);
+        reply.expect(asker.turn().dispatcher().id(), type.codec().type(), to, type.essential(), nanos);
+        services.expiry.begin();
+        return reply;
     }
 
     @Override

@@ -12,8 +12,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.ActorSystem;
+import io.kay.Id;
 
 class InliningDirectivesTest {
 
@@ -25,19 +28,21 @@ class InliningDirectivesTest {
                 .contains(InliningDirectives.GENERATED_APART.stream().map("\"-%s\""::formatted).toList());
     }
 
-    @Test
-    void theJitMustInlineTheHandlersOfALaterSystemIntoTheirLoops() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"collect", "send"})
+    void theJitMustInlineTheHandlersOfALaterSystemIntoTheirLoops(String way) throws Exception {
         Process jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xbatch",
                 "-XX:-TieredCompilation", "-XX:CompileCommand=compileonly,*Voter*::*", "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:+PrintInlining", "-cp",
-                System.getProperty("java.class.path"), TwoSystems.class.getName()).redirectErrorStream(true).start();
+                System.getProperty("java.class.path"), TwoSystems.class.getName(), way).redirectErrorStream(true)
+                .start();
         List<String> lines = jvm.inputReader().lines().filter(line -> line.contains("Voter::count ")).toList();
 
         assertThat(jvm.waitFor()).isZero();
         assertThat(lines).anyMatch(line -> line.contains("force inline by CompileCommand"));
     }
 
-    /** Asks voters until their loop is compiled, in the second system of a JVM. */
+    /** Asks all voters, or sends to each, until their loop is compiled, in the second system of a JVM. */
     static final class TwoSystems {
 
         private TwoSystems() {}
@@ -45,12 +50,15 @@ class InliningDirectivesTest {
         public static void main(String[] arguments) {
             new ActorSystemBuilder().actorType(Counter.class).start().close();
             try (ActorSystem system = new ActorSystemBuilder().actorType(Voter.class).start()) {
-                for (int i = 0; i < 1000; i++) {
-                    var _ = system.spawn(new Voter.Register(1));
-                }
+                List<Id<Voter>> voters =
+                        Stream.generate(() -> system.spawn(new Voter.Register(1))).limit(1000).toList();
+                Voter.Count count = new Voter.Count(Long.MAX_VALUE);
                 for (int i = 0; i < 100; i++) {
-                    system.collect(system.all(Voter.class), new Voter.Count(Long.MAX_VALUE), Collectors.counting())
-                            .join();
+                    if (arguments[0].equals("send")) {
+                        voters.forEach(voter -> system.send(voter, count));
+                    } else {
+                        system.collect(system.all(Voter.class), count, Collectors.counting()).join();
+                    }
                 }
             }
         }

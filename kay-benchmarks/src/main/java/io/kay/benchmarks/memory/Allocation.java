@@ -22,6 +22,10 @@ final class Allocation implements Scenario {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int BODIES = 1000;
+    /** Chains of messages that are under way at once. */
+    private static final int CHAINS = 250;
+    /** More than the numbers for which Java keeps boxes. */
+    private static final int MANY_PUSHES = 200;
 
     /** Handles a number of messages and returns that number. */
     @FunctionalInterface
@@ -31,7 +35,7 @@ final class Allocation implements Scenario {
     }
 
     private record Setting(ActorSystem system, List<Id<Body>> bodies, Id<Pusher> pusher, Id<Asker> asker,
-            Semaphore done) {}
+            Id<Rover> rover, Semaphore done) {}
 
     private final Way way;
 
@@ -47,6 +51,15 @@ final class Allocation implements Scenario {
         }));
     }
 
+    static Side handleAndSend() {
+        return new Side("kay", new Allocation((setting, messages) -> {
+            for (int chain = 0; chain < CHAINS; chain++) {
+                setting.system().send(setting.rover(), new Rover.Step(1, 2, 3, messages / CHAINS));
+            }
+            setting.done().acquire(CHAINS);
+        }));
+    }
+
     static Side broadcast() {
         return new Side("kay", new Allocation((setting, messages) -> {
             for (int sent = 0; sent < messages; sent += setting.bodies().size()) {
@@ -57,7 +70,19 @@ final class Allocation implements Scenario {
     }
 
     static Side askInside() {
+        return askInside(0);
+    }
+
+    static Side askInsideForBox() {
+        return askInside(MANY_PUSHES);
+    }
+
+    /** The answer is the number of pushes. */
+    private static Side askInside(int pushes) {
         return new Side("kay", new Allocation((setting, messages) -> {
+            for (int push = 0; push < pushes; push++) {
+                setting.system().send(setting.bodies().getFirst(), new Body.Push(1));
+            }
             setting.system().send(setting.asker(), new Asker.AskOn(messages));
             setting.done().acquire();
         }));
@@ -86,14 +111,15 @@ final class Allocation implements Scenario {
         Semaphore done = new Semaphore(0);
         Targets targets = new Targets(bodies, done::release);
         try (ActorSystem system = Kay
-                .builder(Map.of(Pusher.class, targets, Asker.class, new Asker.Done(_ -> done.release())), Body.class)
+                .builder(Map.of(Pusher.class, targets, Asker.class, new Asker.Done(_ -> done.release()), Rover.class,
+                        new Rover.Arrival(done::release)), Body.class)
                 .workers(1)
                 .start()) {
             for (int i = 0; i < BODIES; i++) {
                 bodies.add(system.spawn(new Body.Appear(i, 0)));
             }
             Setting setting = new Setting(system, bodies, system.spawn(new Pusher.Start()),
-                    system.spawn(new Asker.Start(bodies.getFirst())), done);
+                    system.spawn(new Asker.Start(bodies.getFirst())), system.spawn(new Rover.Start()), done);
             long[] allocated = new long[1];
             Map<String, Double> times = Meter.perUnit(scale, scale.count(), () -> {
                 long before = THREADS.getTotalThreadAllocatedBytes();

@@ -27,8 +27,10 @@ public final class AllocationTable {
         return new Table("allocation", "Garbage on the Java heap for each message", List.of("-Xmx1g"),
                 List.of(BYTES, WALL),
                 List.of(kay("send inside", MANY, Allocation.sendInside(), limit),
+                        kay("handle and send", MANY, Allocation.handleAndSend(), limit),
                         kay("broadcast", MANY, Allocation.broadcast(), limit),
                         kay("ask inside", MANY, Allocation.askInside(), limit),
+                        kay("ask inside, boxed answer", MANY, Allocation.askInsideForBox(), limit),
                         kay("send from outside", MANY, Allocation.sendFromOutside(), List.of()),
                         kay("ask from outside", FEW, Allocation.askFromOutside(), List.of())));
     }

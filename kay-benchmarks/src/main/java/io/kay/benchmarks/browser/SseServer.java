@@ -7,11 +7,15 @@ import org.springframework.boot.tomcat.autoconfigure.reactive.TomcatReactiveWebS
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
+import reactor.netty.Connection;
 
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
@@ -42,10 +46,16 @@ record SseServer(ConfigurableApplicationContext context, Vehicles vehicles) impl
 
         private final Sinks.Many<Vehicle> moved = Sinks.many().multicast().directBestEffort();
 
-        /** What one page has not taken waits for it. */
+        /**
+         * What one page has not taken waits for it. Events are written on the thread of the connection. From another thread, a
+         * stream may stall for ever: the {@code concatWith} of Reactor 3.8 can lose a demand that arrives meanwhile.
+         */
         @GetMapping(path = PATH, produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-        Flux<Vehicle> all() {
-            return moved.asFlux().onBackpressureBuffer();
+        Flux<Vehicle> all(ServerHttpResponse response) {
+            Connection connection = ServerHttpResponseDecorator.getNativeResponse(response);
+            return moved.asFlux()
+                    .onBackpressureBuffer()
+                    .publishOn(Schedulers.fromExecutor(connection.channel().eventLoop()));
         }
 
         @GetMapping(PATH + "/{number}")

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,6 +27,8 @@ import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Table;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 
+/** Cases wait for other processes, and no interrupt ends the reading of a pipe. So each runs on a thread that can be left behind. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
 class BenchmarksTest {
 
     static Stream<Arguments> cases() {

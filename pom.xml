@@ -373,8 +373,8 @@
                     <version>${build-helper-maven-plugin.version}</version>
                     <executions>
                         <execution>
-                            <!-- Modules whose tests start clusters give it a phase. A test jar would break maven.test.skip. -->
-                            <id>cluster-fixtures</id>
+                            <!-- Modules whose tests need fixed ports give it a phase. A test jar would break maven.test.skip. -->
+                            <id>free-ports</id>
                             <phase>none</phase>
                             <goals>
                                 <goal>add-test-source</goal>

@@ -274,7 +274,7 @@
                 <artifactId>build-helper-maven-plugin</artifactId>
                 <executions>
                     <execution>
-                        <id>cluster-fixtures</id>
+                        <id>free-ports</id>
                         <phase>generate-test-sources</phase>
                     </execution>
                 </executions>

@@ -24,9 +24,10 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+
+import io.kay.fixtures.FreePorts;
 
 /** An application of sources in a folder, and browsers that look at it. */
 final class PageApplication implements AutoCloseable {
@@ -45,7 +46,8 @@ final class PageApplication implements AutoCloseable {
     private final List<ChromeDriver> browsers = new ArrayList<>();
     private URLClassLoader classes;
     private ConfigurableApplicationContext context;
-    private final int port;
+    /** Not one that the system chooses: another process could get that one during a restart. */
+    private final int port = FreePorts.two();
 
     /**
      * Compiles and starts it.
@@ -70,8 +72,7 @@ final class PageApplication implements AutoCloseable {
         this.policy = policy;
         build(folder, sources, html, script, options);
         classes = load(folder);
-        context = run(0);
-        port = ((WebServerApplicationContext) context).getWebServer().getPort();
+        context = run();
     }
 
     /** Compiles sources into a folder, which also gets the page. */
@@ -90,12 +91,12 @@ final class PageApplication implements AutoCloseable {
         return new URLClassLoader(new URL[] {build.toUri().toURL()}, PageApplication.class.getClassLoader());
     }
 
-    private ConfigurableApplicationContext run(int wantedPort) throws ClassNotFoundException {
+    private ConfigurableApplicationContext run() throws ClassNotFoundException {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(classes);
         try {
             return new SpringApplicationBuilder(classes.loadClass("com.example.PageMain"))
-                    .properties("server.port=" + wantedPort, "kay.browser.enabled=true")
+                    .properties("server.port=" + port, "kay.browser.enabled=true")
                     .initializers(started -> ((GenericApplicationContext) started).registerBean(Filter.class,
                             this::signIn))
                     .run();
@@ -120,7 +121,7 @@ final class PageApplication implements AutoCloseable {
     /** Stops the server and starts another one at the same place. */
     void restart() throws ClassNotFoundException {
         context.close();
-        context = run(port);
+        context = run();
     }
 
     /** Stops the server and starts another {@linkplain #build build} at the same place. */
@@ -128,7 +129,7 @@ final class PageApplication implements AutoCloseable {
         context.close();
         classes.close();
         classes = load(newer);
-        context = run(port);
+        context = run();
     }
 
     /** Opens the first page in a browser of its own. */

@@ -1,8 +1,6 @@
 package io.kay.benchmarks.cluster;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +27,7 @@ import io.kay.cluster.Discovery;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FreePorts;
 import io.kay.link.DomainIdentity;
 
 /**
@@ -39,8 +38,6 @@ public final class MoveFigures {
 
     private static final List<String> MACHINES = List.of("city-1", "city-2", "city-3");
     private static final String HOST = "127.0.0.1";
-    private static final int FIRST_PORT = 17_400;
-    private static final int LAST_PORT = 32_000;
     private static final int BURST = 100;
     private static final long BURST_PAUSE_NANOS = 100_000;
     private static final double NANOS_PER_MILLI = 1e6;
@@ -94,7 +91,7 @@ public final class MoveFigures {
     }
 
     private String run(int instances, int moves) {
-        MACHINES.forEach(_ -> ports.add(freePort()));
+        MACHINES.forEach(_ -> ports.add(FreePorts.two()));
         try {
             MACHINES.stream()
                     .map(name -> CompletableFuture.supplyAsync(() -> join(name), task -> new Thread(task).start()))
@@ -135,26 +132,6 @@ public final class MoveFigures {
         return ClusteredSystem.join(settings, types, List.of(), Optional.of(directory.resolve("state")),
                 Duration.ofSeconds(20),
                 MoveFigures::build);
-    }
-
-    /** One for links; the next one is for membership. */
-    private int freePort() {
-        int port = ports.isEmpty() ? FIRST_PORT : ports.getLast() + 2;
-        while (!isFree(port) || !isFree(port + 1)) {
-            port += 2;
-            if (port > LAST_PORT) {
-                throw new IllegalStateException("No port is free from " + FIRST_PORT + " to " + LAST_PORT);
-            }
-        }
-        return port;
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private static Engine build(DomainIdentity identity, Optional<Path> directory) {

@@ -1,8 +1,6 @@
 package io.kay.benchmarks.link;
 
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,6 +26,7 @@ import org.jgroups.util.TLSClientAuth;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Scenario;
+import io.kay.fixtures.FreePorts;
 
 /** Messages of JGroups, which has no actors: the number of the house is in the message. */
 record JGroupsParcels(boolean tls) implements Scenario {
@@ -69,16 +68,10 @@ record JGroupsParcels(boolean tls) implements Scenario {
         return near;
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     private JChannel channel(Certificate certificate, List<PhysicalAddress> seeds) throws Exception {
         TCP tcp = new TCP();
         tcp.setBindAddress(InetAddress.getLoopbackAddress());
-        tcp.setBindPort(freePort());
+        tcp.setBindPort(FreePorts.two());
         tcp.disableDiagnostics();
         if (tls) {
             tcp.tls(new TLS().enabled(true).setSSLContext(certificate.context()).setClientAuth(TLSClientAuth.NEED));

@@ -12,6 +12,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.kay.fixtures.FreePorts;
+
 /** A row for each device in a PostgreSQL of its own. */
 record PostgresStore(Server server, String url) implements Store {
 
@@ -38,7 +40,7 @@ record PostgresStore(Server server, String url) implements Store {
         Server.run(directory,
                 command(user, postgres.resolveSibling("initdb"), "--pgdata", data, "--username", USER, "--auth",
                         "trust", "--no-locale", "--encoding", "UTF8", "--no-sync"));
-        int port = Server.freePort();
+        int port = FreePorts.two();
         List<String> command = command(user, postgres, "-D", data, "-h", Server.HOST, "-p",
                 Integer.toString(port), "-k", "");
         List<String> settings = List.of("shared_buffers=512MB", "max_wal_size=8GB", "checkpoint_timeout=1h",

@@ -9,6 +9,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
 
+import io.kay.fixtures.FreePorts;
+
 /** A hash for each device in a Redis of its own. */
 record RedisStore(Server server, int port, boolean durable) implements Store {
 
@@ -24,7 +26,7 @@ record RedisStore(Server server, int port, boolean durable) implements Store {
      * @param durable whether an update waits for the disk
      */
     static Store open(Path directory, boolean durable) throws IOException {
-        int port = Server.freePort();
+        int port = FreePorts.two();
         List<String> command = List.of(Program.REDIS.path().toString(), "--bind", Server.HOST, "--port",
                 Integer.toString(port), "--save", "", "--appendonly", "yes", "--auto-aof-rewrite-percentage", "0");
         return new RedisStore(Server.start(directory, "TERM", command), port, durable);

@@ -1,8 +1,6 @@
 package io.kay.benchmarks.stores;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,13 +37,6 @@ final class Server implements AutoCloseable {
     interface Attempt<T> {
 
         T make() throws Exception;
-    }
-
-    /** A port that nobody uses. */
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     /**

@@ -48,7 +48,8 @@ record SseServer(ConfigurableApplicationContext context, Vehicles vehicles) impl
 
         /**
          * What one page has not taken waits for it. Events are written on the thread of the connection. From another thread, a
-         * stream may stall for ever: the {@code concatWith} of Reactor 3.8 can lose a demand that arrives meanwhile.
+         * stream once stalled: a {@code concatWith} of Reactor 3.8 held a demand that it never passed on. A race is likely, but
+         * no test has reproduced it.
          */
         @GetMapping(path = PATH, produces = MediaType.TEXT_EVENT_STREAM_VALUE)
         Flux<Vehicle> all(ServerHttpResponse response) {

@@ -34,6 +34,7 @@
 
     <modules>
         <module>kay-bom</module>
+        <module>kay-fixtures</module>
         <module>kay-processor</module>
         <module>kay-engine</module>
         <module>kay-cluster</module>
@@ -55,6 +56,10 @@
         <!-- What users see. The compiler checks its Javadoc as a release does. -->
         <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.browser,io.kay.cluster,io.kay.data,io.kay.engine,io.kay.inspect,io.kay.jackson,io.kay.observation,io.kay.processor,io.kay.reactive,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.web</javadoc.checked.packages>
         <skipTests>false</skipTests>
+        <!-- The tiers of CONTRIBUTING.md: the profiles ci and soak change these. -->
+        <test.tier>quick</test.tier>
+        <!-- Only against a test that hangs. -->
+        <test.timeout>10 m</test.timeout>
         <!-- Most test processes end before the JIT's second tier has paid for itself. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
         <!-- `mvn -pl demo-app -am spring-boot:run` visits every module; only demo-app sets this to false. -->
@@ -63,6 +68,7 @@
         <spring-boot.version>4.1.2</spring-boot.version>
         <archunit.version>1.5.0</archunit.version>
         <error-prone.version>2.52.0</error-prone.version>
+        <japicmp.version>0.27.0</japicmp.version>
         <javapoet.version>0.22.0</javapoet.version>
         <jcstress.version>0.16</jcstress.version>
         <jgroups.version>5.5.7.Final</jgroups.version>
@@ -112,6 +118,11 @@
             <dependency>
                 <groupId>io.kay</groupId>
                 <artifactId>kay-browser</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.kay</groupId>
+                <artifactId>kay-fixtures</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -181,6 +192,11 @@
                 </exclusions>
             </dependency>
 
+            <dependency>
+                <groupId>com.github.siom79.japicmp</groupId>
+                <artifactId>japicmp</artifactId>
+                <version>${japicmp.version}</version>
+            </dependency>
             <dependency>
                 <groupId>com.palantir.javapoet</groupId>
                 <artifactId>javapoet</artifactId>
@@ -293,9 +309,14 @@
                     <version>${maven-surefire-plugin.version}</version>
                     <configuration>
                         <properties>
-                            <!-- Only against a test that hangs. -->
-                            <configurationParameters>junit.jupiter.execution.timeout.default = 10 m</configurationParameters>
+                            <configurationParameters>
+                                junit.jupiter.extensions.autodetection.enabled = true
+                                junit.jupiter.execution.timeout.default = ${test.timeout}
+                            </configurationParameters>
                         </properties>
+                        <systemPropertyVariables>
+                            <test.tier>${test.tier}</test.tier>
+                        </systemPropertyVariables>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -305,6 +326,12 @@
                     <configuration>
                         <!-- Not the jar: a repackaged Spring Boot jar is no class path element. -->
                         <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                        <properties>
+                            <configurationParameters>junit.jupiter.extensions.autodetection.enabled = true</configurationParameters>
+                        </properties>
+                        <systemPropertyVariables>
+                            <test.tier>${test.tier}</test.tier>
+                        </systemPropertyVariables>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -333,21 +360,6 @@
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>build-helper-maven-plugin</artifactId>
                     <version>${build-helper-maven-plugin.version}</version>
-                    <executions>
-                        <execution>
-                            <!-- Modules whose tests need fixed ports give it a phase. A test jar would break maven.test.skip. -->
-                            <id>free-ports</id>
-                            <phase>none</phase>
-                            <goals>
-                                <goal>add-test-source</goal>
-                            </goals>
-                            <configuration>
-                                <sources>
-                                    <source>${maven.multiModuleProjectDirectory}/kay-cluster/src/fixtures/java</source>
-                                </sources>
-                            </configuration>
-                        </execution>
-                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
@@ -439,6 +451,26 @@
             </activation>
             <properties>
                 <forkCount>2</forkCount>
+            </properties>
+        </profile>
+        <profile>
+            <id>ci</id>
+            <activation>
+                <property>
+                    <name>env.CI</name>
+                    <value>true</value>
+                </property>
+            </activation>
+            <properties>
+                <test.tier>ci</test.tier>
+            </properties>
+        </profile>
+        <profile>
+            <!-- After ci, whose values it replaces. -->
+            <id>soak</id>
+            <properties>
+                <test.tier>soak</test.tier>
+                <test.timeout>60 m</test.timeout>
             </properties>
         </profile>
         <profile>

@@ -23,6 +23,8 @@
         <maven.source.skip>true</maven.source.skip>
         <!-- With all of the JIT: these tests compute for minutes. -->
         <argLine/>
+        <!-- The profile soak runs them. -->
+        <skipTests>true</skipTests>
 
         <artemis-odb.version>2.3.0</artemis-odb.version>
         <commons-math3.version>3.6.1</commons-math3.version>
@@ -59,6 +61,11 @@
         <dependency>
             <groupId>io.kay</groupId>
             <artifactId>kay-engine</artifactId>
+        </dependency>
+        <!-- The benchmarks start servers, and their tests run side by side. -->
+        <dependency>
+            <groupId>io.kay</groupId>
+            <artifactId>kay-fixtures</artifactId>
         </dependency>
         <dependency>
             <groupId>io.kay</groupId>
@@ -155,11 +162,6 @@
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
-        <dependency>
-            <groupId>org.junit.jupiter</groupId>
-            <artifactId>junit-jupiter</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -214,25 +216,15 @@
                     </execution>
                 </executions>
             </plugin>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>build-helper-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <!-- The benchmarks themselves start servers, and their tests run side by side. -->
-                        <id>free-ports-for-benchmarks</id>
-                        <phase>generate-sources</phase>
-                        <goals>
-                            <goal>add-source</goal>
-                        </goals>
-                        <configuration>
-                            <sources>
-                                <source>${maven.multiModuleProjectDirectory}/kay-cluster/src/fixtures/java</source>
-                            </sources>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>soak</id>
+            <properties>
+                <skipTests>false</skipTests>
+            </properties>
+        </profile>
+    </profiles>
 </project>

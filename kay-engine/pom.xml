@@ -18,7 +18,7 @@
         <javadoc.internal.packages>io.kay.guard:io.kay.state:io.kay.message:io.kay.dispatch:io.kay.store:io.kay.inbox:io.kay.file:io.kay.journal:io.kay.snapshot:io.kay.lifecycle:io.kay.route:io.kay.panic:io.kay.timer:io.kay.reply:io.kay.turn:io.kay.world:io.kay.worker:io.kay.ingress:io.kay.guest:io.kay.link:io.kay.persistence:io.kay.simulation</javadoc.internal.packages>
         <!-- With all of the JIT: it is the second tier that reorders reads and writes. -->
         <argLine/>
-        <jcstress.skip>${skipTests}</jcstress.skip>
+        <jcstress.skip>true</jcstress.skip>
         <!--
             A few seconds per test. Thorough: -Djcstress.mode=default -Djcstress.time=1000 -Djcstress.split=true
             (split: every combination of compilers for the actors of a test).
@@ -47,48 +47,6 @@
             <groupId>io.projectreactor</groupId>
             <artifactId>reactor-core</artifactId>
             <optional>true</optional>
-        </dependency>
-
-        <dependency>
-            <groupId>io.kay</groupId>
-            <artifactId>kay-processor</artifactId>
-            <type>pom</type>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>com.tngtech.archunit</groupId>
-            <artifactId>archunit-junit5</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.projectreactor</groupId>
-            <artifactId>reactor-test</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.assertj</groupId>
-            <artifactId>assertj-core</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.awaitility</groupId>
-            <artifactId>awaitility</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.junit.jupiter</groupId>
-            <artifactId>junit-jupiter</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.openjdk.jcstress</groupId>
-            <artifactId>jcstress-core</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.slf4j</groupId>
-            <artifactId>slf4j-simple</artifactId>
-            <scope>test</scope>
         </dependency>
     </dependencies>
 
@@ -175,6 +133,72 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Without tests, their libraries are not even downloaded. -->
+            <id>tests</id>
+            <activation>
+                <property>
+                    <name>maven.test.skip</name>
+                    <value>!true</value>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.kay</groupId>
+                    <artifactId>kay-fixtures</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
+                    <artifactId>kay-processor</artifactId>
+                    <type>pom</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>com.tngtech.archunit</groupId>
+                    <artifactId>archunit-junit5</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.projectreactor</groupId>
+                    <artifactId>reactor-test</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.assertj</groupId>
+                    <artifactId>assertj-core</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.openjdk.jcstress</groupId>
+                    <artifactId>jcstress-core</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.slf4j</groupId>
+                    <artifactId>slf4j-simple</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <id>ci</id>
+            <activation>
+                <property>
+                    <name>env.CI</name>
+                    <value>true</value>
+                </property>
+            </activation>
+            <properties>
+                <jcstress.skip>${skipTests}</jcstress.skip>
+            </properties>
+        </profile>
+        <profile>
+            <id>soak</id>
+            <properties>
+                <jcstress.skip>${skipTests}</jcstress.skip>
+            </properties>
+        </profile>
         <profile>
             <!-- Without test classes there is nothing to stress. -->
             <id>no-test-classes</id>

@@ -21,7 +21,6 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,8 +36,7 @@ class ArchitectureTest {
     /** In the table, for the package of that name itself. */
     private static final String ROOT = "io.kay";
 
-    private static final JavaClasses CLASSES =
-            new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(ROOT);
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
     /** By package, in the order of the table, the packages that it uses. */
     private static SequencedMap<String, SortedSet<String>> table() throws IOException {

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 
 import city.base.Watched;
 import io.kay.Id;
+import io.kay.fixtures.Seeds;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
 import io.kay.message.QuestionCodec;
@@ -26,7 +27,7 @@ class CodecCheck {
     private static final int ROUNDS = 300;
     private static final int CAPACITY = 1 << 20;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
     private final Samples samples = new Samples(random);
     private final Block block = new Block(Arena.ofAuto().allocate(CAPACITY));

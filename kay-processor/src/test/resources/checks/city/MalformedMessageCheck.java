@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
 
 import com.sun.management.ThreadMXBean;
 import io.kay.Id;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
 import io.kay.message.MalformedMessageException;
@@ -27,13 +29,13 @@ import org.junit.jupiter.api.Test;
 class MalformedMessageCheck {
 
     private static final int SAMPLES = 100;
-    private static final int MUTATIONS = 1_000_000;
+    private static final int MUTATIONS = Tier.count(50_000, 200_000, 1_000_000);
     private static final int CAPACITY = 1 << 16;
     /** Objects of nested records and empty lists take this many times their bytes in a message, and less. */
     private static final int HEAP_PER_BYTE = 64;
     private static final int HEAP_PER_MESSAGE = 4096;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
     private final Samples samples = new Samples(random);
     private final MemorySegment bytes = Arena.ofAuto().allocate(CAPACITY);

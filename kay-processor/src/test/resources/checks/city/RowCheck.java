@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.UUID;
 
 import io.kay.Id;
+import io.kay.fixtures.Seeds;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.StateField;
@@ -49,7 +50,7 @@ class RowCheck {
 
     @Test
     void valuesComeBackFromTheirRowsAndTouchNoOthers() {
-        long seed = System.nanoTime();
+        long seed = Seeds.first();
         Random random = new Random(seed);
         Map<Integer, Values> expected = new HashMap<>();
 
@@ -160,7 +161,7 @@ class RowCheck {
         Car car = rows.car(2);
         car.place(new Place("depot", new Point(1, 2), new Id<>(3), Color.DARK_BLUE));
         car.number(-5);
-        Visit visit = new Samples(new Random()).visit();
+        Visit visit = new Samples(new Random(Seeds.first())).visit();
         car.visit(visit);
 
         var state = StateReader.read(Rows.DEFINITION.layout(), rows.chunk, 2L * Rows.STRIDE,

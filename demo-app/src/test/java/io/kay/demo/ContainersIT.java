@@ -12,9 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.Network;
 import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.lifecycle.Startables;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** One city on three machines, each a container. One at a time fails, in any order, and comes back with its domain. */
 @Testcontainers(disabledWithoutDocker = true)
+@FromTier(Tier.CI)
 class ContainersIT {
 
     private static final List<String> NAMES = List.of("city-1", "city-2", "city-3");

@@ -27,6 +27,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import io.kay.ActorSystem;
 import io.kay.ResumeAction;
 import io.kay.inspect.Inspector;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** The page in a browser. */
 @CityTest
@@ -136,6 +138,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void carsMove() {
         wait.until(_ -> drawnPixels() > 1000); // the tiles send their cars one after another
         List<Long> before = traffic();
@@ -144,6 +147,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void figuresAreThoseOfTheCity() {
         wait.until(_ -> number("ticks") > 0 && number("messages") > 0 && text("law").startsWith("Conserved"));
 
@@ -156,6 +160,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void carsThatAreAddedAreCounted() {
         long before = users();
 
@@ -179,6 +184,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aCarThatIsRemovedHasLeftTheCity() {
         long before = users();
         selectACar();
@@ -215,6 +221,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aCrashShowsTheEvidenceAndTheCityGoesOnWhenTheMessageIsSkipped(@Autowired Inspector inspector) {
         selectACar();
 
@@ -246,6 +253,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theEvidenceMarksNoListThatIsAsItWas(@LocalServerPort int port) {
         long before = users();
         try (Client client = new Client(port)) {
@@ -266,6 +274,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aCrashedCarBrakesWhenItsMessageIsTriedAgain() {
         selectACar();
         crash();
@@ -277,6 +286,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aCrashedCarThatIsKilledHasLeftTheCity() {
         long before = users();
         selectACar();
@@ -290,6 +300,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theSpeedsAreThoseOfTheCars() {
         wait.until(_ -> browser.findElements(By.cssSelector("#speeds span")).size() > 10);
 
@@ -303,6 +314,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theWheelZoomsAtTheCursor() {
         String before = ground();
 
@@ -323,6 +335,7 @@ class DemoPageIT {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void thePageFitsAPhone() {
         browser.manage().window().setSize(new Dimension(500, 900));
         browser.executeCdpCommand("Emulation.setDeviceMetricsOverride",

@@ -19,9 +19,12 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Pages as actors: the city sends them its cars, and they see each other. */
 @CityTest
+@FromTier(Tier.CI)
 class LivePageIT {
 
     /** A number that changes when a car moves. */

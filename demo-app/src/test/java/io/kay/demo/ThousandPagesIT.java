@@ -8,11 +8,14 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
-/** A thousand pages at a time, of which one in five never reads. {@code -Dcity.pages=5000} tries more. */
+/** A thousand pages at a time, of which one in five never reads. Below the soak tier there are fewer. */
+@FromTier(Tier.CI)
 class ThousandPagesIT {
 
-    private static final int PAGES = Integer.getInteger("city.pages", 1000);
+    private static final int PAGES = Tier.count(100, 100, 1000);
     /** These come first, as a server opens some things once, such as files of classes. */
     private static final int FIRST_PAGES = 10;
     /** The pages watch tiles of this size: 256 cover the city. */

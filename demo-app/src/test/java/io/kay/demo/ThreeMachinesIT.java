@@ -25,8 +25,11 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** One city on three machines, each a process of its own. */
+@FromTier(Tier.CI)
 class ThreeMachinesIT {
 
     private final List<Integer> ports = new ArrayList<>();

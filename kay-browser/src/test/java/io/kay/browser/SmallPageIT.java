@@ -7,8 +7,11 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** The smallest page in a browser, without a server. */
+@FromTier(Tier.CI)
 class SmallPageIT {
 
     /** Connects as {@code java.js} does, and takes turns until no handler is interrupted any more. */

@@ -5,19 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import java.util.Random;
-import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import io.kay.cluster.ClusterEntry.Up;
+import io.kay.fixtures.Seeds;
 
 class ClusterCodecTest {
-
-    static LongStream seeds() {
-        return RandomTableTest.seeds();
-    }
 
     @Test
     void aNewerVersionIsRefusedWithAWayOut() {
@@ -29,9 +23,12 @@ class ClusterCodecTest {
                 .hasMessageContaining("Start all machines with the same version of kay");
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void damagedBytesAreAnEntryOrRefused(long seed) {
+    @Test
+    void damagedBytesAreAnEntryOrRefused() {
+        Seeds.of(ClusterCodecTest.class, 5, 10, 10).forEach(this::damage);
+    }
+
+    private void damage(long seed) {
         Random random = new Random(seed);
         RandomEntries entries = new RandomEntries(random);
         ClusterTable table = ClusterTable.EMPTY;

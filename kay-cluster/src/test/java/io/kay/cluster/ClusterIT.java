@@ -12,8 +12,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Machines as processes, without TLS. */
+@FromTier(Tier.CI)
 class ClusterIT {
 
     private final Map<String, MemberProcess> members = new HashMap<>();

@@ -36,8 +36,11 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
 import io.kay.link.DomainIdentity;
 import io.kay.route.GuestType;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Three machines, here in one process, share their actors. */
+@FromTier(Tier.CI)
 class ClusteredSystemTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

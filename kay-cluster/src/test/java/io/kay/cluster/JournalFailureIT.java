@@ -19,17 +19,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
+
 /**
  * Machines that are killed while threads of all of them write into ledgers of all of them. Their journals write to the disk
  * before they confirm, so each entry whose {@code send} has returned is in its ledger once, whichever machine has failed.
  */
 class JournalFailureIT {
 
-    private static final int ROUNDS = Integer.getInteger("kay.cluster.kills", 5);
+    private static final int ROUNDS = Tier.count(1, 2, 5);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     /** A machine that is never killed, so that one can see what it needs after many rounds. */
     private static final String SURVIVOR = System.getProperty("kay.cluster.survivor", "");
-    private static final long SEED = Long.getLong("kay.cluster.seed", 1);
+    private static final long SEED = Seeds.first();
 
     @TempDir private Path directory;
 

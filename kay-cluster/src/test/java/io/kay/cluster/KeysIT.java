@@ -9,8 +9,11 @@ import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Machines that spawn the same instances by key, while one joins, one leaves and one is killed. */
+@FromTier(Tier.CI)
 class KeysIT {
 
     private static final int FIRST = 2000;

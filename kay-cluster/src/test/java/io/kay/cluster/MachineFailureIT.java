@@ -14,12 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.Account.Statement;
+import io.kay.fixtures.Tier;
+import io.kay.fixtures.FromTier;
 
 /** Machines that leave, crash or freeze while their accounts pay each other. */
+@FromTier(Tier.CI)
 class MachineFailureIT {
 
     /** How often each machine leaves, and how often machines are killed. */
-    private static final int ROUNDS = Integer.getInteger("kay.cluster.rounds", 1);
+    private static final int ROUNDS = Tier.count(1, 1, 1);
 
     @TempDir Path directory;
 

@@ -7,11 +7,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import io.kay.cluster.ClusterEntry.Abort;
 import io.kay.cluster.ClusterEntry.Join;
@@ -22,14 +19,11 @@ import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.ClusterEntry.Restored;
 import io.kay.cluster.ClusterEntry.Up;
+import io.kay.fixtures.Seeds;
 
 class PlacementTest {
 
     private ClusterTable table = ClusterTable.EMPTY;
-
-    static LongStream seeds() {
-        return RandomTableTest.seeds();
-    }
 
     private void apply(ClusterEntry entry) {
         table = table.apply(entry).table();
@@ -119,9 +113,13 @@ class PlacementTest {
         assertThat(Placement.changes(table)).containsExactly(new Move(0, 1, "b", false));
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void whateverHappenedAllDomainsRunInTheEndAndTheLoadIsEven(long seed) {
+    @Test
+    void whateverHappenedAllDomainsRunInTheEndAndTheLoadIsEven() {
+        Seeds.of(PlacementTest.class, 5, 10, 10).forEach(this::settleRandomTable);
+    }
+
+    private void settleRandomTable(long seed) {
+        table = ClusterTable.EMPTY;
         RandomEntries entries = new RandomEntries(new Random(seed));
         for (int i = 0; i < 300; i++) {
             apply(entries.next(table));

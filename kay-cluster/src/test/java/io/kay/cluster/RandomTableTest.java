@@ -4,26 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.ClusterTable.Outcome;
+import io.kay.fixtures.Seeds;
 
-/** What holds after any entries. Another seed: {@code -Dkay.seed=…}. */
+/** What holds after any entries. */
 class RandomTableTest {
 
     private static final int ENTRIES = 1_000;
 
-    static LongStream seeds() {
-        Long given = Long.getLong("kay.seed");
-        return given == null ? new Random().longs(10) : LongStream.of(given);
+    @Test
+    void afterAnyEntriesEachDomainHasOneOwnerAndNoNumberIsUsedAgain() {
+        Seeds.of(RandomTableTest.class, 5, 10, 10).forEach(RandomTableTest::run);
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void afterAnyEntriesEachDomainHasOneOwnerAndNoNumberIsUsedAgain(long seed) {
+    private static void run(long seed) {
         RandomEntries entries = new RandomEntries(new Random(seed));
         ClusterTable table = ClusterTable.EMPTY;
         ClusterTable copy = table;

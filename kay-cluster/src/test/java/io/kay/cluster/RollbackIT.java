@@ -12,11 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.Account.Statement;
+import io.kay.fixtures.Tier;
+import io.kay.fixtures.FromTier;
 
 /** With {@link Recovery#CLUSTER}, no crash makes or destroys money, though there is no journal. */
+@FromTier(Tier.CI)
 class RollbackIT {
 
-    private static final int ROUNDS = Integer.getInteger("kay.cluster.rounds", 1);
+    private static final int ROUNDS = Tier.count(1, 1, 1);
 
     @Test
     void allMachinesResumeFromOneCutWhenOneOrAllAreKilled(@TempDir Path directory) throws IOException {

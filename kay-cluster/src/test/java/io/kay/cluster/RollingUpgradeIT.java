@@ -13,8 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.cluster.Account.Statement;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Machines get the next version of their application one after the other, while their accounts pay each other. */
+@FromTier(Tier.CI)
 class RollingUpgradeIT {
 
     @TempDir Path directory;

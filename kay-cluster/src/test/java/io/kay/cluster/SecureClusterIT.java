@@ -19,9 +19,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Machines as processes, with mutual TLS. */
+@FromTier(Tier.CI)
 class SecureClusterIT {
+
+    private static final int JOIN_SECONDS = 2 * MemberProcesses.DETECTION;
 
     private final Map<String, MemberProcess> members = new HashMap<>();
     private MemberProcesses processes;
@@ -55,7 +60,7 @@ class SecureClusterIT {
         Map<String, Integer> changes = new HashMap<>();
         others.forEach(name -> changes.put(name, members.get(name).lines().size()));
 
-        await().pollDelay(Duration.ofSeconds(40)).atMost(Duration.ofMinutes(3)).until(() -> true);
+        await().pollDelay(Duration.ofSeconds(5L * MemberProcesses.DETECTION)).atMost(Duration.ofMinutes(3)).until(() -> true);
 
         others.forEach(name -> assertThat(members.get(name).lines()).as("nothing changed for %s", name)
                 .hasSize(changes.get(name)));
@@ -75,8 +80,8 @@ class SecureClusterIT {
         int before = members.get("a").lines().size();
         String foreign = new Certificates(directory.resolve("other")).issue("d").toString();
 
-        MemberProcess stranger = processes.start("d", processes.port("d"), 15, foreign);
-        MemberProcess plain = processes.start("e", processes.port("e"), 15);
+        MemberProcess stranger = processes.start("d", processes.port("d"), JOIN_SECONDS, foreign);
+        MemberProcess plain = processes.start("e", processes.port("e"), JOIN_SECONDS);
         for (int i = 0; i < 20; i++) {
             sendNoise(processes.port("a") + 1, i);
         }

@@ -16,16 +16,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
+
 /**
  * Kills a process under load again and again, and each time looks at what the next one has.
  *
- * <p>{@code -Dkay.crash.rounds=500} kills more often; {@code -Dkay.crash.seed=…} makes the choices of a failed run,
- * though not its times.
+ * <p>A seed repeats the choices of a run, though not its times.
  */
 class CrashTest {
 
-    private static final int ROUNDS = Integer.getInteger("kay.crash.rounds", 10);
-    private static final long SEED = Long.getLong("kay.crash.seed", System.nanoTime());
+    private static final int ROUNDS = Tier.count(3, 10, 10);
+    private static final long SEED = Seeds.first();
     /** Then it begins anew in an empty directory, as what must be compared grows. */
     private static final int ROUNDS_OF_A_LIFE = 10;
     /** One process in this number is killed while it starts. */

@@ -1,7 +1,7 @@
 package io.kay.crash;
 
-import static io.kay.PatientAwaits.awaitSoon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,13 +25,14 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Copies;
 import io.kay.file.FaultyDisk;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /**
  * Every call to the file system fails once, one after the other: while the system starts, writes its journal, takes
  * snapshots, and stops. It continues each time, and a restart has everything that was acknowledged.
  *
- * <p>Each fourth call, beginning with any; {@code -Dkay.disk.step=1} lets all fail, {@code -Dkay.disk.point=63} only
- * that one.
+ * <p>The soak tier lets each call fail; the others a share that changes with the commit.
  */
 class DiskFaultsTest {
 
@@ -42,7 +42,7 @@ class DiskFaultsTest {
     private static final String TEXT = "x".repeat(25_000);
     private static final int NOTES = 4;
     private static final int LOANS = 200;
-    private static final int STEP = Integer.getInteger("kay.disk.step", 4);
+    private static final int STEP = Tier.choose(12, 4, 1);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay", "off");
@@ -152,7 +152,7 @@ class DiskFaultsTest {
                     assertThat(next.ask(account, new Account.Tell()).join()).startsWith(account + " ");
                 }
                 if (hasGrown) {
-                    awaitSoon().untilAsserted(() -> assertThat(next.actors(Loan.class).count()).isEqualTo(LOANS));
+                    await().untilAsserted(() -> assertThat(next.actors(Loan.class).count()).isEqualTo(LOANS));
                 }
             }
         }
@@ -182,9 +182,7 @@ class DiskFaultsTest {
         long points = whole.calls();
 
         int started = 0;
-        long only = Long.getLong("kay.disk.point", 0);
-        long first = only > 0 ? only : 1 + ThreadLocalRandom.current().nextInt(STEP);
-        for (long point = first; point <= (only > 0 ? only : points); point += STEP) {
+        for (long point : Seeds.everyNth(STEP, points).toArray()) {
             FaultyDisk disk = new FaultyDisk(point);
             Life life = new Life(root.resolve(Long.toString(point)).resolve("state"), disk);
             try {

@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.kay.Id;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /**
  * Somebody calls {@link System#exit} on a thread of the system. The hook that stops it waits for no thread that never
@@ -39,6 +41,7 @@ class ExitTest {
             "BACKGROUND, 1, 100, 100, 1"})
     void whoeverExitsLosesNothing(Leaver.Place place, int workers, long counted, long all, long clerks)
             throws Exception {
+        Seeds.assumePicked(Tier.choose(5, 1, 1), place + " " + workers);
         Path errors = directory.resolve("errors.txt");
         Process process = new ProcessBuilder(List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Leaver.class.getName(),

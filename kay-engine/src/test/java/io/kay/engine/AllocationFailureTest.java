@@ -10,15 +10,18 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
+
 /**
  * Each allocation outside the heap fails once, in a run that spawns, broadcasts, grows and empties values, asks inside and
  * outside, sets messages aside, makes up ids, collects and takes snapshots: see {@link AllocationRun}.
  *
- * <p>{@code -Dkay.test.allocations=1} tries each, which takes minutes; by default every thirtieth.
+ * <p>The soak tier tries each; the others try a share that changes with the commit.
  */
 class AllocationFailureTest {
 
-    private static final int STEP = Integer.getInteger("kay.test.allocations", 30);
+    private static final int STEP = Tier.choose(60, 30, 1);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir private Path directory;
@@ -33,7 +36,7 @@ class AllocationFailureTest {
 
         Set<String> failed = new TreeSet<>();
         int tries = 0;
-        for (long n = 1; n <= allocations; n += STEP) {
+        for (long n : Seeds.everyNth(STEP, allocations).toArray()) {
             AllocationRun run = new AllocationRun(directory.resolve("n" + n), n, PATIENCE);
             try {
                 run.run();

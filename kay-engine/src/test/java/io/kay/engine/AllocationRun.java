@@ -1,7 +1,7 @@
 package io.kay.engine;
 
-import static io.kay.PatientAwaits.awaitSoon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -262,7 +262,7 @@ final class AllocationRun {
             int answered = count(asking);
             if (tried("send", () -> system.send(asking, new Inquire(other)))) {
                 // An answer, a failure, or one of the two has panicked.
-                awaitSoon().atMost(patience).until(() -> !system.panics().isEmpty() || count(asking) > answered);
+                await().atMost(patience).until(() -> !system.panics().isEmpty() || count(asking) > answered);
             }
             settle(before);
         }
@@ -294,7 +294,7 @@ final class AllocationRun {
         if (!tried("send", () -> system.send(paused, new Fail()))) {
             return;
         }
-        awaitSoon().atMost(patience).until(() -> system.panics().stream().anyMatch(panic -> panic.id().equals(paused)));
+        await().atMost(patience).until(() -> system.panics().stream().anyMatch(panic -> panic.id().equals(paused)));
         Map<Id<Vault>, List<Known>> otherwise = before();
         int heldBefore = Objects.requireNonNull(known.get(paused)).items().size();
         for (int i = 0; i < BURST; i++) {
@@ -406,7 +406,7 @@ final class AllocationRun {
 
     private void check() {
         known.forEach((vault, held) -> assertThat(look(vault)).as("what %s holds", vault).isEqualTo(held.state()));
-        awaitSoon().atMost(patience).until(() -> system.actors(Vault.class).count() == known.size());
+        await().atMost(patience).until(() -> system.actors(Vault.class).count() == known.size());
     }
 
     private void stopAndRestart() {

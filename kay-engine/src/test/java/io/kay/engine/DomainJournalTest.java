@@ -37,8 +37,11 @@ import io.kay.engine.Chatter.Word;
 import io.kay.engine.Member.Enrol;
 import io.kay.engine.Member.EnrolledBy;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** The journal of a domain keeps what other domains sent to it. */
+@FromTier(Tier.CI)
 class DomainJournalTest {
 
     private static final int SPEAKERS = 4;

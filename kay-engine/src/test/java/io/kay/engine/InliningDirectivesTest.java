@@ -17,7 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.CI)
 class InliningDirectivesTest {
 
     @Test

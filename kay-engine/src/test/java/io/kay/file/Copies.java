@@ -1,6 +1,6 @@
 package io.kay.file;
 
-import static io.kay.PatientAwaits.awaitSoon;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +15,7 @@ public final class Copies {
 
     /** Copies a directory that a system uses, which may rename files meanwhile. */
     public static void copy(Path from, Path to) {
-        awaitSoon().ignoreExceptionsInstanceOf(UncheckedIOException.class).until(() -> {
+        await().ignoreExceptionsInstanceOf(UncheckedIOException.class).until(() -> {
             Disk.REAL.createDirectories(to);
             for (Path before : Disk.REAL.list(to)) {
                 Disk.REAL.deleteTree(before);

@@ -23,48 +23,36 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
 import io.kay.file.FastDisk;
+import io.kay.fixtures.Seeds;
 import io.kay.simulation.Simulation;
 
 /**
  * As {@link GrowingRunsTest}, but snapshots are taken at random moments, while what was sent is handled and while more
  * is sent; and the system is thrown away repeatedly and restored from the last complete one. Then instances must
  * hold what plain Java held when that was taken. Systems run in threads, or are simulated: then steps are done
- * between the copies of chunks. Chunks are small, so that there are many.
- *
- * <p>60 seeds, a third each with 1, 2 and 4 workers; {@code -Dkay.snapshot.seeds=10000} runs another number,
- * {@code -Dkay.random.seed=4711} one seed.
+ * between the copies of chunks. Chunks are small, so that there are many. A third of the seeds each have 1, 2 and 4 workers.
  */
 class SnapshotRunsTest {
 
-    private static final int SEEDS = Integer.getInteger("kay.snapshot.seeds", 60);
+    private static final Seeds SEEDS = Seeds.of(SnapshotRunsTest.class, 15, 30, 60);
 
     @TempDir private Path directory;
 
     @ParameterizedTest(name = "{0} workers")
     @ValueSource(ints = {1, 2, 4})
-    void theSystemGoesOnWhereTheSnapshotWasTaken(int workers) throws Exception {
-        Long only = Long.getLong("kay.random.seed");
-        if (only != null) {
-            run(only, workers, false);
-            return;
-        }
-        for (long seed = workers / 2; seed < SEEDS; seed += 3) {
-            run(seed, workers, false);
-        }
+    void theSystemGoesOnWhereTheSnapshotWasTaken(int workers) {
+        SEEDS.filter(seed -> seed % 3 == workers / 2).forEach(seed -> run(seed, workers, false));
     }
 
     @ParameterizedTest(name = "{0} simulated workers")
     @ValueSource(ints = {1, 2, 4})
-    void aSimulatedSystemGoesOnWhereTheSnapshotWasTaken(int workers) throws Exception {
-        for (long seed = workers / 2; seed < SEEDS; seed += 3) {
-            run(seed, workers, true);
-        }
+    void aSimulatedSystemGoesOnWhereTheSnapshotWasTaken(int workers) {
+        SEEDS.filter(seed -> seed % 3 == workers / 2).forEach(seed -> run(seed, workers, true));
     }
 
     private void run(long seed, int workers, boolean simulated) throws Exception {

@@ -60,6 +60,8 @@ import io.kay.guard.Culprit.Spoken;
 import io.kay.guard.Culprit.Sum;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.LifeCycle;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** Makes happen what the table in docs/user-code.md says, cell by cell, and looks at who is affected. */
 class UserCodeTableTest {
@@ -465,6 +467,7 @@ class UserCodeTableTest {
     }
 
     private void checkExit(String name) throws Exception {
+        Seeds.assumePicked(Tier.choose(5, 1, 1), name);
         Path output = folder.resolve("output.txt");
         Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx128m",
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),

@@ -23,17 +23,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 import io.kay.JournalException;
 import io.kay.JournalSync;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
-/**
- * Files that are not as they were written. {@code -Dkay.journal.seed} replays what a failure names,
- * {@code -Dkay.journal.flips} tries more bytes.
- */
+/** Files that are not as they were written. */
 class DamagedJournalTest {
 
     private static final int RECORDS = 60;
-    private static final int RANDOM_FLIPS = Integer.getInteger("kay.journal.flips", 1_000);
+    private static final int RANDOM_FLIPS = Tier.count(200, 1_000, 1_000);
     private static final int TRUNCATIONS = 100;
-    private static final long SEED = Long.getLong("kay.journal.seed", System.nanoTime());
+    private static final long SEED = Seeds.first();
 
     @TempDir Path written;
     @TempDir Path damaged;

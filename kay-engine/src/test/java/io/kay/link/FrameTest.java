@@ -15,6 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.Seeds;
 import io.kay.inbox.BlockPool;
 import io.kay.link.Frame.Confirm;
 import io.kay.link.Frame.Heartbeat;
@@ -168,7 +169,7 @@ class FrameTest {
     @Test
     void damagedBytesAreRefused() throws IOException {
         int refused = 0;
-        for (long seed = 1; seed <= 20_000; seed++) {
+        for (long seed = Seeds.first(), end = seed + 20_000; seed < end; seed++) {
             Random random = new Random(seed);
             Frame[] frames = {new Open(STREAM, 1, 2, 3, 4, 5), messages(16 + random.nextInt(200), random),
                     new Hello("city", "m1", 5, List.of(new MessageClass("a.B", "c"))), new Heartbeat(true, 1)};
@@ -194,7 +195,7 @@ class FrameTest {
     /** What a peer can send that computes the right checksum. */
     @Test
     void meaninglessFramesWithTheRightChecksumAreRefused() throws IOException {
-        for (long seed = 1; seed <= 20_000; seed++) {
+        for (long seed = Seeds.first(), end = seed + 20_000; seed < end; seed++) {
             Random random = new Random(seed);
             byte[] payload = new byte[random.nextInt(100)];
             random.nextBytes(payload);

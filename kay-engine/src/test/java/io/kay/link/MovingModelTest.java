@@ -17,11 +17,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.link.MovingModel.Bounds;
 import io.kay.link.MovingModel.Step;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /**
  * Visits every state that {@link MovingModel} can reach, those after fewer steps first. States cannot be copied, so each is
  * reached again by its steps.
  */
+@FromTier(Tier.CI)
 class MovingModelTest {
 
     /**

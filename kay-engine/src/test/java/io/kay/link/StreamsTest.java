@@ -7,12 +7,13 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.Seeds;
+
 /** Streams between domains, driven step by step: connections break, domains move, crash and are full. */
 class StreamsTest {
 
-    private static final int SEEDS = 1_000;
+    private static final Seeds SEEDS = Seeds.of(StreamsTest.class, 200, 1_000, 1_000);
     private static final int STEPS = 800;
-    private static final long FIRST_SEED = Long.getLong("kay.seed", 1);
 
     private static SimulatedCluster run(long seed, boolean crashes) {
         SimulatedCluster cluster = new SimulatedCluster(seed, crashes);
@@ -23,14 +24,12 @@ class StreamsTest {
 
     @Test
     void eachMessageArrivesOnceAndInOrderWhileConnectionsBreakAndDomainsMove() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            assertAllArrived(seed, run(seed, false));
-        }
+        SEEDS.forEach(seed -> assertAllArrived(seed, run(seed, false)));
     }
 
     @Test
     void afterACrashNothingArrivesTwiceOrOutOfOrderAndWhatIsMissingIsCounted() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             for (SimulatedCluster.Result stream : run(seed, true).results()) {
                 String name = "seed " + seed + ", " + stream.stream();
                 assertThat(stream.received()).as(name).isSorted().doesNotHaveDuplicates();
@@ -45,12 +44,12 @@ class StreamsTest {
                 }
                 assertThat(stream.unconfirmed()).as(name).isZero();
             }
-        }
+        });
     }
 
     @Test
     void snapshotsOfHeldDomainsFitTogether() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             SimulatedCluster cluster = new SimulatedCluster(seed, false);
             cluster.steps(STEPS);
             cluster.saveAll();
@@ -61,7 +60,7 @@ class StreamsTest {
             cluster.settle();
 
             assertAllArrived(seed, cluster);
-        }
+        });
     }
 
     private static void assertAllArrived(long seed, SimulatedCluster cluster) {

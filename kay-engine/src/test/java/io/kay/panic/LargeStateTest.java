@@ -31,8 +31,11 @@ import io.kay.panic.Hoard.Meddle;
 import io.kay.panic.Hoard.Size;
 import io.kay.panic.Hoard.Spoil;
 import io.kay.panic.Hoard.Sum;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Instances that hold much are looked at, and panic, at the cost of what is shown. */
+@FromTier(Tier.CI)
 class LargeStateTest {
 
     private static final int COINS = 100_000;

@@ -24,6 +24,7 @@ import io.kay.PanickedException;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Seeds;
 import io.kay.panic.Centipede.Step;
 import io.kay.panic.Chameleon.Answer;
 import io.kay.panic.Chameleon.Change;
@@ -71,7 +72,7 @@ class StateBeforePanicTest {
 
     @Test
     void aMessageToOneInstance() {
-        long seed = new Random().nextLong();
+        long seed = new Random(Seeds.first()).nextLong();
         Id<Chameleon> one = system.spawn(new Hatch(seed, false));
         for (int i = 0; i < ROUNDS; i++) {
             system.send(one, new Change(seed - i, Id.none()));
@@ -86,7 +87,7 @@ class StateBeforePanicTest {
 
     @Test
     void aBroadcast() {
-        long seed = new Random().nextLong();
+        long seed = new Random(Seeds.first()).nextLong();
         List<Id<Chameleon>> all = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             all.add(system.spawn(new Hatch(seed + i, false)));
@@ -104,7 +105,7 @@ class StateBeforePanicTest {
 
     @Test
     void aQuestion() {
-        long seed = new Random().nextLong();
+        long seed = new Random(Seeds.first()).nextLong();
         Id<Chameleon> one = system.spawn(new Hatch(seed, false));
         system.ask(one, new Chameleon.Look()).join();
         for (int i = 0; i < ROUNDS; i++) {
@@ -119,7 +120,7 @@ class StateBeforePanicTest {
 
     @Test
     void aBirth() {
-        long seed = new Random().nextLong();
+        long seed = new Random(Seeds.first()).nextLong();
 
         Id<Chameleon> one = system.spawn(new Hatch(seed, true));
 

@@ -1,7 +1,7 @@
 package io.kay.persistence;
 
-import static io.kay.PatientAwaits.awaitSoon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -111,7 +111,7 @@ class SnapshotJobTest {
             if (IntStream.range(0, bytes.limit() / Long.BYTES).anyMatch(i -> bytes.getLong(i * Long.BYTES) == MARK)) {
                 long before = STROKES.get();
                 WANTED.set(true);
-                awaitSoon().until(() -> STROKES.get() > before || workerWaits());
+                await().until(() -> STROKES.get() > before || workerWaits());
                 if (fails) {
                     throw new IOException("The disk fails on purpose");
                 }
@@ -161,6 +161,6 @@ class SnapshotJobTest {
 
         assertThat(SnapshotDirectory.snapshots(directory)).isEmpty();
         assertThat(workerWaited).isTrue();
-        awaitSoon().until(() -> !worker.isAlive());
+        await().until(() -> !worker.isAlive());
     }
 }

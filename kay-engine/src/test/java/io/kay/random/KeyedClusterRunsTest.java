@@ -4,23 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.file.FastDisk;
+import io.kay.fixtures.Seeds;
 
 /**
- * Runs 3,000 seeds of up to three machines each, whose keys must be unique in all of them.
- *
- * <p>{@code -Dkay.keys.seeds=100000} runs another number, {@code -Dkay.keys.seed=4711} begins with that seed, which always
- * takes the same steps.
+ * Runs seeds of up to three machines each, whose keys must be unique in all of them. A seed always takes the same steps.
  */
 class KeyedClusterRunsTest {
 
-    private static final int SEEDS = Integer.getInteger("kay.keys.seeds", 3_000);
-    private static final long FIRST = Long.getLong("kay.keys.seed", 0);
+    private static final Seeds SEEDS = Seeds.of(KeyedClusterRunsTest.class, 200, 600, 3_000);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");
@@ -31,8 +27,8 @@ class KeyedClusterRunsTest {
     @TempDir private Path directory;
 
     @Test
-    void noTwoInstancesOfAClusterEverHaveOneKey() throws Exception {
-        SeedLanes.run(LongStream.range(FIRST, FIRST + SEEDS), this::run);
+    void noTwoInstancesOfAClusterEverHaveOneKey() {
+        SEEDS.forEachInTwoLanes(this::run);
     }
 
     private void run(long seed) {
@@ -40,7 +36,7 @@ class KeyedClusterRunsTest {
 
         List<String> violations = new KeyedClusterRun(seed, own).run();
 
-        assertThat(violations).as("Replay with -Dkay.keys.seed=%d -Dkay.keys.seeds=1", seed).isEmpty();
+        assertThat(violations).isEmpty();
         FastDisk.forget(own);
     }
 }

@@ -10,7 +10,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -22,18 +21,13 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.file.Copies;
 import io.kay.file.FastDisk;
+import io.kay.fixtures.Seeds;
 
-/**
- * Compares 10,000 random runs with a plain map, and 100 each over restarts and over a crash.
- *
- * <p>{@code -Dkay.keys.seeds=100000} and {@code -Dkay.keys.restarts=10000} run other numbers.
- * {@code -Dkay.keys.seed=4711} begins with that seed.
- */
+/** Compares random runs with a plain map, also over restarts and over a crash. */
 class KeyedRunsTest {
 
-    private static final int SEEDS = Integer.getInteger("kay.keys.seeds", 10_000);
-    private static final long FIRST = Long.getLong("kay.keys.seed", 0);
-    private static final int RESTARTS = Integer.getInteger("kay.keys.restarts", Math.min(SEEDS, 100));
+    private static final Seeds SEEDS = Seeds.of(KeyedRunsTest.class, 300, 1_500, 10_000);
+    private static final Seeds RESTARTS = Seeds.of(KeyedRunsTest.class, 20, 50, 100);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();
@@ -53,8 +47,8 @@ class KeyedRunsTest {
     }
 
     @Test
-    void noTwoInstancesEverHaveOneKey() throws Exception {
-        SeedLanes.run(LongStream.range(FIRST, FIRST + SEEDS), KeyedRunsTest::run);
+    void noTwoInstancesEverHaveOneKey() {
+        SEEDS.forEachInTwoLanes(KeyedRunsTest::run);
     }
 
     private static void run(long seed) {
@@ -67,8 +61,8 @@ class KeyedRunsTest {
     }
 
     @Test
-    void aRestartChangesNothing() throws Exception {
-        SeedLanes.run(LongStream.range(FIRST, FIRST + RESTARTS), this::restart);
+    void aRestartChangesNothing() {
+        RESTARTS.forEachInTwoLanes(this::restart);
     }
 
     private void restart(long seed) {
@@ -87,8 +81,8 @@ class KeyedRunsTest {
 
     /** Nobody dies, so that it does not matter in which order the messages of different threads are replayed. */
     @Test
-    void acknowledgedBirthsKeepTheirIdsOverACrash() throws Exception {
-        SeedLanes.run(LongStream.range(FIRST, FIRST + RESTARTS), this::crash);
+    void acknowledgedBirthsKeepTheirIdsOverACrash() {
+        RESTARTS.forEachInTwoLanes(this::crash);
     }
 
     private void crash(long seed) {

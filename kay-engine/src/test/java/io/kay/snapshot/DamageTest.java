@@ -25,6 +25,8 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.snapshot.Account.Close;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
@@ -33,15 +35,15 @@ import io.kay.snapshot.Account.PayIfGood;
 /**
  * Bytes are flipped and files are cut off: the damage is found, or it is where nothing is and the state is what it was.
  *
- * <p>300 places in the manifest, 300 in the other files and 5 lengths of each file;
- * {@code -Dkay.snapshot.damage=10000} flips every byte of the manifest, 10,000 others, and tries 100 lengths.
+ * <p>Some places in the manifest, as many in the other files, and 5 lengths of each file. From 10,000 places on, every
+ * byte of the manifest is flipped, and 100 lengths are tried.
  */
 class DamageTest {
 
-    private static final int OTHERS = Integer.getInteger("kay.snapshot.damage", 300);
+    private static final int OTHERS = Tier.count(60, 300, 300);
     private static final boolean ALL = OTHERS >= 10_000;
     private static final int LENGTHS = ALL ? 100 : 5;
-    private static final long SEED = Long.getLong("kay.random.seed", System.nanoTime());
+    private static final long SEED = Seeds.first();
 
     @TempDir private Path directory;
 
@@ -104,7 +106,7 @@ class DamageTest {
 
     /** Found, or harmless. */
     private void check(String what) {
-        String described = what + ", -Dkay.random.seed=" + SEED;
+        String described = what + ", seed " + SEED;
         try {
             checkState(described);
             harmless++;

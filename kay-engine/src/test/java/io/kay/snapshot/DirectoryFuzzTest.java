@@ -34,6 +34,8 @@ import io.kay.file.Copies;
 import io.kay.file.Disk;
 import io.kay.file.FastDisk;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.journal.JournalRecords;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
@@ -42,13 +44,11 @@ import io.kay.snapshot.Account.Pay;
  * Directories in which something is not as it was left: flipped bits, noise, holes, files that are shorter, longer,
  * swapped, copied, gone or new. A start finds exactly what was acknowledged, or it is refused with an exception that says
  * where. At the end of a journal, damage may look as if the last message had been torn.
- *
- * <p>{@code -Dkay.fuzz.tries=20000} tries more; {@code -Dkay.random.seed=4711} replays one.
  */
 class DirectoryFuzzTest {
 
-    private static final int TRIES = Integer.getInteger("kay.fuzz.tries", 500);
-    private static final long SEED = Long.getLong("kay.random.seed", System.nanoTime());
+    private static final int TRIES = Tier.count(100, 300, 500);
+    private static final long SEED = Seeds.first();
     private static final int ACCOUNTS = 150;
     private static final int LONGEST_RANGE = 6000;
 
@@ -298,9 +298,8 @@ class DirectoryFuzzTest {
             Copies.copy(scenario.directory, copy);
             assertThat(start(scenario, copy)).as(scenario.name).isEqualTo(scenario.state(scenario.sent.size()));
         }
-        boolean one = System.getProperty("kay.random.try") != null;
 
-        for (long i = one ? Long.getLong("kay.random.try") : 0; i < TRIES; i++) {
+        for (long i = 0; i < TRIES; i++) {
             Random random = new Random(31 * SEED + i);
             Scenario scenario = scenarios.get(random.nextInt(scenarios.size()));
             Path directory = root.resolve("try-" + i);
@@ -312,13 +311,10 @@ class DirectoryFuzzTest {
             try {
                 check(scenario, directory, from.get(scenario), damage);
             } catch (RuntimeException | Error e) {
-                throw new AssertionError("-Dkay.random.seed=" + SEED + " -Dkay.random.try=" + i + ": " + scenario.name
+                throw new AssertionError("Try " + i + ": " + scenario.name
                         + " " + damage.what, e);
             }
             Disk.REAL.deleteTree(directory);
-            if (one) {
-                break;
-            }
         }
         System.out.printf("%d tries, seed %d: %d found exactly, %d with an end that looked torn, %d refused%n", TRIES,
                 SEED,

@@ -22,7 +22,6 @@ import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
@@ -33,8 +32,11 @@ import io.kay.snapshot.Mill.Grind;
 import io.kay.snapshot.Mill.Ground;
 import io.kay.snapshot.Mill.Jam;
 import io.kay.snapshot.Mill.Miller;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** A snapshot needs no pause in the work: workers come to it between two handlers, whatever is queued. */
+@FromTier(Tier.CI)
 class SnapshotUnderLoadTest {
 
     private static final int MICROS = 5_000;

@@ -12,19 +12,17 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.fixtures.Seeds;
 
 /**
  * Processes that spawn and end instances, take snapshots or fail to, die at any moment and go on from the newest
  * snapshot, from an older one, or from none; with births in a journal and without: no id is ever given to two instances.
- *
- * <p>{@code -Dkay.ids.runs=10000} tries more; {@code -Dkay.random.seed=4711} replays one.
  */
 class GivenIdsTest {
 
-    private static final int RUNS = Integer.getInteger("kay.ids.runs", 500);
+    private static final Seeds SEEDS = Seeds.of(GivenIdsTest.class, 300, 500, 500);
     /** Snapshots and starts in one history. */
     private static final int EVENTS = 40;
-    private static final long SEED = Long.getLong("kay.random.seed", System.nanoTime());
 
     /** What is on the disk. */
     private static final class Disk implements IdMarks {
@@ -203,15 +201,7 @@ class GivenIdsTest {
 
     @Test
     void noIdIsGivenToTwoInstancesWhateverBecomesOfTheProcess() {
-        boolean one = System.getProperty("kay.random.seed") != null;
-        for (long run = 0; run < (one ? 1 : RUNS); run++) {
-            long seed = SEED + run;
-            try {
-                new World(new Random(seed)).live();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("Replay with -Dkay.random.seed=" + seed, e);
-            }
-        }
+        SEEDS.forEach(seed -> new World(new Random(seed)).live());
     }
 
     /** Each start from the newer snapshot gave the slot out with another version. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Excerpt;
 import io.kay.Id;
+import io.kay.fixtures.Seeds;
 import io.kay.state.FieldKind;
 import io.kay.state.RowIntList;
 import io.kay.state.RowLongList;
@@ -27,7 +28,7 @@ import io.kay.state.Tails;
 
 class GrowingValuesTest {
 
-    private static final int SEEDS = 300;
+    private static final Seeds SEEDS = Seeds.of(GrowingValuesTest.class, 20, 100, 300);
     private static final int INTS = 8;
     private static final int LONGS = 16;
     private static final int TEXT = 24;
@@ -48,16 +49,10 @@ class GrowingValuesTest {
 
     @Test
     void randomProgramsLeaveTheStateThatPlainJavaHas() {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            try {
-                run(seed);
-            } catch (RuntimeException e) {
-                throw new AssertionError("seed " + seed, e);
-            }
-        }
+        SEEDS.forEach(GrowingValuesTest::run);
     }
 
-    private static void run(int seed) {
+    private static void run(long seed) {
         Random random = new Random(seed);
         // Every other time chunks are so small that they come and go.
         try (ChunkStorage storage = new ChunkStorage(seed % 2 == 0 ? 4 << 10 : ChunkStorage.CHUNK_BYTES)) {
@@ -91,7 +86,7 @@ class GrowingValuesTest {
     }
 
     /** What is emptied has no tail left after a while, and what died has none at once. */
-    private static void end(InstanceStore store, int seed) {
+    private static void end(InstanceStore store, long seed) {
         Tails tails = store.tails();
         int emptied = store.count() / 2;
         for (int row = 0; row < emptied; row++) {
@@ -111,7 +106,7 @@ class GrowingValuesTest {
     }
 
     /** Several changes of one handler call; sometimes what was before is put back, maybe after further calls. */
-    private static void call(int seed, Random random, InstanceStore store, int row, Model model) {
+    private static void call(long seed, Random random, InstanceStore store, int row, Model model) {
         Map<String, Object> before = model.state();
         byte[] bytes = new byte[LAYOUT.stride()];
         Tails tails = store.tails();

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Seeds;
+
 /** The files for pages, beside those that are checked in: see {@link GoldenFilesTest}. */
 class PageFilesTest {
 
@@ -75,7 +77,7 @@ class PageFilesTest {
         byte[] samples = (byte[]) Compiler.loader(checks, example)
                 .loadClass("city.PageSamples")
                 .getMethod("random", long.class, int.class)
-                .invoke(null, System.nanoTime(), 300);
+                .invoke(null, Seeds.first(), 300);
         Path file = Files.write(temp.resolve("samples"), samples);
         Files.writeString(temp.resolve("package.json"), "{\"type\": \"module\"}");
 

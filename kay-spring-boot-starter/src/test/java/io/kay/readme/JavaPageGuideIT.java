@@ -22,8 +22,11 @@ import org.openqa.selenium.WebDriver;
 import org.teavm.tooling.TeaVMTargetType;
 import org.teavm.tooling.TeaVMTool;
 import org.teavm.vm.TeaVMOptimizationLevel;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** The page of the guide whose actors are written in Java, compiled by TeaVM, in a headless Chromium. */
+@FromTier(Tier.CI)
 class JavaPageGuideIT {
 
     private static final Path GUIDE = Documentation.root().resolve("docs/browser.md");

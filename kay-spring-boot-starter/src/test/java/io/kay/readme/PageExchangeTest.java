@@ -9,8 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebDriver;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** All that a page and a server say to each other, in a headless Chromium. */
+@FromTier(Tier.CI)
 class PageExchangeTest {
 
     private static final String TOWER =

@@ -26,10 +26,10 @@ class PomsTest {
     }
 
     @Test
-    void everythingIsPublishedButApplicationsAndBenchmarks() {
+    void everythingIsPublishedButApplicationsBenchmarksAndFixtures() {
         assertThat(Pom.all()).map(Pom::artifact)
                 .filteredOn(artifact -> Pom.published().stream().noneMatch(pom -> pom.artifact().equals(artifact)))
-                .containsExactlyInAnyOrder("demo-app", "kay-benchmarks", "telemetry");
+                .containsExactlyInAnyOrder("demo-app", "kay-benchmarks", "kay-fixtures", "telemetry");
     }
 
     @ParameterizedTest

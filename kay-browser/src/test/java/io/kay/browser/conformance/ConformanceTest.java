@@ -7,6 +7,7 @@ import java.util.function.BiFunction;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.Seeds;
 import io.kay.test.ActorTestKit;
 
 /** A page does what a server does. {@link WebAssemblyIT} compares a real page. */
@@ -41,11 +42,9 @@ class ConformanceTest {
 
     @Test
     void randomProgramsEndAlike() {
-        for (long seed = System.nanoTime(), last = seed + PROGRAMS; seed < last; seed++) {
-            long program = seed;
-            assertThat(inPage((machine, trouble) -> new RandomProgram(machine, trouble, program).states()))
-                    .as("seed %d", seed)
-                    .isEqualTo(onServer((machine, trouble) -> new RandomProgram(machine, trouble, program).states()));
-        }
+        Seeds.of(ConformanceTest.class, PROGRAMS / 5, PROGRAMS, PROGRAMS)
+                .forEach(seed -> assertThat(
+                        inPage((machine, trouble) -> new RandomProgram(machine, trouble, seed).states()))
+                        .isEqualTo(onServer((machine, trouble) -> new RandomProgram(machine, trouble, seed).states())));
     }
 }

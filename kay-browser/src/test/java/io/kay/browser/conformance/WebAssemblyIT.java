@@ -12,8 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.browser.Chromium;
 import io.kay.browser.ScriptsTest;
 import io.kay.browser.TeaVm;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Runs the {@link Scenario} as TeaVM compiles it. */
+@FromTier(Tier.CI)
 class WebAssemblyIT {
 
     /** The program prints its transcript. */

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.MessageBuilder;
@@ -30,6 +31,7 @@ import io.kay.Actors;
 
 /** Readings from a real broker, and a table in a real database. Each test has devices of its own. */
 @Timeout(300)
+@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
 @Testcontainers(disabledWithoutDocker = true)
 @Import(Containers.class)
 @ActiveProfiles("connected")

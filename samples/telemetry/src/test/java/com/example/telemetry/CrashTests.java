@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.amqp.core.MessageBuilder;
 import org.springframework.amqp.core.Queue;
@@ -28,6 +29,7 @@ import org.testcontainers.rabbitmq.RabbitMQContainer;
 
 /** The application as a process of its own, which is killed while it works. */
 @Timeout(600)
+@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
 @Testcontainers(disabledWithoutDocker = true)
 class CrashTests {
 

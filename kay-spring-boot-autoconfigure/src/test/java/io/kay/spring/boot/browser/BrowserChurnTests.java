@@ -13,12 +13,13 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 import io.kay.engine.Engine;
+import io.kay.fixtures.Tier;
 import io.kay.message.MessageTypes;
 
-/** Pages come and go while the server sends to them. {@code -Dkay.churn.pages=100000} tries longer. */
+/** Pages come and go while the server sends to them. */
 class BrowserChurnTests {
 
-    private static final int PAGES = Integer.getInteger("kay.churn.pages", 2000);
+    private static final int PAGES = Tier.count(400, 2_000, 2_000);
     private static final int THREADS = 8;
 
     @Test

@@ -19,6 +19,8 @@ import io.kay.annotation.Caller;
 import io.kay.annotation.FromBrowser;
 import io.kay.annotation.Receive;
 import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.message.Block;
 import io.kay.message.BrowserCodec;
 import io.kay.message.BrowserIds;
@@ -26,13 +28,13 @@ import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageCodec;
 
 /**
- * A million messages with wrong bytes go through the code that checks them. {@link BrowserFuzzTests} sends some to a whole
- * server. {@code -Dkay.fuzz.seed=…} tries others.
+ * Messages with wrong bytes go through the code that checks them. {@link BrowserFuzzTests} sends some to a whole
+ * server.
  */
 class BrowserCodecFuzzTests {
 
-    private static final int MESSAGES = Integer.getInteger("kay.fuzz.messages", 1_000_000);
-    private static final long SEED = Long.getLong("kay.fuzz.seed", 1);
+    private static final int MESSAGES = Tier.count(50_000, 200_000, 1_000_000);
+    private static final long SEED = Seeds.first();
     /** On average for each message. One that could claim a longer array than it has would take megabytes. */
     private static final long MOST_ALLOCATED = 16 << 10;
 

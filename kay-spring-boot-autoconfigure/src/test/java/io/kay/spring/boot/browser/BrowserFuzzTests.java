@@ -16,17 +16,16 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.message.MessageTypes;
 
-/**
- * Whatever bytes a page sends, they are handled or refused, or the page is closed. {@code -Dkay.fuzz.tries=1000000} tries
- * longer, {@code -Dkay.fuzz.seed=…} something else.
- */
+/** Whatever bytes a page sends, they are handled or refused, or the page is closed. */
 @ExtendWith(OutputCaptureExtension.class)
 class BrowserFuzzTests {
 
-    private static final int TRIES = Integer.getInteger("kay.fuzz.tries", 20_000);
-    private static final long SEED = Long.getLong("kay.fuzz.seed", 1);
+    private static final int TRIES = Tier.count(2_000, 10_000, 20_000);
+    private static final long SEED = Seeds.first();
     /** Many messages may wait, and handlers that throw take long. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final List<Class<?>> MESSAGES = List.of(Board.Subscribe.class, Board.SubscribeAll.class,

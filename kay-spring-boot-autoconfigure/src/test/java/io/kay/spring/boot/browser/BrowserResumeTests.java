@@ -20,13 +20,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
+import io.kay.fixtures.Tier;
 
-/** Pages whose connections break. {@code -Dkay.resume.messages=100000} tries longer. */
+/** Pages whose connections break. */
 @ParameterizedClass
 @EnumSource(Server.class)
 class BrowserResumeTests {
 
-    private static final int MESSAGES = Integer.getInteger("kay.resume.messages", 500);
+    private static final int MESSAGES = Tier.count(500, 500, 500);
     /** A connection takes long to open on a busy machine, and each carries little. */
     private static final Duration PATIENCE = Duration.ofSeconds(50);
     private static final int GONE = 4004;

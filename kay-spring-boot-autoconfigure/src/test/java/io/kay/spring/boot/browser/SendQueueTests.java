@@ -12,6 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.fixtures.Seeds;
 
 class SendQueueTests {
 
@@ -97,8 +98,8 @@ class SendQueueTests {
 
     /** What is left out was replaced, and nothing overtakes another message to the same recipient. */
     @Test
-    void inAnyMixtureNoMessageOvertakesAnother() throws InterruptedException {
-        for (int seed = 0; seed < 2000; seed++) {
+    void inAnyMixtureNoMessageOvertakesAnother() {
+        Seeds.of(SendQueueTests.class, 300, 2_000, 2_000).forEach(seed -> {
             Random random = new Random(seed);
             SendQueueTests page = new SendQueueTests();
             page.queue.hand(page);
@@ -115,10 +116,10 @@ class SendQueueTests {
             received.addAll(page.take());
             assertExplained(sent, received, seed);
             assertThat(page.queue.bytes()).isZero();
-        }
+        });
     }
 
-    private static void assertExplained(List<Sent> sent, List<Sent> received, int seed) {
+    private static void assertExplained(List<Sent> sent, List<Sent> received, long seed) {
         Set<Sent> arrived = new HashSet<>(received);
         assertThat(received).as("seed %s", seed).doesNotHaveDuplicates();
         for (Sent message : sent) {

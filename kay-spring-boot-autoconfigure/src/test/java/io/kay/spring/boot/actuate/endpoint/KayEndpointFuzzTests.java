@@ -24,17 +24,18 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /**
  * What comes to the endpoint over a raw connection, whatever it is, is answered or refused: it never is a fault of the
- * server, shows no value that is masked, and hurts no actor. {@code -Dkay.fuzz.tries=20000} tries longer,
- * {@code -Dkay.fuzz.seed=…} something else.
+ * server, shows no value that is masked, and hurts no actor.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class KayEndpointFuzzTests {
 
-    private static final int TRIES = Integer.getInteger("kay.fuzz.tries", 500);
-    private static final long SEED = Long.getLong("kay.fuzz.seed", 1);
+    private static final int TRIES = Tier.count(150, 500, 500);
+    private static final long SEED = Seeds.first();
     private static final int CARS = 20;
     private static final double POSITION = 77_123.25;
     private static final List<String> VALUES = List.of("77123.25", "77,123.25", "\"secret\"", "\"Ada\"", "no fuel",

@@ -1,0 +1,97 @@
+package io.kay.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.model.AccessModifier;
+import japicmp.model.JApiBehavior;
+import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiCompatibilityChange;
+import japicmp.model.JApiMethod;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A program that was written or compiled against a release still compiles and links, as japicmp judges it.
+ * {@code -Dkay.api.record=<release>} adds the classes of this build to those that later builds are compared with.
+ */
+class ReleasedApiTest {
+
+    private static final Path RELEASED = Path.of("src/test/released");
+
+    private final List<String> internal = ApiJar.internalPackages();
+    private final List<String> breaks = new ArrayList<>();
+
+    @Test
+    void nothingThatWasReleasedIsGoneOrChanged(@TempDir Path directory) throws IOException {
+        String name = System.getProperty("kay.api.record");
+        Path now = ApiJar.write(directory.resolve("now.jar"));
+        if (name != null) {
+            Files.copy(now, RELEASED.resolve(name + ".jar"));
+        }
+        List<Path> releases;
+        try (Stream<Path> files = Files.list(RELEASED)) {
+            releases = files.toList();
+        }
+
+        assertThat(releases).isNotEmpty();
+        for (Path release : releases) {
+            compare(release, now).forEach(this::check);
+            assertThat(breaks).as("Changes that break programs of %s. Keep the old form, and deprecate it",
+                    release.getFileName()).isEmpty();
+        }
+    }
+
+    private static List<JApiClass> compare(Path release, Path now) {
+        JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        options.setAccessModifier(AccessModifier.PROTECTED);
+        options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true); // those of optional libraries
+        return new JarArchiveComparator(options).compare(new JApiCmpArchive(release.toFile(), "released"),
+                new JApiCmpArchive(now.toFile(), "now"));
+    }
+
+    private void check(JApiClass type) {
+        String name = type.getFullyQualifiedName();
+        note(name, type);
+        note(name, type.getSuperclass());
+        type.getInterfaces()
+                .stream()
+                .filter(parent -> !isInternal(parent.getFullyQualifiedName()))
+                .forEach(parent -> note(name + " as " + parent.getFullyQualifiedName(), parent));
+        type.getFields().forEach(field -> note(name + "." + field.getName(), field));
+        type.getMethods()
+                .stream()
+                .filter(this::isForUsers)
+                .forEach(method -> note(name + "." + method.getName() + "()", method));
+        if (!name.matches(".*Properties(\\$.*)?")) { // Spring calls these, and each new property changes one
+            type.getConstructors().stream().filter(this::isForUsers).forEach(made -> note("new " + name + "()", made));
+        }
+    }
+
+    private boolean isForUsers(JApiBehavior member) {
+        return member.getParameters().stream().noneMatch(parameter -> isInternal(parameter.getType()))
+                && !(member instanceof JApiMethod method && isInternal(method.getReturnType().getOldReturnType()));
+    }
+
+    private boolean isInternal(String type) {
+        return internal.contains(type.substring(0, Math.max(0, type.lastIndexOf('.'))));
+    }
+
+    private void note(String name, JApiCompatibility element) {
+        for (JApiCompatibilityChange change : element.getCompatibilityChanges()) {
+            if (!change.isBinaryCompatible() || !change.isSourceCompatible()) {
+                breaks.add(name + ": " + change.getType());
+            }
+        }
+    }
+}

@@ -95,7 +95,7 @@ final class Compiler {
         return this;
     }
 
-    /** Has the sources be those of a module, which sees the engine as the module {@code kay.engine}. */
+    /** Has the sources be those of a module, which sees the engine as the module {@code io.kay.engine}. */
     Compiler inModule() {
         inModule = true;
         return this;
@@ -174,7 +174,7 @@ final class Compiler {
         static final Path JAR = jar();
 
         private static Path jar() {
-            Path jar = CLASSES.resolveSibling("kay-engine-1.jar");
+            Path jar = CLASSES.resolveSibling("io.kay.engine.jar"); // gives the module its name
             ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
             int status = tool.run(System.out, System.err, "--create", "--file", jar.toString(), "-C",
                     CLASSES.toString(), ".");

@@ -42,7 +42,7 @@ class KayProcessorTest {
     /** A module has to require kay's engine and nothing that only generated code would want. */
     @Test
     void aModuleThatRequiresTheEngineAndNothingElseCompiles() throws Exception {
-        Compiler.Outcome outcome = module("module app { requires kay.engine; opens p to kay.engine; }");
+        Compiler.Outcome outcome = module("module app { requires io.kay.engine; opens p to io.kay.engine; }");
 
         assertThat(outcome.all()).isEmpty();
         assertThat(definition(outcome)).isNotNull();
@@ -50,12 +50,12 @@ class KayProcessorTest {
 
     @Test
     void aModuleThatHidesItsActorTypesIsToldWhatToAdd() {
-        Compiler.Outcome outcome = module("module app { requires kay.engine; }");
+        Compiler.Outcome outcome = module("module app { requires io.kay.engine; }");
 
         assertThat(outcome.all()).isEmpty();
         assertThatIllegalArgumentException().isThrownBy(() -> definition(outcome))
                 .withMessage("Module app hides p.Car__ActorType from kay; add to its module-info.java:"
-                        + " opens p to kay.engine;");
+                        + " opens p to io.kay.engine;");
     }
 
     private Compiler.Outcome module(String declaration) {

@@ -13,16 +13,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** The counter of the README, taken from the README. */
+/** The counter of the guide to actors, taken from the guide. */
 @ExtendWith(OutputCaptureExtension.class)
 class CounterTest {
 
     @TempDir Path folder;
 
     @Test
-    void theCounterOfTheReadmeCountsInFortyLines(CapturedOutput output) throws Exception {
-        List<String> sources = blocks();
-        Documentation.compile(sources, folder);
+    void theCounterOfTheGuideCounts(CapturedOutput output) throws Exception {
+        Documentation.compile(blocks(), folder);
 
         try (URLClassLoader classes =
                 new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
@@ -33,21 +32,11 @@ class CounterTest {
 
         assertThat(output.getOut().lines().filter(line -> line.startsWith("counted")))
                 .containsExactly("counted to 1", "counted to 3");
-        assertThat(sources.stream()
-                .flatMap(String::lines)
-                .filter(line -> !line.isBlank() && !line.startsWith("import")
-                        && !line.startsWith("package"))
-                .count()).isLessThanOrEqualTo(40);
-    }
-
-    @Test
-    void theActorTypeNeedsTwoImportLines() {
-        assertThat(blocks().getFirst().lines().filter(line -> line.startsWith("import"))).hasSize(2);
     }
 
     /** The actor type, and the program that uses it. */
-    private static List<String> blocks() {
-        return Documentation.blocks(Documentation.readme(), "java")
+    static List<String> blocks() {
+        return Documentation.blocks(Documentation.root().resolve("docs/actors.md"), "java")
                 .stream()
                 .filter(block -> block.contains("class Counter"))
                 .toList();

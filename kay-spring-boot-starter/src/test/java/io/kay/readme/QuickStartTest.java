@@ -30,10 +30,24 @@ class QuickStartTest {
     @TempDir Path folder;
 
     @Test
-    void theApplicationOfTheReadmeDoesWhatItSays(CapturedOutput output) throws Exception {
+    void withTheStarterAloneItPrintsItsLinesAndEnds() throws Exception {
+        Documentation.compile(Documentation.blocks(Documentation.readme(), "java"), folder);
+
+        Programs.Ended program = Programs.run(folder, "-cp", Programs.path(Programs.starter(), folder),
+                "com.example.SensorsApplication");
+
+        assertThat(program.output())
+                .containsSubsequence("average: 14.9999", "one sensor: 20.5", "hot: ", "hot: ", "hot: ")
+                .doesNotContain("ERROR", "Exception");
+        assertThat(program.status()).isZero();
+    }
+
+    /** The guide to actors says what to add for that. */
+    @Test
+    void withAWebServerActuatorShowsItsSensors(CapturedOutput output) throws Exception {
         Documentation.compile(Documentation.blocks(Documentation.readme(), "java"), folder);
         Files.writeString(folder.resolve("application.yml"),
-                Documentation.blocks(Documentation.readme(), "yaml").getFirst());
+                Documentation.blocks(Documentation.root().resolve("docs/actors.md"), "yaml").getFirst());
 
         try (URLClassLoader classes =
                 new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader());

@@ -91,7 +91,7 @@ public final class KeyHomes {
     }
 
     /** Different for each domain. All domains of a cluster compute the same, so it must never change. */
-    private static long weight(int domain, long hash) {
+    static long weight(int domain, long hash) {
         long mixed = hash ^ (domain + 1) * GOLDEN;
         mixed = (mixed ^ mixed >>> 30) * MIX_1;
         mixed = (mixed ^ mixed >>> 27) * MIX_2;

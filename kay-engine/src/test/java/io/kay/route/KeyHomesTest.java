@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,18 @@ class KeyHomesTest {
             domain = next;
         }
         return domain;
+    }
+
+    /** Other values would send a key to a domain that does not have its stored instance. */
+    @Test
+    void weightsNeverChange() {
+        assertThat(KeyHomes.weight(0, 0x0000000000000000L)).isEqualTo(0xE220A8397B1DCDAFL);
+        assertThat(KeyHomes.weight(1, 0x0000000000000000L)).isEqualTo(0x6E789E6AA1B965F4L);
+        assertThat(KeyHomes.weight(2, 0x0000000000000001L)).isEqualTo(0x382FF84CB27281E9L);
+        assertThat(KeyHomes.weight(7, 0xFFFFFFFFFFFFFFFFL)).isEqualTo(0xF99478F81DB91D39L);
+        assertThat(KeyHomes.weight(8191, 0x0123456789ABCDEFL)).isEqualTo(0x9D73C41D90DE3A14L);
+        assertThat(LongStream.rangeClosed(1, 8).mapToInt(homes(0, List.of(List.of(0, 1, 2)))::first))
+                .containsExactly(2, 2, 2, 2, 0, 0, 0, 2);
     }
 
     @Test

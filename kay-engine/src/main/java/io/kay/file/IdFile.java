@@ -41,10 +41,13 @@ public final class IdFile implements IdMarks {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 
-    static final String NAME = "ids";
+    /** The name of the file. */
+    public static final String NAME = "ids";
     static final long MAGIC = ByteBuffer.wrap("kay  ids".getBytes(StandardCharsets.US_ASCII)).getLong();
     static final int VERSION = 1;
 
+    private static final FileFormat FORMAT = new FileFormat("ids", VERSION);
+    private static final int VERSION_AT = 8;
     private static final int CRC_AT = 12;
     private static final int COUNT_AT = 32;
     private static final int TYPES_AT = 36;
@@ -106,7 +109,7 @@ public final class IdFile implements IdMarks {
     /**
      * Opens the file and reads its contents.
      *
-     * @throws SnapshotException if it cannot be read
+     * @throws SnapshotException if it cannot be read, or has a newer format
      */
     public static IdFile open(SnapshotDirectory directory) {
         Path file = directory.path().resolve(NAME);
@@ -119,6 +122,7 @@ public final class IdFile implements IdMarks {
             throw new SnapshotException("The file " + file.toAbsolutePath() + " cannot be read: " + FileProblems.of(e),
                     e);
         }
+        requireKnownFormat(file, bytes);
         Entry first = record(bytes, 0);
         Entry second = record(bytes, RECORD_BYTES);
         boolean whole = bytes.length == 2 * RECORD_BYTES && (first != null || isZero(bytes, 0))
@@ -128,6 +132,32 @@ public final class IdFile implements IdMarks {
         }
         return new IdFile(directory, second == null || (first != null && first.number > second.number) ? first : second,
                 whole);
+    }
+
+    /**
+     * Checks the versions of both records: a newer process may have written only one.
+     *
+     * @throws SnapshotException if one has a newer format
+     */
+    public static void requireKnownFormat(Path file, byte[] bytes) {
+        requireKnownFormat(file, bytes, 0);
+        requireKnownFormat(file, bytes, RECORD_BYTES);
+    }
+
+    private static void requireKnownFormat(Path file, byte[] bytes, int from) {
+        ByteBuffer view = ByteBuffer.wrap(bytes);
+        if (from + CRC_AT <= bytes.length && view.getLong(from) == MAGIC) {
+            int version = view.getInt(from + VERSION_AT);
+            if (FORMAT.isNewer(version, known -> isIntactAs(known, bytes, from))) {
+                throw new SnapshotException(FORMAT.refusal(file, version));
+            }
+        }
+    }
+
+    private static boolean isIntactAs(int version, byte[] bytes, int from) {
+        byte[] copy = bytes.clone();
+        ByteBuffer.wrap(copy).putInt(from + VERSION_AT, version);
+        return record(copy, from) != null;
     }
 
     private static boolean isZero(byte[] bytes, int from) {
@@ -145,8 +175,8 @@ public final class IdFile implements IdMarks {
         }
         ByteBuffer record = ByteBuffer.wrap(bytes, from, RECORD_BYTES).slice();
         int count = record.getInt(COUNT_AT);
-        if (record.getLong(0) != MAGIC || record.getInt(8) != VERSION || count < 0 || count > Id.MAX_TYPE
-                || record.getInt(CRC_AT) != crc(record, count)) {
+        if (record.getLong(0) != MAGIC || !FORMAT.reads(record.getInt(VERSION_AT)) || count < 0
+                || count > Id.MAX_TYPE || record.getInt(CRC_AT) != crc(record, count)) {
             return null;
         }
         Map<Integer, Noted> types = new TreeMap<>();

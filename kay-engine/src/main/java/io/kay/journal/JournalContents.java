@@ -65,7 +65,7 @@ public final class JournalContents implements AutoCloseable {
      * @param directory where the files are
      * @param from number of the file that continues the snapshot, 1 without a snapshot
      * @param expected whether such a file existed
-     * @throws JournalException if a file is damaged, missing or unreadable
+     * @throws JournalException if a file is damaged, missing or unreadable, or has a newer format
      */
     public static JournalContents read(SnapshotDirectory directory, long from, boolean expected) {
         return read(directory.disk(), directory.path(), from, expected);
@@ -99,6 +99,16 @@ public final class JournalContents implements AutoCloseable {
             files.forEach(JournalReader::close);
             throw e;
         }
+    }
+
+    /**
+     * Checks the version of one file, and nothing else.
+     *
+     * @param file a journal file
+     * @throws JournalException if it has a newer format
+     */
+    public static void requireKnownFormat(Path file) throws IOException {
+        JournalReader.requireKnownFormat(file);
     }
 
     /** Numbers have no gaps, so a name taken by something else would be in the way later. */

@@ -11,6 +11,7 @@ import java.util.zip.CRC32C;
 
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
+import io.kay.file.FileFormat;
 
 /**
  * The bytes of a journal file, in the native byte order of the machine.
@@ -43,6 +44,9 @@ final class JournalFormat {
     static final long MAGIC = ByteBuffer.wrap("kay jrnl".getBytes(StandardCharsets.US_ASCII)).getLong();
     static final int VERSION = 1;
 
+    static final FileFormat FORMAT = new FileFormat("journal", VERSION);
+
+    static final int VERSION_AT = 8;
     static final int HEADER_CRC = 12;
     static final int HEADER_SIZE_AT = 28;
     static final int TABLES_AT = 40;

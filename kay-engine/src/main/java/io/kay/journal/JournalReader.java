@@ -3,6 +3,7 @@ package io.kay.journal;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.BufferUnderflowException;
@@ -10,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -75,7 +77,49 @@ final class JournalReader implements AutoCloseable {
         }
     }
 
+    /** Refuses a file of a newer format. Reads no more than its header. */
+    static void requireKnownFormat(Path path) throws IOException {
+        ByteBuffer start = start(path, JournalFormat.TABLES_AT);
+        if (JournalFormat.FORMAT.isNewer(version(start))) {
+            requireKnownFormat(path, start(path, Math.max(start.capacity(), headerSize(start))));
+        }
+    }
+
+    private static ByteBuffer start(Path path, int length) throws IOException {
+        try (InputStream in = Files.newInputStream(path)) {
+            return ByteBuffer.wrap(in.readNBytes(length)).order(ByteOrder.nativeOrder());
+        }
+    }
+
+    private static void requireKnownFormat(Path path, ByteBuffer file) {
+        if (JournalFormat.FORMAT.isNewer(version(file), known -> isIntactAs(known, file))) {
+            throw new JournalException(JournalFormat.FORMAT.refusal(path, version(file)));
+        }
+    }
+
+    /** 0 if the bytes are not the start of a journal file. */
+    private static int version(ByteBuffer file) {
+        return file.capacity() >= JournalFormat.HEADER_CRC && file.getLong(0) == JournalFormat.MAGIC
+                ? file.getInt(JournalFormat.VERSION_AT)
+                : 0;
+    }
+
+    private static int headerSize(ByteBuffer file) {
+        return file.capacity() < JournalFormat.TABLES_AT ? 0 : file.getInt(JournalFormat.HEADER_SIZE_AT);
+    }
+
+    private static boolean isIntactAs(int version, ByteBuffer file) {
+        int size = headerSize(file);
+        if (size < JournalFormat.TABLES_AT || size > file.capacity()) {
+            return false;
+        }
+        ByteBuffer header = ByteBuffer.allocate(size).order(ByteOrder.nativeOrder()).put(0, file, 0, size);
+        header.putInt(JournalFormat.VERSION_AT, version);
+        return header.getInt(JournalFormat.HEADER_CRC) == JournalFormat.headerCrc(header);
+    }
+
     private ByteBuffer header() {
+        requireKnownFormat(path, view);
         if (bytes.byteSize() < JournalFormat.TABLES_AT) {
             throw damaged(path, "it has only " + bytes.byteSize() + " bytes");
         }
@@ -83,9 +127,8 @@ final class JournalReader implements AutoCloseable {
             throw damaged(path, "it is not a journal file in this machine's byte order");
         }
         int size = view.getInt(JournalFormat.HEADER_SIZE_AT);
-        if (size < JournalFormat.TABLES_AT || size > bytes.byteSize() || view.getInt(8) != JournalFormat.VERSION) {
-            throw damaged(path, "it has a header of " + size + " bytes in format " + view.getInt(8)
-                    + ", but this version of kay reads format " + JournalFormat.VERSION);
+        if (size < JournalFormat.TABLES_AT || size > bytes.byteSize() || !JournalFormat.FORMAT.reads(version(view))) {
+            throw damaged(path, "it has a header of " + size + " bytes in format " + version(view));
         }
         ByteBuffer header = view.slice(0, size).order(ByteOrder.nativeOrder());
         if (header.getInt(JournalFormat.HEADER_CRC) != JournalFormat.headerCrc(header)) {

@@ -41,16 +41,21 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
      * Opens the stored state and verifies it as configured.
      *
      * @param known checksums of files that were read ahead
-     * @throws io.kay.SnapshotException if the directory is in use or the newest snapshot is damaged
+     * @throws io.kay.SnapshotException if the directory is in use, the newest snapshot is damaged, or a newer version
+     *     of kay has written there
      */
     public static Persistence open(SnapshotSettings settings, @Nullable JournalSettings journalSettings,
             Function<Path, SnapshotDirectory> opening, Set<FileChecksum> known) {
+        StoredFormats.requireKnown(settings.directory());
         SnapshotDirectory directory = opening.apply(settings.directory());
         boolean opened = false;
         try {
             SnapshotReader newest = directory.newest().map(path -> SnapshotReader.open(directory, path)).orElse(null);
-            if (newest != null && settings.verification() == SnapshotSettings.Verification.START) {
-                newest.verify(known);
+            if (newest != null) {
+                StoredFormats.requireKnownSections(newest.path(), newest.manifest());
+                if (settings.verification() == SnapshotSettings.Verification.START) {
+                    newest.verify(known);
+                }
             }
             IngressJournal.Start start = newest == null ? IngressJournal.Start.FIRST : IngressJournal.Start.of(newest);
             IdFile ids = IdFile.open(directory);

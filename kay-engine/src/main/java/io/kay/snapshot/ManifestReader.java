@@ -2,14 +2,19 @@ package io.kay.snapshot;
 
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.SnapshotException;
 import io.kay.file.Checksum;
+import io.kay.file.FileFormat;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
@@ -24,6 +29,8 @@ import io.kay.store.TailImage;
 final class ManifestReader {
 
     private static final byte NEWLINE = '\n';
+    private static final FileFormat FORMAT = new FileFormat("snapshot", ManifestWriter.VERSION);
+    private static final Pattern FIRST_LINE = Pattern.compile(ManifestWriter.FORMAT + " ([1-9]\\d{0,8})\\s");
 
     private final List<String[]> lines = new ArrayList<>();
     private int next;
@@ -32,32 +39,60 @@ final class ManifestReader {
     private ManifestReader() {}
 
     /**
+     * Checks the version, and nothing else.
+     *
+     * @throws SnapshotException if the manifest has a newer format
+     */
+    static void requireKnownFormat(Path file, byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.ISO_8859_1); // keeps every byte
+        Matcher first = FIRST_LINE.matcher(text);
+        if (first.lookingAt()) {
+            int version = Integer.parseInt(first.group(1));
+            if (FORMAT.isNewer(version, known -> isIntactAs(known, text.substring(first.end(1))))) {
+                throw new SnapshotException(FORMAT.refusal(file, version));
+            }
+        }
+    }
+
+    private static boolean isIntactAs(int version, String rest) {
+        return isIntact((ManifestWriter.FORMAT + " " + version + rest).getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /**
      * Reads a manifest.
      *
      * @throws IllegalArgumentException if the bytes are not a manifest, with the reason
      */
     static Manifest read(byte[] bytes) {
-        int lastLine = bytes.length - 1;
-        while (lastLine > 0 && bytes[lastLine - 1] != NEWLINE) {
-            lastLine--;
-        }
-        String expected = ManifestWriter.CHECKSUM + Checksum.show(Checksum.of(bytes, Math.max(0, lastLine))) + "\n";
-        if (!Arrays.equals(bytes, Math.max(0, lastLine), bytes.length, expected.getBytes(StandardCharsets.UTF_8), 0,
-                expected.length())) {
+        if (!isIntact(bytes)) {
             throw new IllegalArgumentException("its checksum does not match its content");
         }
         ManifestReader reader = new ManifestReader();
-        new String(bytes, 0, lastLine, StandardCharsets.UTF_8).lines()
+        new String(bytes, 0, lastLine(bytes), StandardCharsets.UTF_8).lines()
                 .forEach(
                         line -> reader.lines.add(line.split(" ", -1)));
         return reader.all();
     }
 
+    private static int lastLine(byte[] bytes) {
+        int lastLine = Math.max(0, bytes.length - 1);
+        while (lastLine > 0 && bytes[lastLine - 1] != NEWLINE) {
+            lastLine--;
+        }
+        return lastLine;
+    }
+
+    private static boolean isIntact(byte[] bytes) {
+        int lastLine = lastLine(bytes);
+        String expected = ManifestWriter.CHECKSUM + Checksum.show(Checksum.of(bytes, lastLine)) + "\n";
+        return Arrays.equals(bytes, lastLine, bytes.length, expected.getBytes(StandardCharsets.UTF_8), 0,
+                expected.length());
+    }
+
     private Manifest all() {
         String[] format = take(ManifestWriter.FORMAT);
-        if (!format[1].equals(Integer.toString(ManifestWriter.VERSION))) {
-            throw new IllegalArgumentException("it has format " + format[1] + ", but this version reads format "
-                    + ManifestWriter.VERSION + "; use the version of kay that wrote it, or a later one");
+        if (!FORMAT.reads(Integer.parseInt(format[1]))) {
+            throw new IllegalArgumentException("there is no format " + format[1]);
         }
         name = text(take("name")[1]);
         String system = text(take("system")[1]);

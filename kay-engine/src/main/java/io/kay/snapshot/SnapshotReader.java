@@ -63,11 +63,16 @@ public final class SnapshotReader {
 
     private static SnapshotReader open(Disk disk, Path path) {
         Path file = path.resolve(SnapshotWriter.MANIFEST);
-        Manifest manifest;
+        byte[] bytes;
         try {
-            manifest = ManifestReader.read(disk.readAll(file));
+            bytes = disk.readAll(file);
         } catch (IOException e) {
             throw damaged(path, SnapshotWriter.MANIFEST, FileProblems.of(e), e);
+        }
+        ManifestReader.requireKnownFormat(file, bytes);
+        Manifest manifest;
+        try {
+            manifest = ManifestReader.read(bytes);
         } catch (RuntimeException e) {
             throw damaged(path, SnapshotWriter.MANIFEST, String.valueOf(e.getMessage()), e);
         }
@@ -78,6 +83,24 @@ public final class SnapshotReader {
         SnapshotReader reader = new SnapshotReader(disk, path, manifest);
         reader.checkLengths();
         return reader;
+    }
+
+    /**
+     * Reads only the manifest of a snapshot.
+     *
+     * @param path directory of the snapshot
+     * @return empty if the manifest is damaged
+     * @throws SnapshotException if it has a newer format
+     */
+    public static Optional<Manifest> peek(Path path) throws IOException {
+        Path file = path.resolve(SnapshotWriter.MANIFEST);
+        byte[] bytes = Disk.REAL.readAll(file);
+        ManifestReader.requireKnownFormat(file, bytes);
+        try {
+            return Optional.of(ManifestReader.read(bytes));
+        } catch (RuntimeException _) { // damage matters only in the snapshot that is opened
+            return Optional.empty();
+        }
     }
 
     /** {@return what the snapshot contains} */

@@ -237,7 +237,7 @@ class MigrationTest {
 
         Tampering.manifest(directory, "kay-snapshot 1", "kay-snapshot 2");
         assertThatThrownBy(() -> builder(OldCar.class, Other.class).start()).isInstanceOf(SnapshotException.class)
-                .hasMessageContaining("it has format 2, but this version reads format 1");
+                .hasMessageContaining("it has snapshot format 2, but this version reads up to format 1");
     }
 
     /** An actor type whose name comes before those in the snapshot. */

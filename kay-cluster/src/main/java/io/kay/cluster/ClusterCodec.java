@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,12 +31,16 @@ import io.kay.cluster.ClusterEntry.RollBackDomain;
 import io.kay.cluster.ClusterEntry.SnapshotFailed;
 import io.kay.cluster.ClusterEntry.SnapshotStep;
 import io.kay.cluster.ClusterEntry.Up;
+import io.kay.file.FileFormat;
 
 /** The binary form of entries and tables, as it is sent to other machines and kept on disk. */
 final class ClusterCodec {
 
     /** Raised with each change of the form. */
     static final int VERSION = 2;
+    /** The first version that was released. All from it up to {@link #VERSION} are read. */
+    private static final int OLDEST = 2;
+    private static final FileFormat FORMAT = new FileFormat("cluster table", VERSION);
 
     private ClusterCodec() {}
 
@@ -65,6 +70,14 @@ final class ClusterCodec {
         return read(bytes, ClusterCodec::readTable);
     }
 
+    /** @throws ClusterException if a table or an entry that is stored in this file has a newer version */
+    static void requireKnownFormat(Path file, byte[] bytes) {
+        int version = bytes.length == 0 ? 0 : Byte.toUnsignedInt(bytes[0]);
+        if (FORMAT.isNewer(version)) {
+            throw new ClusterException(FORMAT.refusal(file, version));
+        }
+    }
+
     private static <T> byte[] written(T value, Part<T> part) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -79,7 +92,7 @@ final class ClusterCodec {
     private static <T> T read(byte[] bytes, Source<T> source) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int version = in.readUnsignedByte();
-            if (version != VERSION) {
+            if (version < OLDEST || version > VERSION) {
                 throw new IllegalArgumentException("The cluster uses version " + version + " of its entries, but this"
                         + " machine knows version " + VERSION + ". Start all machines with the same version of kay");
             }

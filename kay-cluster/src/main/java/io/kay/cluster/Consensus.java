@@ -1,5 +1,6 @@
 package io.kay.cluster;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,15 @@ public interface Consensus extends AutoCloseable {
 
         /** Returns to the state before the first entry. */
         void clear();
+
+        /**
+         * Looks at an entry or a snapshot on disk, before anything is applied or written.
+         *
+         * @param file where it is stored
+         * @param stored its bytes
+         * @throws ClusterException if a newer version has written it
+         */
+        default void requireKnownFormat(Path file, byte[] stored) {}
 
         /**
          * Applies the next entry. Must return soon, and the same on all machines.

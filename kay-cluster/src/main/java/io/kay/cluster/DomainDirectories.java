@@ -18,6 +18,7 @@ import io.kay.file.FileChecksum;
 import io.kay.file.ReadAhead;
 import io.kay.file.Rollback;
 import io.kay.file.SnapshotDirectory;
+import io.kay.persistence.StoredFormats;
 
 /**
  * Where domains keep their state: {@code domain-N} in one directory. If all machines reach that directory, any of them
@@ -47,7 +48,10 @@ final class DomainDirectories {
      */
     void begin(StoredDomain domain) {
         of(domain.number()).filter(directory -> !StoredDomain.read(directory).equals(Optional.of(domain)))
-                .ifPresent(domain::write);
+                .ifPresent(directory -> {
+                    StoredFormats.requireKnown(directory);
+                    domain.write(directory);
+                });
     }
 
     /**
@@ -57,7 +61,9 @@ final class DomainDirectories {
      */
     void rollBackIfAgreed(int domain, ClusterMember member) {
         if (member.snapshots().rollingBack().contains(domain)) {
-            try (SnapshotDirectory locked = SnapshotDirectory.open(of(domain).orElseThrow())) {
+            Path directory = of(domain).orElseThrow();
+            StoredFormats.requireKnown(directory);
+            try (SnapshotDirectory locked = SnapshotDirectory.open(directory)) {
                 member.rollBack(domain, snapshot -> Rollback.to(locked, snapshot));
             }
         }
@@ -85,12 +91,14 @@ final class DomainDirectories {
         awaited.remove(domain);
     }
 
-    /** The domain that belongs to a machine. */
+    /** The domain that belongs to a machine. Refuses one of a newer version, before the machine joins. */
     Optional<StoredDomain> find(String machine) {
-        return directories().stream()
+        Optional<StoredDomain> found = directories().stream()
                 .flatMap(directory -> StoredDomain.read(directory).stream())
                 .filter(domain -> domain.home().equals(machine))
                 .findFirst();
+        found.flatMap(domain -> of(domain.number())).ifPresent(StoredFormats::requireKnown);
+        return found;
     }
 
     private List<Path> directories() {

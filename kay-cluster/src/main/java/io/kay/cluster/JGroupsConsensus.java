@@ -95,6 +95,7 @@ final class JGroupsConsensus implements Consensus {
         JChannel channel = null;
         replica.clear();
         try {
+            stack.requireKnownFormat(replica);
             if (stack.hasEntries()) {
                 voting.allow();
             }
@@ -120,6 +121,9 @@ final class JGroupsConsensus implements Consensus {
     }
 
     private RuntimeException failure(Exception e) {
+        if (e instanceof ClusterException refusal) {
+            return refusal;
+        }
         Throwable cause = e;
         while (cause.getCause() != null && !(cause instanceof SecurityException)) {
             cause = cause.getCause();
@@ -155,9 +159,7 @@ final class JGroupsConsensus implements Consensus {
 
         @Override
         public void readContentFrom(DataInput in) throws IOException {
-            byte[] snapshot = new byte[in.readInt()];
-            in.readFully(snapshot);
-            replica.restore(snapshot);
+            replica.restore(JGroupsStack.readSnapshot(in));
         }
 
         @Override

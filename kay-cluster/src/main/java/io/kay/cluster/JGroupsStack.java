@@ -1,11 +1,14 @@
 package io.kay.cluster;
 
+import java.io.DataInput;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,10 +35,12 @@ import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.protocols.raft.ELECTION2;
 import org.jgroups.protocols.raft.FileBasedLog;
 import org.jgroups.protocols.raft.NO_DUPES;
+import org.jgroups.protocols.raft.PersistentState;
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.protocols.raft.REDIRECT;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.Protocol;
+import org.jgroups.util.ByteArrayDataInputStream;
 import org.jgroups.util.DefaultSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -143,9 +148,40 @@ final class JGroupsStack {
     /** Whether the directory has entries from an earlier start. */
     boolean hasEntries() throws Exception {
         try (FileBasedLog log = new FileBasedLog()) {
-            log.init(settings.directory().toAbsolutePath().resolve(settings.machine() + ".log").toString(), Map.of());
+            log.init(logDirectory().toString(), Map.of());
             return log.lastAppended() > 0;
         }
+    }
+
+    /** Shows the replica all that the directory has. Once Raft runs, it writes there whatever the replica says. */
+    void requireKnownFormat(Consensus.Replica replica) throws Exception {
+        try (FileBasedLog log = new FileBasedLog()) {
+            log.init(logDirectory().toString(), Map.of());
+            ByteBuffer snapshot = log.getSnapshot();
+            if (snapshot != null) {
+                ByteArrayDataInputStream in = new ByteArrayDataInputStream(snapshot);
+                new PersistentState().readFrom(in); // Raft's own part comes first
+                replica.requireKnownFormat(logDirectory().resolve("state_snapshot.raft"), readSnapshot(in));
+            }
+            Path entries = logDirectory().resolve("entries.raft");
+            log.forEach((entry, _) -> {
+                if (entry != null && !entry.internal() && entry.length() > 0) {
+                    replica.requireKnownFormat(entries,
+                            Proposals.entry(entry.command(), entry.offset(), entry.length()));
+                }
+            });
+        }
+    }
+
+    /** Reads the replica's part of a snapshot of Raft. */
+    static byte[] readSnapshot(DataInput in) throws IOException {
+        byte[] snapshot = new byte[in.readInt()];
+        in.readFully(snapshot);
+        return snapshot;
+    }
+
+    private Path logDirectory() {
+        return settings.directory().toAbsolutePath().resolve(settings.machine() + ".log");
     }
 
     private RAFT raft() {

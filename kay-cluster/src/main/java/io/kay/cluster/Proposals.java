@@ -1,6 +1,7 @@
 package io.kay.cluster;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,13 +71,16 @@ final class Proposals {
         ByteBuffer buffer = ByteBuffer.wrap(bytes, offset, length);
         long from = buffer.getLong();
         long number = buffer.getLong();
-        byte[] entry = new byte[buffer.remaining()];
-        buffer.get(entry);
-        String answer = replica.apply(entry);
+        String answer = replica.apply(entry(bytes, offset, length));
         Proposal own = from == proposer ? open.get(number) : null;
         if (own != null) {
             own.result.completeAsync(() -> answer, callbacks);
         }
+    }
+
+    /** The entry in the bytes of a proposal. */
+    static byte[] entry(byte[] bytes, int offset, int length) {
+        return Arrays.copyOfRange(bytes, offset + HEAD, offset + length);
     }
 
     /** Whether an agreed proposal comes from this start of this machine. */

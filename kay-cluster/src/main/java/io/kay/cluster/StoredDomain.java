@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 
+import io.kay.file.FileFormat;
+
 /**
  * What the directory of a domain tells about it, from before it handles its first message. So its machine finds it again
  * after a crash, whatever was saved until then.
@@ -26,7 +28,12 @@ import java.util.TreeMap;
  */
 record StoredDomain(int number, String home, int incarnation, AgreedNumbers numbers) {
 
+    /** Raised with each change of the file. One that states no format has the first. */
+    static final int VERSION = 1;
+
+    private static final FileFormat FORMAT = new FileFormat("domain", VERSION);
     private static final String FILE = "domain.properties";
+    private static final String FORMAT_KEY = "format";
     private static final String NUMBER = "number";
     private static final String HOME = "home";
     private static final String INCARNATION = "incarnation";
@@ -37,7 +44,7 @@ record StoredDomain(int number, String home, int incarnation, AgreedNumbers numb
      * Reads it.
      *
      * @return empty if the directory belongs to no domain
-     * @throws ClusterException if the file is damaged
+     * @throws ClusterException if the file is damaged, or has a newer format
      */
     static Optional<StoredDomain> read(Path directory) {
         Path file = directory.resolve(FILE);
@@ -47,6 +54,13 @@ record StoredDomain(int number, String home, int incarnation, AgreedNumbers numb
         Properties properties = new Properties();
         try (Reader in = Files.newBufferedReader(file)) {
             properties.load(in);
+            int version = Integer.parseInt(properties.getProperty(FORMAT_KEY, "1"));
+            if (FORMAT.isNewer(version)) {
+                throw new ClusterException(FORMAT.refusal(file, version));
+            }
+            if (!FORMAT.reads(version)) {
+                throw new IllegalArgumentException("there is no format " + version);
+            }
             return Optional.of(new StoredDomain(Integer.parseInt(properties.getProperty(NUMBER)),
                     properties.getProperty(HOME, ""), Integer.parseInt(properties.getProperty(INCARNATION)),
                     new AgreedNumbers(numbers(properties, TYPE), numbers(properties, TRAIT))));
@@ -71,6 +85,7 @@ record StoredDomain(int number, String home, int incarnation, AgreedNumbers numb
     /** Writes it, so that a crash leaves the old file or the new one. */
     void write(Path directory) {
         Properties properties = new Properties();
+        properties.setProperty(FORMAT_KEY, Integer.toString(VERSION));
         properties.setProperty(NUMBER, Integer.toString(number));
         properties.setProperty(HOME, home);
         properties.setProperty(INCARNATION, Integer.toString(incarnation));

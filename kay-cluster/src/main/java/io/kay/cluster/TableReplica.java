@@ -1,5 +1,6 @@
 package io.kay.cluster;
 
+import java.nio.file.Path;
 import java.util.function.Consumer;
 
 import org.slf4j.Logger;
@@ -50,7 +51,16 @@ final class TableReplica implements Consensus.Replica {
     }
 
     @Override
+    public void requireKnownFormat(Path file, byte[] stored) {
+        ClusterCodec.requireKnownFormat(file, stored);
+    }
+
+    @Override
     public byte[] snapshot() {
+        if (useless) {
+            throw new IllegalStateException("This machine could not read all entries, so its table must not replace"
+                    + " them in the log. Start all machines with the same version of kay");
+        }
         return ClusterCodec.write(table);
     }
 

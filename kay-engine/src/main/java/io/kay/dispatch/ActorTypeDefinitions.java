@@ -1,5 +1,7 @@
 package io.kay.dispatch;
 
+import java.lang.reflect.Modifier;
+
 import io.kay.annotation.ActorType;
 import io.kay.annotation.InBrowser;
 
@@ -16,6 +18,7 @@ public final class ActorTypeDefinitions {
      *
      * @throws MissingDefinitionException if there is none
      * @throws IllegalArgumentException if the class is not an actor type, or is in a module that hides it from kay
+     * @throws IllegalStateException if this engine cannot run the code that another version's processor generated
      */
     public static <A> ActorTypeDefinition<A> of(Class<A> type) {
         try {
@@ -57,10 +60,55 @@ public final class ActorTypeDefinitions {
         return type.isAnnotationPresent(InBrowser.class);
     }
 
-    private static <D> D generated(Class<?> type, String suffix, Class<D> kind) throws ClassNotFoundException {
-        String name = type.getName().replace('$', '_') + suffix;
+    /**
+     * Checks the generated code of an actor class, if it has any, without running it.
+     *
+     * @throws IllegalStateException if this engine cannot run the code that another version's processor generated
+     */
+    public static void requireRunnable(Class<?> type) {
         try {
-            return Class.forName(name, true, type.getClassLoader()).asSubclass(kind).getConstructor().newInstance();
+            requireVersion(type,
+                    Class.forName(nameOf(type, ActorTypeDefinition.SUFFIX), false, type.getClassLoader()));
+        } catch (ClassNotFoundException _) {
+            // reported by of, if a system is to have the type
+        }
+    }
+
+    private static void requireVersion(Class<?> type, Class<?> definition) {
+        GeneratedVersion marked = definition.getAnnotation(GeneratedVersion.class);
+        int version = marked != null ? marked.value() : unmarkedVersion(definition);
+        if (version < GeneratedVersion.OLDEST || version > GeneratedVersion.CURRENT) {
+            throw new IllegalStateException(type.getName() + " was compiled with "
+                    + (version < GeneratedVersion.OLDEST ? "an older" : "a newer") + " kay-processor, whose code has"
+                    + " version " + version + " and cannot run on this engine; compile it again, with the kay-processor"
+                    + " of the same version as kay-engine");
+        }
+    }
+
+    /** Code without the annotation has version 1 or 2. The dispatchers of version 1 lack {@link Dispatcher#id}. */
+    private static int unmarkedVersion(Class<?> definition) {
+        try {
+            for (Class<?> nested : definition.getDeclaredClasses()) {
+                if (nested.getSuperclass() == Dispatcher.class && !Modifier.isAbstract(nested.getModifiers())) {
+                    var _ = nested.getDeclaredMethod("id");
+                }
+            }
+            return 2;
+        } catch (NoSuchMethodException _) {
+            return 1;
+        }
+    }
+
+    private static String nameOf(Class<?> type, String suffix) {
+        return type.getName().replace('$', '_') + suffix;
+    }
+
+    private static <D> D generated(Class<?> type, String suffix, Class<D> kind) throws ClassNotFoundException {
+        String name = nameOf(type, suffix);
+        try {
+            Class<?> definition = Class.forName(name, false, type.getClassLoader());
+            requireVersion(type, definition);
+            return definition.asSubclass(kind).getConstructor().newInstance();
         } catch (ClassNotFoundException e) {
             throw e;
         } catch (IllegalAccessException e) {
@@ -68,7 +116,8 @@ public final class ActorTypeDefinitions {
                     + " from kay; add to its module-info.java: opens " + type.getPackageName() + " to "
                     + ActorTypeDefinition.class.getModule().getName() + ";", e);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(name + " was not written by this version of kay-processor", e);
+            throw new IllegalStateException(
+                    name + " was not written by this version of kay-processor; compile it again", e);
         }
     }
 }

@@ -47,6 +47,7 @@ final class TraitDefinitionWriter {
         TypeSpec definition = TypeSpec.classBuilder(name)
                 .addJavadoc("What a server knows about {@link $T}, which lives in pages.\n", type)
                 .addAnnotations(Names.generatedAnnotations(mirrors, trait))
+                .addAnnotation(Names.VERSION)
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
                 .addOriginatingElement(trait)
                 .superclass(ParameterizedTypeName.get(Names.ACTOR_TRAIT_DEFINITION, type))

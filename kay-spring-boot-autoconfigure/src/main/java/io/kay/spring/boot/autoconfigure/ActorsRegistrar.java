@@ -42,6 +42,7 @@ final class ActorsRegistrar implements ImportBeanDefinitionRegistrar {
     @Override
     public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
         List<Class<?>> types = new ActorTypeScanner(environment, resourceLoader).scan(packages(), classLoader);
+        types.forEach(ActorTypeDefinitions::requireRunnable); // before a bean that is as old fails with a LinkageError
         RootBeanDefinition classes = new RootBeanDefinition(ActorTypeClasses.class);
         classes.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
         classes.getConstructorArgumentValues().addIndexedArgumentValue(0, types.toArray(Class<?>[]::new));

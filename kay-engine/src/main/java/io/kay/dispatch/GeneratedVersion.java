@@ -1,0 +1,26 @@
+package io.kay.dispatch;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Tells which contract with the engine a generated definition follows, with its dispatcher and codecs. It is an
+ * annotation so that the engine can read it before any of that code runs.
+ *
+ * <p>Raise {@link #CURRENT}, and {@code Names.GENERATED_VERSION} in the processor, when generated code needs something
+ * new of the engine. Raise {@link #OLDEST} only if the engine cannot run older code any longer.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface GeneratedVersion {
+
+    /** The oldest version that this engine runs. */
+    int OLDEST = 2;
+    /** The version that this engine's processor writes. */
+    int CURRENT = 2;
+
+    /** The version of the code. */
+    int value();
+}

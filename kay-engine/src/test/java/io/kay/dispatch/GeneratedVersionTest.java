@@ -1,0 +1,86 @@
+package io.kay.dispatch;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+
+import org.junit.jupiter.api.Test;
+
+import io.kay.Actor;
+import io.kay.ActorSystem;
+import io.kay.Id;
+import io.kay.Message;
+import io.kay.Question;
+import io.kay.Spawning;
+import io.kay.annotation.ActorType;
+import io.kay.engine.ActorSystemBuilder;
+
+/** Each jar in {@code generated} has the actor type {@code library.Tally} as a released commit compiled it. */
+class GeneratedVersionTest {
+
+    private static final String OLDER = "library.Tally was compiled with an older kay-processor, whose code has"
+            + " version 1 and cannot run on this engine; compile it again, with the kay-processor of the same version"
+            + " as kay-engine";
+
+    @ActorType
+    abstract static class Present implements Actor<Present> {}
+
+    /** Its definition is written by hand, at the end of this file. */
+    static final class Later {}
+
+    private static URLClassLoader library(String commit) {
+        URL jar = requireNonNull(GeneratedVersionTest.class.getResource("/generated/" + commit + ".jar"));
+        return new URLClassLoader(new URL[] {jar}, GeneratedVersionTest.class.getClassLoader());
+    }
+
+    private static Object message(ClassLoader library, String name, Object... components) throws Exception {
+        return library.loadClass("library.Tally$" + name).getConstructors()[0].newInstance(components);
+    }
+
+    @Test
+    void theProcessorWritesTheVersionOfTheEngine() {
+        GeneratedVersion written =
+                ActorTypeDefinitions.of(Present.class).getClass().getAnnotation(GeneratedVersion.class);
+
+        assertThat(requireNonNull(written).value()).isEqualTo(GeneratedVersion.CURRENT);
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // the messages are not on the class path
+    void codeOf135ccb18Runs() throws Exception {
+        try (URLClassLoader library = library("135ccb18");
+                ActorSystem system =
+                        new ActorSystemBuilder().workers(1).actorType(library.loadClass("library.Tally")).start()) {
+            Id<Object> tally = system.spawn((Spawning<Object>) message(library, "Start", 40));
+            system.send(tally, (Message<Object>) message(library, "Add", 2));
+
+            assertThat(system.ask(tally, (Question<Object, Integer>) message(library, "Read")).join()).isEqualTo(42);
+        }
+    }
+
+    @Test
+    void codeOfE19960f7IsRefused() throws Exception {
+        try (URLClassLoader library = library("e19960f7")) {
+            Class<?> tally = library.loadClass("library.Tally");
+
+            assertThatIllegalStateException().isThrownBy(() -> new ActorSystemBuilder().actorType(tally))
+                    .withMessage(OLDER);
+            assertThatIllegalStateException().isThrownBy(() -> ActorTypeDefinitions.requireRunnable(tally))
+                    .withMessage(OLDER);
+        }
+    }
+
+    @Test
+    void codeOfANewerProcessorIsRefused() {
+        assertThatIllegalStateException().isThrownBy(() -> ActorTypeDefinitions.of(Later.class))
+                .withMessageContainingAll("was compiled with a newer kay-processor", "compile it again");
+    }
+}
+
+/** Named as the processor would name the definition of {@link GeneratedVersionTest.Later}. */
+@GeneratedVersion(GeneratedVersion.CURRENT + 1)
+@SuppressWarnings({"IdentifierName", "MultipleTopLevelClasses"})
+final class GeneratedVersionTest_Later__ActorType {}

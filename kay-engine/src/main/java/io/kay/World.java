@@ -202,12 +202,14 @@ public interface World {
 
     /**
      * Runs blocking work on a virtual thread once the turn has ended. The work must not touch the state of the
-     * instance: copy what it needs into local variables first. The result is passed on by reference, not copied.
+     * instance: copy what it needs into local variables first. It may read final fields of the actor. The result is
+     * passed on by reference, not copied.
      *
      * @param <R> type of the value
      * @param work what blocks; it runs on another thread
      * @return the result of the work
-     * @throws IllegalArgumentException if the work has captured the actor, its state or this object
+     * @throws IllegalArgumentException if the work has captured the actor's state or this object, or has captured the
+     *     actor and is not written in its class
      */
     <R> Reply<R> offload(Callable<R> work);
 

@@ -44,7 +44,14 @@ public final class CaptureCheck {
 
         @Override
         protected CaptureCheck computeValue(Class<?> function) {
-            return of(function);
+            return of(function, false);
+        }
+    };
+    private static final ClassValue<CaptureCheck> OF_WORK = new ClassValue<>() {
+
+        @Override
+        protected CaptureCheck computeValue(Class<?> function) {
+            return of(function, true);
         }
     };
 
@@ -64,9 +71,22 @@ public final class CaptureCheck {
      * @throws IllegalArgumentException if it has captured an object that it must not use by then
      */
     public static <F> F requireNone(F function, String method) {
-        CaptureCheck captures = BY_CLASS.get(Objects.requireNonNull(function, method).getClass());
+        return require(function, method, BY_CLASS);
+    }
+
+    /**
+     * As {@link #requireNone}, for work that runs outside all turns. If it is written in the actor's class, it may have
+     * captured {@code this}, as it must to read a final field. The compiler refuses any other use that it sees, and
+     * outside turns an accessor throws.
+     */
+    public static <F> F requireNoneButThis(F work, String method) {
+        return require(work, method, OF_WORK);
+    }
+
+    private static <F> F require(F function, String method, ClassValue<CaptureCheck> checks) {
+        CaptureCheck captures = checks.get(Objects.requireNonNull(function, method).getClass());
         if (captures != NOTHING) {
-            Class<?> found = captures.in(function, 1);
+            Class<?> found = captures.in(function, 1, checks);
             if (found != null) {
                 throw new IllegalArgumentException(method + " was given a function that captures " + name(found)
                         + ", which cannot be kept: when the function runs, it belongs to another handler. Copy the"
@@ -76,11 +96,11 @@ public final class CaptureCheck {
         return function;
     }
 
-    private static CaptureCheck of(Class<?> function) {
+    private static CaptureCheck of(Class<?> function, boolean mayHaveThis) {
         List<Field> unclear = new ArrayList<>();
         for (Class<?> type = function; type != null && type != Object.class; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers())) {
+                if (!Modifier.isStatic(field.getModifiers()) && !(mayHaveThis && isThis(field))) {
                     if (isWindow(field.getType())) {
                         return new CaptureCheck(field.getType(), List.of());
                     }
@@ -91,6 +111,20 @@ public final class CaptureCheck {
             }
         }
         return unclear.isEmpty() ? NOTHING : new CaptureCheck(null, List.copyOf(unclear));
+    }
+
+    /**
+     * Whether a field holds an object of the class in which its function is written, and that may be an actor. Only
+     * its name tells where a lambda is written; if a JVM names it otherwise, it is refused.
+     */
+    private static boolean isThis(Field field) {
+        Class<?> function = field.getDeclaringClass();
+        Class<?> around = field.getType();
+        if (around.isAnonymousClass() || around.isLocalClass()) {
+            return false; // another function, which has captures of its own
+        }
+        return function.isHidden() ? function.getName().startsWith(around.getName() + "$$Lambda")
+                : field.isSynthetic() && function.getEnclosingClass() == around;
     }
 
     private static boolean isWindow(Class<?> type) {
@@ -104,12 +138,12 @@ public final class CaptureCheck {
                 && (type == Object.class || type.isInterface() || !type.getName().startsWith("java."));
     }
 
-    private @Nullable Class<?> in(Object function, int depth) {
+    private @Nullable Class<?> in(Object function, int depth, ClassValue<CaptureCheck> checks) {
         if (window != null) {
             return window;
         }
         for (Field field : unclear) {
-            Class<?> found = ofValue(value(field, function), depth);
+            Class<?> found = ofValue(value(field, function), depth, checks);
             if (found != null) {
                 return found;
             }
@@ -117,7 +151,7 @@ public final class CaptureCheck {
         return null;
     }
 
-    private static @Nullable Class<?> ofValue(@Nullable Object value, int depth) {
+    private static @Nullable Class<?> ofValue(@Nullable Object value, int depth, ClassValue<CaptureCheck> checks) {
         if (value == null) {
             return null;
         }
@@ -126,7 +160,7 @@ public final class CaptureCheck {
             return type;
         }
         boolean isFunction = type.isHidden() || type.isAnonymousClass() || type.isLocalClass();
-        return isFunction && depth < MAX_DEPTH ? BY_CLASS.get(type).in(value, depth + 1) : null;
+        return isFunction && depth < MAX_DEPTH ? checks.get(type).in(value, depth + 1, checks) : null;
     }
 
     private static @Nullable Object value(Field field, Object function) {

@@ -205,12 +205,12 @@ public final class TurnWorld implements World {
 
     @Override
     public <R> Reply<R> offload(Callable<R> work) {
-        return offloaded(CaptureCheck.requireNone(work, "offload"));
+        return offloaded(CaptureCheck.requireNoneButThis(work, "offload"));
     }
 
     @Override
     public Reply<Void> offload(Runnable work) {
-        return offloaded(Executors.callable(CaptureCheck.requireNone(work, "offload"), null));
+        return offloaded(Executors.callable(CaptureCheck.requireNoneButThis(work, "offload"), null));
     }
 
     private <R> Reply<R> offloaded(Callable<R> work) {

@@ -58,6 +58,14 @@ final class AsynchronousCalls {
         return Optional.of(owner.getSimpleName() + (method.getKind() == ElementKind.CONSTRUCTOR ? "" : "." + name));
     }
 
+    /**
+     * Whether what {@link #describe} has named runs its functions in turns. There an accessor would not fail, but show
+     * another instance, so the engine refuses every function that has captured an actor.
+     */
+    static boolean runsInTurns(String callee) {
+        return Set.of("collect", "thenSend", "orElseSend").contains(callee);
+    }
+
     /** Whether an object of a class calls its own methods later. */
     boolean runsItself(TypeElement type) {
         return isSubtypeOfOne(type, RUN_THEMSELVES);

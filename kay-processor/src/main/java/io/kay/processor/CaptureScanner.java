@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
@@ -23,18 +24,22 @@ final class CaptureScanner extends TreePathScanner<@Nullable Void, @Nullable Voi
     private final Trees trees;
     private final HandlerScopedTypes scopedTypes;
     private final TreePath code;
+    private final boolean mayReadFinalFields;
     private final Consumer<TreePath> captures;
     private final Set<Element> declaredInside = new HashSet<>();
 
     /**
      * The code that runs later.
      *
+     * @param mayReadFinalFields whether reading a final field of the actor counts as no use
      * @param captures gets each use
      */
-    CaptureScanner(Trees trees, HandlerScopedTypes scopedTypes, TreePath code, Consumer<TreePath> captures) {
+    CaptureScanner(Trees trees, HandlerScopedTypes scopedTypes, TreePath code, boolean mayReadFinalFields,
+            Consumer<TreePath> captures) {
         this.trees = trees;
         this.scopedTypes = scopedTypes;
         this.code = code;
+        this.mayReadFinalFields = mayReadFinalFields;
         this.captures = captures;
     }
 
@@ -61,6 +66,9 @@ final class CaptureScanner extends TreePathScanner<@Nullable Void, @Nullable Voi
             TypeElement around = classAround(null);
             return around != null && scopedTypes.isActor(around);
         }
+        if (isReadableField(element)) {
+            return false;
+        }
         return switch (element.getKind()) {
             case LOCAL_VARIABLE, PARAMETER, BINDING_VARIABLE, RESOURCE_VARIABLE ->
                 !declaredInside.contains(element) && scopedTypes.contains(element.asType());
@@ -73,8 +81,23 @@ final class CaptureScanner extends TreePathScanner<@Nullable Void, @Nullable Voi
         };
     }
 
+    /** A final field is no state of an instance: its value is the same whichever row the actor object is at. */
+    private boolean isReadableField(@Nullable Element element) {
+        return mayReadFinalFields && element != null && element.getKind() == ElementKind.FIELD
+                && element.getModifiers().contains(Modifier.FINAL) && !scopedTypes.contains(element.asType());
+    }
+
+    /** Whether an expression is {@code this} or {@code Car.this}. */
+    private static boolean isThis(Tree tree) {
+        return (tree instanceof IdentifierTree identifier && identifier.getName().contentEquals("this"))
+                || (tree instanceof MemberSelectTree select && select.getIdentifier().contentEquals("this"));
+    }
+
     @Override
     public @Nullable Void visitMemberSelect(MemberSelectTree select, @Nullable Void unused) {
+        if (isThis(select.getExpression()) && isReadableField(trees.getElement(getCurrentPath()))) {
+            return null;
+        }
         if (select.getIdentifier().contentEquals("this")) {
             Element type = trees.getElement(new TreePath(getCurrentPath(), select.getExpression()));
             if (type instanceof TypeElement named && scopedTypes.isActor(named)) {

@@ -193,7 +193,8 @@ final class EscapeScanner extends TreePathScanner<@Nullable Void, @Nullable Void
     }
 
     private void checkBody(TreePath code, String callee) {
-        new CaptureScanner(trees, scopedTypes, code, use -> report(use, callee)).scan(code, null);
+        boolean mayReadFinalFields = !AsynchronousCalls.runsInTurns(callee);
+        new CaptureScanner(trees, scopedTypes, code, mayReadFinalFields, use -> report(use, callee)).scan(code, null);
     }
 
     private void report(TreePath use, String callee) {

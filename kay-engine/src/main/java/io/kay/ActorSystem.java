@@ -340,6 +340,19 @@ public interface ActorSystem extends AutoCloseable {
      */
     <A> Actors<A> actors(Class<A> type);
 
+    /**
+     * {@return the handle of an actor type}
+     *
+     * @param <A> the actor type
+     * @param type the actor type
+     * @throws IllegalArgumentException if the class is not an actor type of this system
+     * @deprecated use {@link #actors}
+     */
+    @Deprecated
+    default <A> Actors<A> type(Class<A> type) {
+        return actors(type);
+    }
+
     /** {@return all actor types, sorted by name} */
     Collection<Actors<?>> types();
 

@@ -75,7 +75,7 @@ class ArchitectureTest {
     @Test
     void onlyThePackageThatAssemblesTheEngineNamesIt() {
         noClasses().that()
-                .resideOutsideOfPackage("io.kay.engine")
+                .resideOutsideOfPackages("io.kay.engine", "io.kay.run") // the second has its deprecated name
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("io\\.kay\\.engine\\.(Engine|Assembly)")

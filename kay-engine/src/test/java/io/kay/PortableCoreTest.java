@@ -51,6 +51,9 @@ class PortableCoreTest {
             "io.kay.dispatch.ActorTypeDefinitions",
             "io.kay.dispatch.MissingDefinitionException", "io.kay.state.KeyFormat");
 
+    /** A deprecated method for code that builds a system. Nothing in the core calls it, so no page compiles it. */
+    private static final String BRIDGE_OUT = "Method <io.kay.dispatch.ActorTypeDefinition.of(java.lang.Class)>";
+
     private static final Pattern GENERATED = Pattern.compile(".*__(ActorType|Codec)(\\$\\w+)?\\.class");
 
     private final Map<String, JavaClass> engine = new HashMap<>();
@@ -133,6 +136,9 @@ class PortableCoreTest {
 
     private void follow(JavaClass type) {
         for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+            if (dependency.getDescription().startsWith(BRIDGE_OUT)) {
+                continue;
+            }
             JavaClass target = dependency.getTargetClass().getBaseComponentType();
             if (engine.containsKey(target.getName())) {
                 reach(engine.get(target.getName()), type);

@@ -59,6 +59,7 @@ class RatchetsTest {
         holds("engine.named",
                 names.keySet()
                         .stream()
+                        .filter(name -> !name.startsWith("io.kay.run.")) // the engine under its deprecated name
                         .filter(name -> names.get(name).stream().anyMatch(named -> named.endsWith(".Engine")))
                         .toList());
     }

@@ -17,6 +17,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
+import io.kay.Id;
 import io.kay.JournalSettings;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
@@ -101,6 +102,20 @@ public final class ActorSystemBuilder {
      */
     public ActorSystemBuilder domain(int value) {
         domain = Settings.checked("domain", value, 0, OtherDomains.FIRST_GUEST - 1);
+        return this;
+    }
+
+    /**
+     * As {@link #domain(int)}, but 0 to 16382. The numbers from 8192 are also those of pages, so a system with one of
+     * them can have no {@linkplain #guests guests} and cannot belong to a cluster.
+     *
+     * @param value the new value
+     * @return this
+     * @deprecated use {@link #domain(int)}, unless stored ids have a number above 8191
+     */
+    @Deprecated
+    public ActorSystemBuilder machine(int value) {
+        domain = Settings.checked("machine", value, 0, Id.MAX_DOMAIN - 1);
         return this;
     }
 
@@ -403,6 +418,7 @@ public final class ActorSystemBuilder {
      *
      * @return the system, whose workers do not run yet
      * @throws io.kay.route.DuplicateNameException if two actor types have the same name
+     * @throws IllegalArgumentException if a number above 8191 is combined with guests or a cluster
      * @throws MemoryLimitException if the inboxes may hold more than the process may have
      * @throws UnknownActorTypeException if a panic scope is set for an unknown actor type
      * @throws io.kay.SnapshotException if the snapshot cannot be restored
@@ -412,7 +428,23 @@ public final class ActorSystemBuilder {
         return Interrupts.setAside(this::buildWhole);
     }
 
+    /** Pages and other domains tell an id of a page by its number alone. */
+    private void requireUsableDomain() {
+        if (identity != null && identity.number() != domain && domain >= OtherDomains.FIRST_GUEST) {
+            throw new IllegalArgumentException("machine is " + domain + ", but the cluster has given this system the"
+                    + " number " + identity.number() + "; remove the call of machine, or run without a cluster");
+        }
+        if (guestTypes != null && domain >= OtherDomains.FIRST_GUEST) {
+            throw new IllegalArgumentException("kay.machine (builder: machine) is " + domain + ", but a system with"
+                    + " pages needs the numbers from " + OtherDomains.FIRST_GUEST + " for them. To go on with the"
+                    + " stored ids, run without kay.browser.enabled and @InBrowser types (builder: guests). To have"
+                    + " pages, begin with a kay.domain up to " + (OtherDomains.FIRST_GUEST - 1)
+                    + " and an empty directory");
+        }
+    }
+
     private Engine buildWhole() {
+        requireUsableDomain();
         int spread = partitions > 0 ? partitions : Integer.highestOneBit(2 * workers - 1);
         Settings settings = new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,

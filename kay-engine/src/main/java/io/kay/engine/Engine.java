@@ -52,7 +52,7 @@ import io.kay.worker.Worker;
  * An actor system in this process, built by {@link ActorSystemBuilder}. It accepts messages immediately, and handles
  * them once {@link #start} has been called.
  */
-public final class Engine implements ActorSystem {
+public class Engine implements ActorSystem {
 
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
@@ -71,6 +71,22 @@ public final class Engine implements ActorSystem {
         if (restored().isEmpty()) {
             var _ = parts.execution.prepare();
         }
+    }
+
+    /**
+     * A second handle of the same system. A subclass must pass {@link #start} on to the original, whose monitor a
+     * shutdown waits for.
+     *
+     * @param original the system
+     * @deprecated only for {@code io.kay.run.Engine}; do not extend this class
+     */
+    @Deprecated
+    protected Engine(Engine original) {
+        this.parts = original.parts;
+        this.finder = original.finder;
+        this.ingress = original.ingress;
+        this.shutdown = original.shutdown;
+        this.actors = original.actors;
     }
 
     private <A> Actors<A> actorsOf(RegisteredType<A> type) {

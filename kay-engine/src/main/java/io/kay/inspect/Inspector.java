@@ -46,6 +46,17 @@ public final class Inspector {
         this.inspection = inspection;
     }
 
+    /**
+     * Inspects a system, which need not run.
+     *
+     * @param engine an {@code io.kay.run.Engine}
+     * @deprecated use {@code engine.inspector()}
+     */
+    @Deprecated
+    public Inspector(Inspectable engine) {
+        this(engine.inspector().inspection);
+    }
+
     /** What it reads. */
     Inspection inspection() {
         return inspection;

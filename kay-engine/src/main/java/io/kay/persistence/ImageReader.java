@@ -114,8 +114,7 @@ public final class ImageReader {
         if (manifest.domain() != registry.domain()) {
             throw new SnapshotException("Snapshot " + manifest.name() + " was taken by domain " + manifest.domain()
                     + ", but this is domain " + registry.domain()
-                    + ". Ids contain the number of their domain: set kay.domain=" + manifest.domain()
-                    + ", or domain(" + manifest.domain() + ") of the builder");
+                    + ". " + DomainAdvice.toOpen(manifest.domain()));
         }
         if (manifest.order() != ByteOrder.nativeOrder()) {
             throw new SnapshotException("Snapshot " + manifest.name() + " was written in byte order "

@@ -105,8 +105,7 @@ public final class JournalReplay implements AutoCloseable {
         if (tables.domain() != registry.domain()) {
             throw new SnapshotException("The journal was written by domain " + tables.domain()
                     + ", but this is domain " + registry.domain()
-                    + ". Ids contain the number of their domain: set kay.domain=" + tables.domain()
-                    + ", or domain(" + tables.domain() + ") of the builder");
+                    + ". " + DomainAdvice.toOpen(tables.domain()));
         }
     }
 

@@ -40,6 +40,7 @@ public final class KayAutoConfiguration {
             ConfigurableListableBeanFactory beanFactory, ObjectProvider<ActorSystemBuilderCustomizer> customizers) {
         Environment environment = beanFactory.getBean(Environment.class);
         UnknownProperties.warn(environment, KayAutoConfiguration.class.getClassLoader());
+        MachineProperty.check(properties, environment);
         boolean pages = environment.getProperty("kay.browser.enabled", Boolean.class, false);
         return new ActorSystemFactory(properties, types, pages, beanFactory, customizers);
     }

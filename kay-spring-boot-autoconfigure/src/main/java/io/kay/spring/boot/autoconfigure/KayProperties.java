@@ -8,6 +8,8 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 import org.springframework.validation.Errors;
@@ -42,6 +44,7 @@ import io.kay.engine.ActorSystemBuilder;
  * @param shutdown Shutdown of the application.
  * @param snapshot State that survives the end of the process.
  * @param journal External messages since the last snapshot.
+ * @param machine Number of this system in the ids it creates, 0 to 16382. Above 8191 it excludes pages and a cluster.
  */
 @ConfigurationProperties("kay")
 public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0") int domain,
@@ -50,13 +53,59 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         @Nullable DataSize memoryLimit, @DefaultValue Inbox inbox,
         @DefaultValue Ask ask, @DefaultValue("1s") Duration slowHandler, @DefaultValue Panic panic,
         @DefaultValue Shutdown shutdown,
-        @DefaultValue Snapshot snapshot, @DefaultValue Journal journal) implements Validator {
+        @DefaultValue Snapshot snapshot, @DefaultValue Journal journal,
+        @DefaultValue("0") int machine) implements Validator {
 
-    private static final int MAX_DOMAIN = 8191;
+    static final int MAX_DOMAIN = 8191;
+    private static final int MAX_MACHINE = 16_382;
     private static final int MAX_TURN_MESSAGES = 1 << 20;
     private static final DataSize KILOBYTE = DataSize.ofKilobytes(1);
     private static final DataSize MEGABYTE = DataSize.ofMegabytes(1);
     private static final Duration YEAR = Duration.ofDays(365);
+
+    /** The constructor that Spring binds. */
+    @ConstructorBinding
+    public KayProperties {}
+
+    /**
+     * Properties without {@code kay.machine}.
+     *
+     * @param name as {@link #name()}
+     * @param domain as {@link #domain()}
+     * @param packages as {@link #packages()}
+     * @param workers as {@link #workers()}
+     * @param partitions as {@link #partitions()}
+     * @param turnMessages as {@link #turnMessages()}
+     * @param blockSize as {@link #blockSize()}
+     * @param memoryLimit as {@link #memoryLimit()}
+     * @param inbox as {@link #inbox()}
+     * @param ask as {@link #ask()}
+     * @param slowHandler as {@link #slowHandler()}
+     * @param panic as {@link #panic()}
+     * @param shutdown as {@link #shutdown()}
+     * @param snapshot as {@link #snapshot()}
+     * @param journal as {@link #journal()}
+     */
+    public KayProperties(String name, int domain, List<String> packages, @Nullable Integer workers,
+            @Nullable Integer partitions, int turnMessages, DataSize blockSize, @Nullable DataSize memoryLimit,
+            Inbox inbox, Ask ask, Duration slowHandler, Panic panic, Shutdown shutdown, Snapshot snapshot,
+            Journal journal) {
+        this(name, domain, packages, workers, partitions, turnMessages, blockSize, memoryLimit, inbox, ask, slowHandler,
+                panic, shutdown, snapshot, journal, 0);
+    }
+
+    /**
+     * {@return the value of {@code kay.machine}, 0 if it is not set}
+     *
+     * @deprecated use {@link #domain()}, unless stored ids have a number above 8191
+     */
+    @Deprecated
+    @DeprecatedConfigurationProperty(replacement = "kay.domain",
+            reason = "The first part of an id is a domain. Keep this property only for a number above 8191.")
+    @Override
+    public int machine() {
+        return machine;
+    }
 
     @Override
     public boolean supports(Class<?> type) {
@@ -71,6 +120,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     private void validate(Ranges ranges) {
         ranges.check("name", !name.isBlank(), "must not be blank");
         ranges.check("domain", domain >= 0 && domain <= MAX_DOMAIN, "must be 0 to " + MAX_DOMAIN);
+        ranges.check("machine", machine >= 0 && machine <= MAX_MACHINE, "must be 0 to " + MAX_MACHINE);
         ranges.check("workers", workers == null || (workers >= 1 && workers <= ActorSystemBuilder.MAX_PARTITIONS),
                 "must be 1 to " + ActorSystemBuilder.MAX_PARTITIONS);
         ranges.check("partitions", partitions == null || isPowerOfTwo(partitions),

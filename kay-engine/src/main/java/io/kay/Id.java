@@ -23,8 +23,7 @@ public record Id<A>(long bits) {
      *
      * @deprecated use {@link #MAX_DOMAIN}
      */
-    @Deprecated
-    public static final int MAX_MACHINE = MAX_DOMAIN;
+    @Deprecated public static final int MAX_MACHINE = MAX_DOMAIN;
     /** Domain of an address that means all domains. */
     public static final int EVERYWHERE = MAX_DOMAIN;
     /** Domain of an address that means the domain of the system that uses it. */

@@ -26,9 +26,9 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 import io.kay.ActorSystem;
 import io.kay.ResumeAction;
-import io.kay.inspect.Inspector;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.inspect.Inspector;
 
 /** The page in a browser. */
 @CityTest

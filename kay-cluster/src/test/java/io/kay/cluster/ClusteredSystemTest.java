@@ -34,10 +34,10 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.link.DomainIdentity;
-import io.kay.route.GuestType;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.link.DomainIdentity;
+import io.kay.route.GuestType;
 
 /** Three machines, here in one process, share their actors. */
 @FromTier(Tier.CI)

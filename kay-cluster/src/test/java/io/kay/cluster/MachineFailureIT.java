@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.Account.Statement;
-import io.kay.fixtures.Tier;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Machines that leave, crash or freeze while their accounts pay each other. */
 @FromTier(Tier.CI)

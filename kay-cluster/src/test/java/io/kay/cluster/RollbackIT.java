@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.Account.Statement;
-import io.kay.fixtures.Tier;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** With {@link Recovery#CLUSTER}, no crash makes or destroys money, though there is no journal. */
 @FromTier(Tier.CI)

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -60,7 +61,9 @@ class SecureClusterIT {
         Map<String, Integer> changes = new HashMap<>();
         others.forEach(name -> changes.put(name, members.get(name).lines().size()));
 
-        await().pollDelay(Duration.ofSeconds(5L * MemberProcesses.DETECTION)).atMost(Duration.ofMinutes(3)).until(() -> true);
+        await().pollDelay(Duration.ofSeconds(5L * MemberProcesses.DETECTION))
+                .atMost(Duration.ofMinutes(3))
+                .until(() -> true);
 
         others.forEach(name -> assertThat(members.get(name).lines()).as("nothing changed for %s", name)
                 .hasSize(changes.get(name)));

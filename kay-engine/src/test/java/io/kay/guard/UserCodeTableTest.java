@@ -48,6 +48,8 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.guard.Culprit.Accompany;
 import io.kay.guard.Culprit.Act;
 import io.kay.guard.Culprit.Add;
@@ -60,8 +62,6 @@ import io.kay.guard.Culprit.Spoken;
 import io.kay.guard.Culprit.Sum;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.LifeCycle;
-import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
 
 /** Makes happen what the table in docs/user-code.md says, cell by cell, and looks at who is affected. */
 class UserCodeTableTest {

@@ -15,10 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import io.kay.link.MovingModel.Bounds;
-import io.kay.link.MovingModel.Step;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.link.MovingModel.Bounds;
+import io.kay.link.MovingModel.Step;
 
 /**
  * Visits every state that {@link MovingModel} can reach, those after fewer steps first. States cannot be copied, so each is

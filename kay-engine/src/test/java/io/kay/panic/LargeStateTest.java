@@ -20,6 +20,8 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.FieldChange;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.InstanceWatch;
@@ -31,8 +33,6 @@ import io.kay.panic.Hoard.Meddle;
 import io.kay.panic.Hoard.Size;
 import io.kay.panic.Hoard.Spoil;
 import io.kay.panic.Hoard.Sum;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
 
 /** Instances that hold much are looked at, and panic, at the cost of what is shown. */
 @FromTier(Tier.CI)

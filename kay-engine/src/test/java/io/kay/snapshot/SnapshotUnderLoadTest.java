@@ -27,13 +27,13 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.snapshot.Mill.Build;
 import io.kay.snapshot.Mill.Grind;
 import io.kay.snapshot.Mill.Ground;
 import io.kay.snapshot.Mill.Jam;
 import io.kay.snapshot.Mill.Miller;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
 
 /** A snapshot needs no pause in the work: workers come to it between two handlers, whatever is queued. */
 @FromTier(Tier.CI)

@@ -22,6 +22,7 @@ import org.openqa.selenium.WebDriver;
 import org.teavm.tooling.TeaVMTargetType;
 import org.teavm.tooling.TeaVMTool;
 import org.teavm.vm.TeaVMOptimizationLevel;
+
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 

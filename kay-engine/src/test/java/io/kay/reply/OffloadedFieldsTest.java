@@ -1,7 +1,7 @@
 package io.kay.reply;
 
-import static io.kay.PatientAwaits.awaitSoon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -83,7 +83,7 @@ class OffloadedFieldsTest {
                 .actorType(ActorTypeDefinitions.of(Trader.class), dependencies)
                 .start()) {
             system.spawn(new Trader.Open(14));
-            awaitSoon().until(() -> prices.quoted.size() == 4 || system.isPanicked());
+            await().until(() -> prices.quoted.size() == 4 || system.isPanicked());
         }
 
         assertThat(prices.quoted).containsExactlyInAnyOrder(42, 300, 1, 2);

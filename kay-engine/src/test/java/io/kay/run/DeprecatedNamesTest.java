@@ -1,9 +1,9 @@
 package io.kay.run;
 
-import static io.kay.PatientAwaits.awaitSoon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,7 +143,7 @@ class DeprecatedNamesTest {
 
         try (Engine system = builder.deadLetters(first::add).deadLetters(second::add).start()) {
             system.send(Id.<Meter>none(), new Add(5));
-            awaitSoon().until(() -> !second.isEmpty());
+            await().until(() -> !second.isEmpty());
         }
 
         assertThat(second).extracting(DeadLetter::message).containsExactly(new Add(5));

@@ -1,10 +1,10 @@
 package io.kay.run;
 
-import static io.kay.PatientAwaits.awaitSoon;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -76,7 +76,7 @@ class HighMachineNumbersTest {
     }
 
     private static void awaitTotals(ActorSystem system, Integer... expected) {
-        awaitSoon().untilAsserted(
+        await().untilAsserted(
                 () -> assertThat(system.collect(system.all(Meter.class), new Total(), Collectors.toList()).join())
                         .containsExactlyInAnyOrder(expected));
     }

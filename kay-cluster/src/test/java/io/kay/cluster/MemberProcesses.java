@@ -12,14 +12,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.Tier;
 
 /** Machines of one cluster, each a process on this computer. The voters are a, b and c. */
 final class MemberProcesses implements AutoCloseable {
 
     static final List<String> VOTERS = List.of("a", "b", "c");
-    /** In seconds; the soak tier has the default. With less, a busy computer would remove healthy machines. */
-    static final int DETECTION = Tier.choose(4, 4, 8);
+    /** In seconds. */
+    static final int DETECTION = 8;
 
     private final Path directory;
     private final Map<String, Host> hosts;

@@ -40,7 +40,7 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
         Optional<String> leader = cluster.leader();
         List<Integer> panicked = clustered.systems()
                 .stream()
-                .filter(system -> system != clustered.system() && system.isPanicked())
+                .filter(system -> !system.equals(clustered.system()) && system.isPanicked())
                 .map(Engine::domain)
                 .toList();
         if (leader.isEmpty()) {

@@ -7,6 +7,7 @@ import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
+import io.kay.dispatch.GeneratedVersion;
 import io.kay.message.Block;
 import io.kay.state.ElementCodec;
 import io.kay.state.FieldKind;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
+@GeneratedVersion(2)
 public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
     private static final long STRIDE = 24;
 

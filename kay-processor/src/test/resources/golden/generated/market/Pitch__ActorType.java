@@ -5,6 +5,7 @@ import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
+import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.message.Block;
 import io.kay.state.FieldKind;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
+@GeneratedVersion(2)
 public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
     private static final long STRIDE = 24;
 

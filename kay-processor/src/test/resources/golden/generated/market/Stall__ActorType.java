@@ -6,6 +6,7 @@ import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
+import io.kay.dispatch.GeneratedVersion;
 import io.kay.message.Block;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
+@GeneratedVersion(2)
 public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
     private static final long STRIDE = 16;
 

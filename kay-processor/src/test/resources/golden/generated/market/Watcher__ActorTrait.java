@@ -1,6 +1,7 @@
 package market;
 
 import io.kay.dispatch.ActorTraitDefinition;
+import io.kay.dispatch.GeneratedVersion;
 import java.lang.SuppressWarnings;
 import java.util.List;
 import javax.annotation.processing.Generated;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
+@GeneratedVersion(2)
 public final class Watcher__ActorTrait extends ActorTraitDefinition<Watcher> {
     public Watcher__ActorTrait() {
         super(Watcher.class, "",

@@ -46,7 +46,7 @@ class ReleasedApiTest {
 
         assertThat(releases).isNotEmpty();
         for (Path release : releases) {
-            compare(release, now).forEach(this::check);
+            compare(release, now).stream().filter(type -> type.getOldClass().isPresent()).forEach(this::check);
             assertThat(breaks).as("Changes that break programs of %s. Keep the old form, and deprecate it",
                     release.getFileName()).isEmpty();
         }

@@ -8,11 +8,14 @@ import java.lang.annotation.Target;
 
 /**
  * Limits the length of a {@code String} in the state of an actor type: on the getter, or on the component of a record
- * that is state. The row reserves two bytes for each character. Setting a longer text fails.
+ * that is state. The row reserves two bytes for each character. Setting a longer text fails with a
+ * {@link io.kay.LimitExceededException}.
+ *
+ * <p>On a component of a message, or of a record in one, it also limits what a Spring application accepts as JSON.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.RECORD_COMPONENT})
-@Retention(RetentionPolicy.CLASS)
+@Retention(RetentionPolicy.RUNTIME)
 public @interface MaxLength {
 
     /** {@return the largest number of {@code char}s, 1 to 32767} */

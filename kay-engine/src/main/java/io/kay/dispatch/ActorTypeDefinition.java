@@ -85,6 +85,11 @@ public abstract class ActorTypeDefinition<A> {
         return handled;
     }
 
+    /** The texts in messages that must fit a field of the state, as far as the processor could tell. */
+    public List<TextLimit<?>> textLimits() {
+        return List.of();
+    }
+
     /** The key of the instances; null if they have none. */
     public @Nullable KeyDefinition key() {
         return null;

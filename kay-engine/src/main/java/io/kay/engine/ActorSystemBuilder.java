@@ -28,6 +28,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Durations;
 import io.kay.guard.Interrupts;
+import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
 import io.kay.persistence.Persistence;
 import io.kay.route.GuestType;
@@ -61,6 +62,7 @@ public final class ActorSystemBuilder {
     private int partitions;
     private int turnMessages = 2048;
     private int blockBytes = 16 * 1024;
+    private int maxMessageBytes = BlockPool.MAX_MESSAGE_BYTES;
     private int chunkBytes = ChunkStorage.CHUNK_BYTES;
     private @Nullable SnapshotSettings snapshots;
     private @Nullable JournalSettings journal;
@@ -221,6 +223,19 @@ public final class ActorSystemBuilder {
      */
     public ActorSystemBuilder blockBytes(int value) {
         blockBytes = Settings.checked("blockBytes", value, 1024, 1 << 20);
+        return this;
+    }
+
+    /**
+     * Maximum encoded size of a message from outside, 1 KiB to 64 MiB, which is the default. The sender of a larger one
+     * gets a {@link io.kay.MessageTooLargeException}. It limits neither messages of handlers, nor answers, nor records
+     * whose components all have a fixed size.
+     *
+     * @param value the new value
+     * @return this
+     */
+    public ActorSystemBuilder maxMessageBytes(int value) {
+        maxMessageBytes = Settings.checked("maxMessageBytes", value, 1024, BlockPool.MAX_MESSAGE_BYTES);
         return this;
     }
 
@@ -449,7 +464,7 @@ public final class ActorSystemBuilder {
         Settings settings = new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
-                List.copyOf(panicListeners), allocations, memoryLimit);
+                List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes);
         if (snapshots == null) {
             if (journal != null) {
                 throw new IllegalArgumentException(

@@ -6,6 +6,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.math.BigDecimal;
 
+import io.kay.LimitExceededException;
+
 /** Reads and writes rows for generated accessors. Only the owner of the row may call these methods. */
 public final class RowAccess {
 
@@ -37,7 +39,7 @@ public final class RowAccess {
      * Writes a text into its reserved space.
      *
      * @param field name of the field for errors, such as {@code Car.name}
-     * @throws IllegalArgumentException if the text is longer than declared
+     * @throws LimitExceededException if the text is longer than declared
      */
     public static void setText(MemorySegment chunk, long offset, String value, int maxLength, String field) {
         requireFit(value, maxLength, field);
@@ -50,7 +52,7 @@ public final class RowAccess {
 
     static void requireFit(String value, int maxLength, String field) {
         if (value.length() > maxLength) {
-            throw new IllegalArgumentException(field + ": a text of " + value.length()
+            throw new LimitExceededException(field + ": a text of " + value.length()
                     + " chars, but @MaxLength declares " + maxLength + "; raise it or shorten the text");
         }
     }

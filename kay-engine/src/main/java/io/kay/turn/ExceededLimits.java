@@ -1,0 +1,66 @@
+package io.kay.turn;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Id;
+import io.kay.LimitExceededException;
+import io.kay.RefusedException;
+import io.kay.guard.Text;
+import io.kay.message.Envelope;
+import io.kay.message.MessageCodec;
+import io.kay.message.MessageType;
+import io.kay.route.DeadLetters;
+import io.kay.route.EncodedMessage;
+
+/**
+ * Ends the handler calls of one partition that failed because a value did not fit. That is no panic: any client could pause
+ * the system with a long text, and no retry would succeed. Owner only.
+ */
+final class ExceededLimits {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LimitExceededException.class);
+
+    private final TurnState turn;
+    private final DeadLetters deadLetters;
+    private final ReportLimit limit;
+
+    ExceededLimits(TurnState turn, PartitionServices services) {
+        this.turn = turn;
+        this.deadLetters = services.deadLetters();
+        this.limit = new ReportLimit(services.time());
+    }
+
+    /** Whether a message may have brought a value that did not fit. One of fixed size has no text and no decimal. */
+    static boolean isCause(MessageType handled, Throwable thrown) {
+        return thrown instanceof LimitExceededException && handled.size() == MessageCodec.VARIABLE;
+    }
+
+    /** What the asker is told. */
+    static RefusedException refusal(Throwable exceeded) {
+        RefusedException refusal = new RefusedException(String.valueOf(exceeded.getMessage()));
+        refusal.initCause(exceeded);
+        return refusal;
+    }
+
+    /**
+     * Rolls the instance back and reports the message.
+     *
+     * @param asked whether somebody gets the refusal; otherwise the message is a dead letter
+     */
+    RefusedException refuse(Throwable exceeded, long instance, EncodedMessage handled, boolean asked) {
+        turn.undo(turn.store().find(instance));
+        turn.dispatcher().leave();
+        if (asked) {
+            turn.counters().handled++;
+        } else {
+            turn.counters().dead++;
+            deadLetters.dead(turn.type().name(), instance, null, handled.type(),
+                    EncodedMessage.open(handled.letter(Envelope.MESSAGE, instance)), Envelope.size(Envelope.MESSAGE));
+        }
+        limit.report(others -> LOG.warn("{} {} refused {} and is rolled back, as were {} others since the last report",
+                turn.type().name(), new Id<>(instance), handled.type().codec().type().getName(), others,
+                Text.loggable(exceeded)));
+        return refusal(exceeded);
+    }
+}

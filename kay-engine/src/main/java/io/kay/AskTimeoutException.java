@@ -13,4 +13,10 @@ public final class AskTimeoutException extends KayException {
     public AskTimeoutException(String message) {
         super(message);
     }
+
+    /** {@return true} A timeout does not withdraw the question. */
+    @Override
+    public boolean mayTakeEffect() {
+        return true;
+    }
 }

@@ -16,4 +16,10 @@ public final class DomainLostException extends KayException {
     public DomainLostException(String message) {
         super(message);
     }
+
+    /** {@return true} Only the lost machine knew how far it got. */
+    @Override
+    public boolean mayTakeEffect() {
+        return true;
+    }
 }

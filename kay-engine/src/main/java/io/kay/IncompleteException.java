@@ -43,4 +43,10 @@ public final class IncompleteException extends KayException {
     public @Nullable Object result() {
         return result;
     }
+
+    /** {@return true} All other instances have handled the question. */
+    @Override
+    public boolean mayTakeEffect() {
+        return true;
+    }
 }

@@ -3,8 +3,8 @@ package io.kay;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal could not be written or read. A message that could not be written was not acknowledged. The exception's
- * text says whether the message was handled nevertheless.
+ * The journal could not be written or read. A message that could not be written was not acknowledged.
+ * {@link #mayTakeEffect} tells whether it was sent nevertheless.
  */
 public final class JournalException extends KayException {
 

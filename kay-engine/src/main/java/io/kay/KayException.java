@@ -2,8 +2,11 @@ package io.kay;
 
 import org.jspecify.annotations.Nullable;
 
-/** A failure between actors. Misuse of the API is an {@link IllegalArgumentException} instead. */
-public abstract sealed class KayException extends RuntimeException
+/**
+ * A failure between actors. {@link #mayTakeEffect} tells whether the call that failed can be repeated safely. Misuse of
+ * the API is an {@link IllegalArgumentException} instead.
+ */
+public abstract sealed class KayException extends RuntimeException implements Cloneable
         permits ActorSystemStoppedException, AskTimeoutException, DomainLostException, InboxFullException,
         IncompleteException, InspectionException, JournalException, KeyTakenException, MessageTooLargeException,
         NoSuchInstanceException,
@@ -12,11 +15,46 @@ public abstract sealed class KayException extends RuntimeException
 
     private static final long serialVersionUID = 1L;
 
+    /** Set only on a new copy, before anyone else sees it. */
+    private boolean inDoubt;
+
     KayException(String message) {
         super(message);
     }
 
     KayException(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    /**
+     * Whether the call that failed may have taken effect, in whole or in part, or may still do so. Exceptions of one
+     * class can differ in this.
+     *
+     * @return false if the call was not done, so that it can be repeated; true if a repetition may do it twice
+     */
+    public boolean mayTakeEffect() {
+        return inDoubt;
+    }
+
+    /**
+     * For kay, and for tests of code that handles failures: the same failure, of a call that may take effect.
+     *
+     * @param <E> the class of the exception
+     * @param failure not changed, as several calls may share it
+     * @return an exception with the same class, text and cause, whose {@link #mayTakeEffect} is true
+     */
+    @SuppressWarnings("unchecked") // a clone has the class of its original
+    public static <E extends KayException> E inDoubt(E failure) {
+        KayException original = failure;
+        if (original.mayTakeEffect()) {
+            return failure;
+        }
+        try {
+            KayException copy = (KayException) original.clone();
+            copy.inDoubt = true;
+            return (E) copy;
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("KayException is Cloneable", e);
+        }
     }
 }

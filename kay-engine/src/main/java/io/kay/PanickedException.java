@@ -3,8 +3,11 @@ package io.kay;
 /**
  * The question was not answered because a handler panicked: its own or an earlier one. The text holds no values of
  * messages or state; {@link #panic()} does.
+ *
+ * <p>A question that is refused because its recipient is paused already is not sent. Any other
+ * {@linkplain #mayTakeEffect may take effect}.
  */
-public final class PanickedException extends KayException {
+public sealed class PanickedException extends KayException permits QueuedBehindPanicException {
 
     private static final long serialVersionUID = 1L;
 
@@ -16,10 +19,7 @@ public final class PanickedException extends KayException {
      * @param panic the panic
      */
     public PanickedException(Panic panic) {
-        super("A handler of " + panic.type() + " panicked on " + panic.subject() + "; "
-                + stillStanding(panic) + " handles only essential messages until panic " + panic.number()
-                + " is resolved", panic.cause());
-        this.panic = panic;
+        this(describe(panic), panic);
     }
 
     /**
@@ -31,6 +31,11 @@ public final class PanickedException extends KayException {
     public PanickedException(String message, Panic panic) {
         super(message, panic.cause());
         this.panic = panic;
+    }
+
+    static String describe(Panic panic) {
+        return "A handler of " + panic.type() + " panicked on " + panic.subject() + "; " + stillStanding(panic)
+                + " handles only essential messages until panic " + panic.number() + " is resolved";
     }
 
     private static String stillStanding(Panic panic) {

@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
+import io.kay.KayException;
 import io.kay.guard.Durations;
 import io.kay.guest.GuestGate;
 import io.kay.ingress.DomainGate;
@@ -138,7 +139,7 @@ final class Shutdown {
 
     private long run(Phase before, long drainNanos, Steps steps) {
         boolean ran = before == Phase.RUNNING;
-        ActorSystemStoppedException reason = parts.lifeCycle.stopped();
+        ActorSystemStoppedException reason = KayException.inDoubt(parts.lifeCycle.stopped());
         if (ran) { // else messages from outside still wait for those of the journal
             steps.run("publishing what was sent", parts.ingress::publishAll);
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.JournalException;
+import io.kay.KayException;
 import io.kay.guard.Durations;
 import io.kay.link.Channel;
 import io.kay.link.DomainStreams;
@@ -104,9 +105,9 @@ final class Confirmations {
         }
         if (!streams.awaitConfirmed(domain, type.essential() ? Channel.ESSENTIAL : Channel.USER,
                 Durations.nanos(patience))) {
-            throw new JournalException("The message was sent, but domain " + domain
+            throw KayException.inDoubt(new JournalException("The message was sent, but domain " + domain
                     + " has not yet confirmed that it has it (waited up to " + patience
-                    + "). It is lost if this process ends before that");
+                    + "). It is lost if this process ends before that"));
         }
     }
 }

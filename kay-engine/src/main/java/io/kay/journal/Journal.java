@@ -21,6 +21,7 @@ import io.kay.JournalException;
 import io.kay.JournalSettings;
 import io.kay.JournalStatistics;
 import io.kay.JournalSync;
+import io.kay.KayException;
 import io.kay.SnapshotException;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
@@ -241,9 +242,10 @@ public final class Journal implements AutoCloseable {
     private JournalException lost() {
         Broken gap = broken;
         Throwable reason = gap == null ? null : gap.reason;
-        return new JournalException("The message was sent, but its record could not be written to the journal in "
-                + directory + ": " + reason + ". It is lost if the process ends before the next snapshot",
-                reason);
+        return KayException.inDoubt(new JournalException(
+                "The message was sent, but its record could not be written to the journal in " + directory + ": "
+                        + reason + ". It is lost if the process ends before the next snapshot",
+                reason));
     }
 
     /** Flushes appended records to disk, at least up to a ticket. */

@@ -113,7 +113,7 @@ public final class PanicRecorder {
             turn.forget(evidence);
         }
         Panic panic = recorded.panic();
-        PanickedException reason = new PanickedException(panic);
+        PanickedException reason = KayException.inDoubt(new PanickedException(panic));
         if (panic.scope() == PanicScope.INSTANCE) {
             turn.paused().add(panic.id().bits(), reason);
         }

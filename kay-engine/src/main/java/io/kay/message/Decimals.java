@@ -3,6 +3,8 @@ package io.kay.message;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
+import io.kay.LimitExceededException;
+
 /**
  * Puts {@code BigDecimal}s into blocks and gets them back: the scale as a short, then the bytes of the unscaled value as
  * {@code BigInteger.toByteArray} returns them. What comes back equals what was put, scale included. For generated code.
@@ -21,22 +23,31 @@ public final class Decimals {
      * Bytes that a number takes.
      *
      * @param component what an error calls the number
-     * @throws IllegalArgumentException if the number is beyond the limits
+     * @throws LimitExceededException if the number is beyond the limits
      */
     public static int bound(BigDecimal value, String component) {
         int bytes = value.unscaledValue().bitLength() / Byte.SIZE + 1;
         if (value.scale() != (short) value.scale() || bytes > MAX_BYTES) {
-            throw new IllegalArgumentException(component + " has " + value.precision() + " digits and the scale "
-                    + value.scale() + "; messages carry numbers of up to 616 digits with scales from "
-                    + Short.MIN_VALUE + " to " + Short.MAX_VALUE + ", so round it");
+            throw beyondLimits(value, component);
         }
         return Short.BYTES + Integer.BYTES + bytes;
     }
 
-    /** Puts a number at the cursor of a block; {@link #bound} has accepted it. */
+    private static LimitExceededException beyondLimits(BigDecimal value, String component) {
+        return new LimitExceededException(component + " has " + value.precision() + " digits and the scale "
+                + value.scale() + "; messages carry numbers of up to 616 digits with scales from "
+                + Short.MIN_VALUE + " to " + Short.MAX_VALUE + ", so round it");
+    }
+
+    /** Puts a number at the cursor of a block. Checks the limits again: {@link #bound} may have seen another number. */
     public static void put(Block block, BigDecimal value) {
-        block.putShort((short) value.scale());
-        block.putBytes(value.unscaledValue().toByteArray());
+        int scale = value.scale();
+        byte[] unscaled = value.unscaledValue().toByteArray();
+        if (scale != (short) scale || unscaled.length > MAX_BYTES) {
+            throw beyondLimits(value, "A decimal of a message");
+        }
+        block.putShort((short) scale);
+        block.putBytes(unscaled);
     }
 
     /** Gets the number at the cursor of a block. */

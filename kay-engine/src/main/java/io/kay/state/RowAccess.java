@@ -50,7 +50,8 @@ public final class RowAccess {
         }
     }
 
-    static void requireFit(String value, int maxLength, String field) {
+    /** For generated code: checks a text before any part of its record is written. */
+    public static void requireFit(String value, int maxLength, String field) {
         if (value.length() > maxLength) {
             throw new LimitExceededException(field + ": a text of " + value.length()
                     + " chars, but @MaxLength declares " + maxLength + "; raise it or shorten the text");

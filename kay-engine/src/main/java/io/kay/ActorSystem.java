@@ -23,9 +23,10 @@ import io.kay.annotation.CheckReturnValue;
  * your own ({@code thenApplyAsync} and so on). All other futures, such as that of a snapshot or of an ask that timed
  * out, are completed by dedicated threads.
  *
- * <p>If the system keeps a journal, {@code send}, {@code spawn}, {@code trySpawn} and {@code ask} return once the message is as durable as the journal's settings require. After a crash it is handled again. If they throw a
- * {@link JournalException}, the message is not in the journal. The journal does not contain messages sent by handlers or
- * timers, nor {@code collect} and {@code askNext}.
+ * <p>If the system keeps a journal, {@code send}, {@code spawn}, {@code trySpawn} and {@code ask} return once the message is as durable as the journal's settings require. After a crash it is handled again.
+ * The journal does not contain messages sent by handlers or timers, nor {@code collect} and {@code askNext}.
+ *
+ * <p>If a call fails, {@link KayException#mayTakeEffect} tells whether it was not done or may still be done.
  */
 public interface ActorSystem extends AutoCloseable {
 
@@ -47,6 +48,7 @@ public interface ActorSystem extends AutoCloseable {
      * they send themselves may overtake it. With a journal, this method waits once for all messages, as {@link #together} does.
      *
      * <p>If a function throws or an inbox stays full, the messages of the items before that one are sent, and no others.
+     * Unless it was the first item, {@link KayException#mayTakeEffect} is true then.
      *
      * @param <T> type of the items
      * @param <A> an actor type or a trait
@@ -262,6 +264,7 @@ public interface ActorSystem extends AutoCloseable {
      * paused some instances, the future fails with an {@link IncompleteException}, which holds the result without them.
      * It fails with {@link RefusedException} if one refuses to answer, and with {@link NoSuchInstanceException} if the
      * address belongs to a domain that cannot be reached, to nobody, or to a type that does not understand the question.
+     * It fails with {@link PanickedException} if a panic pauses an addressed type before all have answered.
      * Cancelling the future ends the work early.
      *
      * @param <A> an actor type or a trait

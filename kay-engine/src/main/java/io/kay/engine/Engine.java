@@ -20,6 +20,7 @@ import io.kay.Actors;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.JournalStatistics;
+import io.kay.KayException;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
@@ -162,18 +163,27 @@ public class Engine implements ActorSystem {
     @Override
     public <T, A> void sendAll(Iterable<T> items, Function<? super T, Id<A>> to,
             Function<? super T, ? extends Message<? super A>> message) {
-        if (ingress.isKept()) {
-            together(() -> items.forEach(item -> send(to.apply(item), message.apply(item))));
-            return;
-        }
-        parts.lifeCycle.whileRunning(() -> {
-            try (SendBatch batch = new SendBatch(parts.routing, ingress)) {
-                for (T item : items) {
-                    add(batch, to.apply(item), message.apply(item));
-                }
-                return batch;
+        boolean[] begun = {false};
+        try {
+            if (ingress.isKept()) {
+                together(() -> items.forEach(item -> {
+                    send(to.apply(item), message.apply(item));
+                    begun[0] = true;
+                }));
+                return;
             }
-        });
+            parts.lifeCycle.whileRunning(() -> {
+                try (SendBatch batch = new SendBatch(parts.routing, ingress)) {
+                    for (T item : items) {
+                        add(batch, to.apply(item), message.apply(item));
+                        begun[0] = true;
+                    }
+                    return batch;
+                }
+            });
+        } catch (KayException e) {
+            throw begun[0] ? KayException.inDoubt(e) : e;
+        }
     }
 
     private <A> void add(SendBatch batch, Id<A> to, Message<? super A> message) {
@@ -208,7 +218,7 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
-        ingress.sendByKey(parts.asks.spawnIfAbsent(birth), message);
+        ingress.sendAfterBirth(birth, message);
     }
 
     @Override

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.KeyedSpawning;
 import io.kay.Question;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -86,15 +85,6 @@ public final class Asks {
         return born.keyFormat() == null ? ingress.writeKept(writing) : ingress.writeKeyed(to, type, writing);
     }
 
-    /** Spawns an instance unless one has its key. Returns the key. */
-    public KeyedRecipient spawnIfAbsent(KeyedSpawning<?> spawning) {
-        MessageType type = registry.messages().of(spawning);
-        RegisteredType<?> born = registry.spawned(type);
-        KeyedRecipient recipient = born.keyOf(spawning);
-        var _ = ingress.writeByKey(recipient, type, spawning, (outbox, encoded) -> outbox.spawn(encoded));
-        return recipient;
-    }
-
     /** The instance with a key in the domains after this one that may have it. */
     public <A> CompletableFuture<Optional<Id<A>>> findElsewhere(KeyAddress<A> address) {
         KeyedRecipient key = registry.recipient(address);
@@ -132,7 +122,7 @@ public final class Asks {
         }
         EncodedMessage encoded = to.isAll() || type.runsUserCode() ? ingress.encoded(type, question) : null;
         ingress.backpressure().awaitRoom(to.bits(), type);
-        return ingress.write(outbox -> questions.collect(outbox, to.bits(), type, question, encoded, collector));
+        return ingress.write(outbox -> questions.collect(outbox, null, to.bits(), type, question, encoded, collector));
     }
 
     /** Asks the next instances. */

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.JournalException;
+import io.kay.KeyedSpawning;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.Backoff;
 import io.kay.lifecycle.LifeCycle;
@@ -295,6 +296,28 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
     /** As {@link #send(long, MessageType, Object)}, for a message to whichever instance has a key. */
     public void sendByKey(KeyedRecipient to, Object message) {
         writeByKey(to, registry.messages().of(message), message, (outbox, encoded) -> {
+            outbox.send(to.to(), encoded);
+            return outbox;
+        });
+    }
+
+    /**
+     * Spawns an instance unless one has its key, and sends a message by that key. A message that finds no room or cannot
+     * be encoded spawns nothing.
+     */
+    public void sendAfterBirth(KeyedSpawning<?> birth, Object message) {
+        MessageType spawning = registry.messages().of(birth);
+        MessageType type = registry.messages().of(message);
+        KeyedRecipient to = registry.spawned(spawning).keyOf(birth);
+        EncodedMessage early = type.runsUserCode() ? encoded(type, message).before(to.suffix()) : null;
+        backpressure.awaitRoom(to.to(), type);
+        EncodedMessage encoded = writeByKey(to, spawning, birth, (outbox, encodedBirth) -> {
+            EncodedMessage following =
+                    early != null ? early : EncodedMessage.keyed(outbox.shelf(), type, message, to.suffix());
+            outbox.spawn(encodedBirth);
+            return following;
+        });
+        writeKeyed(to.to(), type, outbox -> {
             outbox.send(to.to(), encoded);
             return outbox;
         });

@@ -89,7 +89,11 @@ public final class Pages {
             ingress.backpressure().awaitRoom(asked, type);
         }
         PageOperation<R> page = questions.page(asked, from, partitions.size(), question, limit);
-        Consumer<Outbox> asking = outbox -> outbox.operation(asked, type.essential(), page);
+        Consumer<Outbox> asking = outbox -> {
+            if (questions.admit(to, type, page.result(), null)) {
+                outbox.operation(asked, type.essential(), page);
+            }
+        };
         if (patient) {
             ingress.send(asking);
         } else {

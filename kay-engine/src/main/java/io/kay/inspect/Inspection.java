@@ -268,7 +268,13 @@ public final class Inspection {
             }
             owner.fetchFromIngress(); // operations posted after this come after the birth
             CompletableFuture<V> again = new CompletableFuture<>();
-            sender.post(owner.mailbox(), new InspectOperation<>(owner, again, looking));
+            InspectOperation<V> later = new InspectOperation<>(owner, again, looking);
+            long all = registry.here(owner.type().type()).bits();
+            if (panics.reasonNowOrLater(all, again, _ -> look(owner, again, looking)) == null) {
+                sender.post(owner.mailbox(), later);
+            } else {
+                later.run();
+            }
             return again;
         });
         return sight.thenCompose(Function.identity());

@@ -6,9 +6,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 
 import io.kay.Id;
+import io.kay.KayException;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.PanickedException;
+import io.kay.QueuedBehindPanicException;
 import io.kay.message.Block;
 
 /**
@@ -20,7 +22,20 @@ public final class PanicSummary {
     /** Longest text, so that a summary is small. */
     private static final int MOST_CHARS = 200;
 
+    /** Follows the summary if the question is still queued. A reader that ignores it loses only the exception's class. */
+    private static final byte QUEUED = 1;
+
     private PanicSummary() {}
+
+    /** What another domain learns of a question that a panic has left without an answer. */
+    public static byte[] of(PanickedException reason) {
+        byte[] summary = of(reason.panic());
+        if (reason instanceof QueuedBehindPanicException) {
+            summary = Arrays.copyOf(summary, summary.length + 1);
+            summary[summary.length - 1] = QUEUED;
+        }
+        return summary;
+    }
 
     /** What another domain learns of a panic. */
     public static byte[] of(Panic panic) {
@@ -68,8 +83,10 @@ public final class PanicSummary {
         String type = block.nextString();
         String subject = block.nextString();
         RuntimeException cause = new DistantCauseException(block.nextString(), domain);
-        return new PanickedException(new Panic(number, time, scope, type, id, subject, new LinkedHashMap<>(),
-                new LinkedHashMap<>(), cause, partition, turn, block.nextString()));
+        Panic panic = new Panic(number, time, scope, type, id, subject, new LinkedHashMap<>(),
+                new LinkedHashMap<>(), cause, partition, turn, block.nextString());
+        return block.cursor() < bytes.length && bytes[block.cursor()] == QUEUED ? new QueuedBehindPanicException(panic)
+                : KayException.inDoubt(new PanickedException(panic));
     }
 
     /** Stands for an exception of another domain, which keeps the exception itself. */

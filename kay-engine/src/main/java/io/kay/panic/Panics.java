@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
+import io.kay.KayException;
 import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
@@ -42,6 +46,12 @@ public final class Panics {
     private boolean left;
     /** Panics to show, without those being resolved. Volatile: replaced under the lock of this object. */
     private volatile List<Panic> shown = List.of();
+
+    /** By the order of their arrival, so that seeded runs repeat. */
+    private final Map<Long, Waiter> waiters = new ConcurrentSkipListMap<>();
+    private final AtomicLong waiterNumbers = new AtomicLong();
+
+    private record Waiter(long to, Consumer<PanickedException> paused) {}
 
     public Panics(Registry registry, TimeSource time, List<PanicListener> listeners) {
         this.registry = registry;
@@ -186,6 +196,33 @@ public final class Panics {
             }
         }
         return null;
+    }
+
+    /**
+     * As {@link #reason}, for work that is about to be queued and has no timeout: behind a later panic it would wait until
+     * that is resolved. The waiter is added before the panics are read, and a panic is shown before the waiters are
+     * read, so one of the two sees the other.
+     *
+     * @param result of the work; the caller must see to it that it completes, also if this returns a reason
+     * @param paused runs after a turn, whenever a panic pauses the address before the result is complete
+     */
+    @Nullable
+    public PanickedException reasonNowOrLater(long to, CompletableFuture<?> result,
+            Consumer<PanickedException> paused) {
+        long number = waiterNumbers.incrementAndGet();
+        waiters.put(number, new Waiter(to, paused));
+        UserCode.whenDone(result, (_, _) -> waiters.remove(number));
+        return reason(to);
+    }
+
+    /** Tells the callers of {@link #reasonNowOrLater} whose addresses are paused. May run continuations of users. */
+    public void tellWaiters() {
+        for (Waiter waiter : waiters.values()) {
+            PanickedException reason = reason(waiter.to);
+            if (reason != null) {
+                waiter.paused.accept(KayException.inDoubt(reason));
+            }
+        }
     }
 
     /** Whether questions to this address fail because of this panic. */

@@ -16,6 +16,7 @@ import io.kay.ActorSystem;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.IncompleteException;
+import io.kay.KayException;
 import io.kay.Question;
 import io.kay.guard.UserCode;
 
@@ -147,7 +148,9 @@ record InstanceAnswers<A, R>(ActorSystem system, Id<A> to, Question<? super A, R
             over = true;
             forgetPage();
             boolean wrapper = reason instanceof ExecutionException || reason instanceof CompletionException;
-            Throwable told = wrapper && reason.getCause() != null ? reason.getCause() : reason;
+            Throwable cause = wrapper && reason.getCause() != null ? reason.getCause() : reason;
+            boolean begun = cursor != AnswerPage.START;
+            Throwable told = begun && cause instanceof KayException failure ? KayException.inDoubt(failure) : cause;
             UserCode.run("Subscriber.onError", subscriber, () -> subscriber.onError(told));
         }
 

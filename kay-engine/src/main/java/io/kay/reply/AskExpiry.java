@@ -7,7 +7,8 @@ import java.util.function.LongPredicate;
 
 import io.kay.Id;
 import io.kay.KayException;
-import io.kay.PanickedException;
+import io.kay.Panic;
+import io.kay.QueuedBehindPanicException;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.DutyCycle;
 import io.kay.lifecycle.TimeSource;
@@ -53,10 +54,12 @@ public final class AskExpiry {
      * Fails the pending asks in the scope of a panic. If the panic is already being resolved, they stay and will be
      * answered. That is checked after each ask is seen, so an ask made after resolving began does not fail.
      */
-    public void failConcerned(PanickedException reason) {
-        LongPredicate concerned = to -> panics.isOpen(reason.panic()) && panics.concerns(reason.panic(), to);
+    public void failConcerned(Panic panic) {
+        KayException reason = new QueuedBehindPanicException(panic);
+        LongPredicate concerned = to -> panics.isOpen(panic) && panics.concerns(panic, to);
         asks.fail(concerned, false, ask -> ask.completeExceptionally(reason));
         failReplies(reason, concerned, false);
+        panics.tellWaiters();
     }
 
     private void failReplies(KayException reason, LongPredicate concerned, boolean alsoEssential) {
@@ -75,8 +78,9 @@ public final class AskExpiry {
         fail(to -> Id.domain(to) == domain || pages.containsPage(to), reason);
     }
 
-    /** Fails all pending asks of some single instances. */
-    public void fail(LongPredicate concerned, KayException reason) {
+    /** Fails all pending asks of some single instances, which may have handled them. */
+    public void fail(LongPredicate concerned, KayException failure) {
+        KayException reason = KayException.inDoubt(failure);
         asks.fail(concerned, true, ask -> callbacks.fail(ask, reason));
         failReplies(reason, concerned, true);
     }

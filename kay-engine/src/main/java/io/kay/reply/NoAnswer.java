@@ -24,6 +24,12 @@ public final class NoAnswer {
      * @param askedOf bits of the id of the instance that was asked
      */
     public static KayException reason(String question, long askedOf, Block block, int offset) {
+        KayException reason = read(question, askedOf, block, offset);
+        // A page may leave, or its actor may fail, after the handler has run.
+        return OtherDomains.isGuest(Id.domain(askedOf)) ? KayException.inDoubt(reason) : reason;
+    }
+
+    private static KayException read(String question, long askedOf, Block block, int offset) {
         int outcome = offset + Envelope.size(Envelope.ANSWER);
         return switch (block.getByte(outcome)) {
             case Envelope.PANICKED -> {

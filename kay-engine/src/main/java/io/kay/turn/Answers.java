@@ -6,6 +6,7 @@ import io.kay.Id;
 import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
 import io.kay.PanickedException;
+import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -108,10 +109,15 @@ final class Answers {
             turn.runner()
                     .outbox()
                     .noAnswer(asker, question.tag(), isEssential, number, Envelope.PANICKED,
-                            PanicSummary.of(reason.panic()));
+                            PanicSummary.of(reason));
         } else {
             PendingReplies waiting = askers.get(asker);
             Operation failure = waiting.failure(number, reason);
+            if (!isEssential && !(reason instanceof QueuedBehindPanicException) && !waiting.mailbox().isPaused()) {
+                // Its own handler threw. That must come before the task that fails all asks behind the panic.
+                turn.completions().announce(() -> waiting.mailbox().execute(failure::run, failure::abandon));
+                return;
+            }
             try {
                 turn.runner().outbox().operation(waiting.mailbox(), isEssential, failure);
             } catch (OutOfMemoryError e) { // the asker must learn of it, even if out of order with messages

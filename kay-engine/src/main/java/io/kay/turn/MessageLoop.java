@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.PanickedException;
+import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.InboxReader;
@@ -295,7 +296,8 @@ final class MessageLoop {
         PanickedException standing = from.essential ? null : turn.paused().reason(recipient);
         if (standing != null) {
             if (!turn.paused().isBeingResumed(recipient, panics)) {
-                answers.panicked(asked, Envelope.asker(block, offset), Envelope.number(block, offset), false, standing);
+                answers.panicked(asked, Envelope.asker(block, offset), Envelope.number(block, offset), false,
+                        new QueuedBehindPanicException(standing.panic()));
             }
             turn.deferred().add(recipient, block, offset);
             return;

@@ -51,10 +51,14 @@ public final class PanicRecorder {
         return refusal;
     }
 
-    /** Ends a call for one of many instances whose handler threw. Returns why: it refused a question, or panicked. */
+    /**
+     * Ends a call for one of many instances whose handler threw. Returns why: it refused a question, or panicked. Either
+     * way, the other instances may have handled it.
+     */
     public KayException failed(Throwable thrown, long instance, EncodedMessage handled) {
         RefusedException refusal = refused(thrown, instance, handled.type());
-        return refusal == null ? panic(thrown, instance, handled, PanicEvidence.Kind.MESSAGE) : refusal;
+        return refusal == null ? panic(thrown, instance, handled, PanicEvidence.Kind.MESSAGE)
+                : KayException.inDoubt(refusal);
     }
 
     /** Records that a handler threw. Its scope is paused from now on. */
@@ -117,7 +121,7 @@ public final class PanicRecorder {
         if (panic.scope() == PanicScope.INSTANCE) {
             turn.paused().add(panic.id().bits(), reason);
         }
-        completions.afterTurn(() -> expiry.failConcerned(reason));
+        completions.afterTurn(() -> expiry.failConcerned(panic));
         return reason;
     }
 }

@@ -1,6 +1,7 @@
 package io.kay.world;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -41,8 +42,8 @@ public final class DomainCollect {
     private final AtomicInteger outstanding;
     private final AtomicLong leftOut = new AtomicLong();
     private final AtomicReference<@Nullable PanickedException> reason = new AtomicReference<>();
-    /** Whether the other domain knows already that not all will answer. Volatile: any partition may be the first. */
-    private volatile boolean failed;
+    /** Whoever completes it tells the other domain that all have answered, or that not all will. */
+    private final CompletableFuture<Boolean> over = new CompletableFuture<>();
 
     /**
      * A question of another domain.
@@ -61,10 +62,18 @@ public final class DomainCollect {
     }
 
     /** Sends the question to the partitions. */
-    void send(Outbox outbox) {
+    void send(Outbox outbox, long to) {
         questions.begin(asker, number);
         if (partitions.isEmpty()) {
             end(outbox);
+            return;
+        }
+        PanickedException refused = questions.refusalNowOrLater(to, type(), over, this::fail);
+        if (refused != null) {
+            if (over.complete(true)) {
+                questions.refuse(outbox, asker, number, type(), refused);
+            }
+            return;
         }
         partitions.forEach(partition -> outbox.operation(partition.mailbox(), type().essential(), new Part(partition)));
     }
@@ -89,7 +98,9 @@ public final class DomainCollect {
 
         @Override
         public void run() {
-            partition.collect(question, this);
+            if (!cancelled()) {
+                partition.collect(question, this);
+            }
         }
 
         @Override
@@ -106,13 +117,13 @@ public final class DomainCollect {
 
         @Override
         public boolean cancelled() {
-            return failed;
+            return over.isDone();
         }
 
         @Override
         public void finished() {
             partition.turn().completions().afterTurn(() -> {
-                if (outstanding.decrementAndGet() == 0) {
+                if (outstanding.decrementAndGet() == 0 && over.complete(true)) {
                     tell(DomainCollect.this::end);
                 }
             });
@@ -120,15 +131,18 @@ public final class DomainCollect {
 
         @Override
         public void failed(KayException because) {
-            failed = true;
-            partition.turn()
-                    .completions()
-                    .afterTurn(() -> tell(outbox -> questions.refuse(outbox, asker, number, type(), because)));
+            partition.turn().completions().afterTurn(() -> fail(because));
         }
 
         @Override
         public void abandon(Throwable stopped) {
             // The other domain learns it when this one resumes, or that this one has ended.
+        }
+    }
+
+    private void fail(KayException because) {
+        if (over.complete(true)) {
+            tell(outbox -> questions.refuse(outbox, asker, number, type(), because));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.KayException;
 import io.kay.guard.UserCode;
 import io.kay.inbox.BlockFiller;
 import io.kay.inbox.BlockPool;
@@ -109,7 +110,8 @@ final class DomainPart<R, C> implements DomainAnswers.Receiver {
                     listener.finished(container, CollectEnd.read(domain, block, offset));
                 }
             }
-            default -> fail(NoAnswer.reason(question.type().getSimpleName(), Id.bits(domain, 0, 0, 0), block, offset));
+            default -> fail(KayException.inDoubt( // other instances may have answered
+                    NoAnswer.reason(question.type().getSimpleName(), Id.bits(domain, 0, 0, 0), block, offset)));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collector;
 
 import org.jspecify.annotations.Nullable;
@@ -110,6 +111,13 @@ public final class Questions {
         return type.essential() ? null : panics.reason(to);
     }
 
+    /** As {@link #refusal(long, MessageType)}; see {@link Panics#reasonNowOrLater}. */
+    @Nullable
+    PanickedException refusalNowOrLater(long to, MessageType type, CompletableFuture<?> result,
+            Consumer<PanickedException> paused) {
+        return type.essential() ? null : panics.reasonNowOrLater(to, result, paused);
+    }
+
     /** Why not all addressed types understand a question, null if they do. Any thread. */
     @Nullable
     public Throwable misdirection(long to, MessageType type, Object question) {
@@ -195,37 +203,56 @@ public final class Questions {
     }
 
     /** Collects for a handler that owns the outbox. */
-    public <R, X> CompletableFuture<X> collect(Outbox outbox, long to, Object question,
+    <R, X> CompletableFuture<X> collect(Outbox outbox, Mailbox asker, long to, Object question,
             Collector<? super R, ?, X> collector) {
         MessageType type = registry.messages().of(question);
         Throwable misdirected = misdirection(to, type, question);
-        return misdirected == null ? collect(outbox, to, type, question, null, collector)
+        return misdirected == null ? collect(outbox, asker, to, type, question, null, collector)
                 : CompletableFuture.failedFuture(misdirected);
     }
 
     /**
      * Collects on behalf of the owner of the outbox.
      *
+     * @param asker the partition of the handler that asks, null for an external thread
      * @param known the question, null if it is not yet encoded
      */
-    public <R, X> CompletableFuture<X> collect(Outbox outbox, long to, MessageType type, Object question,
-            @Nullable EncodedMessage known, Collector<? super R, ?, X> collector) {
+    public <R, X> CompletableFuture<X> collect(Outbox outbox, @Nullable Mailbox asker, long to, MessageType type,
+            Object question, @Nullable EncodedMessage known, Collector<? super R, ?, X> collector) {
         if (Id.slot(to) != Id.ALL_SLOTS) {
             @SuppressWarnings("unchecked") // it will be completed with the question's answer type
             CompletableFuture<R> answer =
                     (CompletableFuture<R>) ask(outbox, to, type, question, known, timeout);
             return SingleCollect.one(answer, collector);
         }
-        Throwable refused = refusal(to, type);
-        if (refused != null) {
-            return CompletableFuture.failedFuture(refused);
-        }
         List<Partition> asked = partitions.of(registry.mailboxesOf(to));
         EncodedMessage encoded = known == null ? encoded(type, question) : known;
         var collecting = new CollectOperation<>(results, encoded, collector, asked, elsewhere.lanes(to, encoded),
                 elsewhere);
-        collecting.send(outbox, to);
-        return collecting.result();
+        CompletableFuture<X> result = collecting.result();
+        if (admit(to, type, result, asker)) {
+            collecting.send(outbox, to);
+        }
+        return result;
+    }
+
+    /**
+     * Whether a question to many instances may be queued. Its result fails if a panic pauses them, now or before it is
+     * complete.
+     *
+     * @param asker the partition of the handler that asks, else null. If that is paused too, it gets its answers after
+     *     the resume, as it does for a question to one instance
+     */
+    public boolean admit(long to, MessageType type, CompletableFuture<?> result, @Nullable Mailbox asker) {
+        Throwable refused = refusalNowOrLater(to, type, result, reason -> {
+            if (asker == null || !asker.isPaused()) {
+                result.completeExceptionally(reason);
+            }
+        });
+        if (refused != null) {
+            result.completeExceptionally(refused);
+        }
+        return refused == null;
     }
 
     /** Asks all instances of an address on behalf of another domain. */
@@ -235,7 +262,7 @@ public final class Questions {
             refuse(outbox, asker, number, question.type(), refused);
         } else {
             new DomainCollect(question, partitions.of(registry.mailboxesOf(to)), asker, number, sender, this)
-                    .send(outbox);
+                    .send(outbox, to);
         }
     }
 

@@ -31,6 +31,7 @@ import io.kay.reply.PendingReply;
 import io.kay.route.EncodedMessage;
 import io.kay.route.ExternalSender;
 import io.kay.route.KeyedRecipient;
+import io.kay.route.Mailbox;
 import io.kay.route.Registry;
 import io.kay.timer.Timers;
 import io.kay.timer.Timers.Missed;
@@ -197,10 +198,10 @@ public final class TurnWorld implements World {
     @Override
     public <A, R, X> Reply<X> collect(Id<A> to, Question<? super A, R> question,
             Collector<? super R, ?, X> collector) {
-        here();
+        Mailbox asker = here().mailbox();
         Stream.of(collector.supplier(), collector.accumulator(), collector.combiner(), collector.finisher())
                 .forEach(function -> CaptureCheck.requireNone(function, "collect"));
-        return deliver(question.getClass(), services.questions.collect(outbox, to.bits(), question, collector));
+        return deliver(question.getClass(), services.questions.collect(outbox, asker, to.bits(), question, collector));
     }
 
     @Override

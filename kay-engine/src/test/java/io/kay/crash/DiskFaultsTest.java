@@ -114,7 +114,8 @@ class DiskFaultsTest {
                 kept.add(number);
             } catch (JournalException e) {
                 refused++;
-                if (String.valueOf(e.getMessage()).contains("was sent")) {
+                assertThat(e.mayTakeEffect()).isEqualTo(String.valueOf(e.getMessage()).contains("was sent"));
+                if (e.mayTakeEffect()) {
                     unsure.add(number);
                 }
             }

@@ -2,6 +2,7 @@ package io.kay.engine;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -34,6 +35,11 @@ public final class Wire implements AutoCloseable {
     /** From now on, only senders know a class. */
     void forget(Class<?> message) {
         unknown.put(message, PeerMessages.UNKNOWN);
+    }
+
+    /** Returns when all that was sent so far has arrived. */
+    void awaitCarried() {
+        CompletableFuture.runAsync(() -> {}, carrier).join();
     }
 
     private PeerMessages messages(DomainGate from) {

@@ -109,6 +109,7 @@ class GuestGateTest {
                 .withThrowableThat()
                 .havingCause()
                 .isInstanceOf(NoSuchInstanceException.class)
+                .matches(gone -> ((NoSuchInstanceException) gone).mayTakeEffect())
                 .withMessageContaining("is gone");
         assertThat(system.ask(page.watcher(1), new Watcher.Seen()).handle((_, thrown) -> thrown).join())
                 .isInstanceOf(NoSuchInstanceException.class);

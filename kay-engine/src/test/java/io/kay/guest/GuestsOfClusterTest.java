@@ -120,7 +120,9 @@ class GuestsOfClusterTest {
 
         assertThat(asked).failsWithin(Duration.ofMinutes(1))
                 .withThrowableThat()
-                .withCauseInstanceOf(NoSuchInstanceException.class);
+                .withCauseInstanceOf(NoSuchInstanceException.class)
+                .havingCause()
+                .matches(gone -> ((NoSuchInstanceException) gone).mayTakeEffect());
         awaitWatchers(1);
         assertThat(far.ask(board, new Board.Total()).join()).isZero();
         far.send(board, new Board.Subscribe(page.watcher(2)));

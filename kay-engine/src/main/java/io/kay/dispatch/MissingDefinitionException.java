@@ -25,6 +25,11 @@ public final class MissingDefinitionException extends RuntimeException {
                 .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
     }
 
+    /** Whether the type is written in Kotlin, so that no processor would help. */
+    public boolean isKotlin() {
+        return isKotlin(type);
+    }
+
     /** The actor class or trait. */
     public Class<?> type() {
         return type;

@@ -33,8 +33,12 @@ final class MissingDefinitionFailureAnalyzer extends AbstractFailureAnalyzer<Mis
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, MissingDefinitionException cause) {
         String description = (cause.type().isInterface() ? "No code was generated for the trait "
-                : "No code was generated for the actor type ") + cause.type().getName()
-                + ": kay's annotation processor did not run when it was compiled.";
-        return new FailureAnalysis(description, ACTION.stripTrailing(), cause);
+                : "No code was generated for the actor type ") + cause.type().getName();
+        if (cause.isKotlin()) {
+            return new FailureAnalysis(description + ": it is written in Kotlin, and kay's processor reads Java.",
+                    "Write actor types, traits and messages in Java. Kotlin code can use them.", cause);
+        }
+        return new FailureAnalysis(description + ": kay's annotation processor did not run when it was compiled.",
+                ACTION.stripTrailing(), cause);
     }
 }

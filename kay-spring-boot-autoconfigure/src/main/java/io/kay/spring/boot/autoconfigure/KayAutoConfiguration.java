@@ -39,7 +39,7 @@ public final class KayAutoConfiguration {
     ActorSystemFactory kayActorSystemFactory(KayProperties properties, ActorTypeClasses types,
             ConfigurableListableBeanFactory beanFactory, ObjectProvider<ActorSystemBuilderCustomizer> customizers) {
         Environment environment = beanFactory.getBean(Environment.class);
-        UnknownProperties.warn(environment, KayAutoConfiguration.class.getClassLoader());
+        PropertyWarnings.log(environment, properties);
         MachineProperty.check(properties, environment);
         boolean pages = environment.getProperty("kay.browser.enabled", Boolean.class, false);
         return new ActorSystemFactory(properties, types, pages, beanFactory, customizers);

@@ -1,96 +1,113 @@
 package io.kay.spring.boot.autoconfigure;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.Enumeration;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.boot.json.JsonParserFactory;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Warns of unknown properties that start with {@code kay.}, which are most likely misspelt. Environment variables are
- * not checked, as other programs may set some with the same prefix.
+ * Finds unknown properties with kay's prefix, which are most likely misspelt. An environment variable counts only if it
+ * resembles a property, as other programs may set some with the same prefix.
  */
 final class UnknownProperties {
 
-    private static final Log logger = LogFactory.getLog(UnknownProperties.class);
-    private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("kay");
-    private static final String METADATA = "META-INF/spring-configuration-metadata.json";
     private static final int ALIKE = 4;
+    /** What Kubernetes sets for a service, which may well be named kay-cluster. */
+    private static final Pattern SERVICE_LINK =
+            Pattern.compile("_SERVICE_(HOST|PORT)|_PORT_\\d+_(TCP|UDP|SCTP)|_PORT=(tcp|udp|sctp)://");
 
-    private UnknownProperties() {}
+    private final Iterable<ConfigurationPropertySource> sources;
+    private final List<DeclaredProperty> declared;
+    private final SortedMap<String, String> warnings = new TreeMap<>();
 
-    /** Logs a warning for each unknown property. */
-    static void warn(Environment environment, ClassLoader classLoader) {
-        Collection<String> known = known(classLoader);
-        if (!known.isEmpty()) {
-            unknown(environment, known).forEach((name, origin) -> logger.warn(name + " is not a property of kay and"
-                    + " has no effect" + nearest(name, known) + (origin.isEmpty() ? "" : " (" + origin + ")")));
-        }
+    private UnknownProperties(Environment environment, List<DeclaredProperty> declared) {
+        this.sources = ConfigurationPropertySources.get(environment);
+        this.declared = declared;
     }
 
-    /** The property names in the metadata of kay, and of any user code that declares {@code kay.} properties. */
-    private static Collection<String> known(ClassLoader classLoader) {
-        Collection<String> known = new TreeSet<>();
-        try {
-            Enumeration<URL> files = classLoader.getResources(METADATA);
-            while (files.hasMoreElements()) {
-                try (InputStream in = files.nextElement().openStream()) {
-                    String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-                    if (text.contains("\"kay.")) {
-                        collect(text, known);
+    /** A warning for each. */
+    static List<String> find(Environment environment, List<DeclaredProperty> declared) {
+        return declared.isEmpty() ? List.of() : new UnknownProperties(environment, declared).find();
+    }
+
+    private List<String> find() {
+        for (ConfigurationPropertySource source : sources) {
+            if (source instanceof IterableConfigurationPropertySource iterable) {
+                for (ConfigurationPropertyName name : iterable.filter(DeclaredProperty::isKays)) {
+                    if (isEnvironment(source)) {
+                        checkVariable(name, source.getConfigurationProperty(name));
+                    } else if (declared.stream().noneMatch(one -> covers(one, one.name(), name))) {
+                        report(name.toString(), nearest(name.toString()), origin(source.getConfigurationProperty(name)));
                     }
                 }
             }
-        } catch (IOException | RuntimeException e) {
-            logger.debug("Cannot read the names of kay's properties", e);
-            return List.of();
         }
-        return known;
+        return List.copyOf(warnings.values());
     }
 
-    private static void collect(String metadata, Collection<String> known) {
-        if (JsonParserFactory.getJsonParser().parseMap(metadata).get("properties") instanceof List<?> properties) {
-            for (Object property : properties) {
-                if (property instanceof Map<?, ?> values && values.get("name") instanceof String name) {
-                    known.add(name);
+    private void checkVariable(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
+        String variable = variable(name.toString());
+        // Spring takes a variable in which all hyphens are left out, or all are underscores.
+        boolean known = declared.stream()
+                .anyMatch(one -> covers(one, one.name(), name) || covers(one, one.name().replace('-', '.'), name));
+        if (!known && property != null && beginsLikeAProperty(variable)
+                && !SERVICE_LINK.matcher(variable + "=" + property.getValue()).find() && !fillsAPlaceholder(variable)) {
+            report(variable, nearest(name.toString()).map(UnknownProperties::variable), " (environment variable)");
+        }
+    }
+
+    private void report(String name, Optional<String> meant, String origin) {
+        warnings.putIfAbsent(name, name + " is not a property of kay and has no effect"
+                + meant.map(one -> "; did you mean " + one + "?").orElse("; remove it") + origin);
+    }
+
+    private static boolean covers(DeclaredProperty property, String spelling, ConfigurationPropertyName name) {
+        ConfigurationPropertyName known = ConfigurationPropertyName.of(spelling);
+        return known.equals(name) || (property.hasElements() && known.isAncestorOf(name));
+    }
+
+    private static String variable(String name) {
+        return name.replace("]", "").replaceAll("[.\\[-]", "_").toUpperCase(Locale.ROOT);
+    }
+
+    private boolean beginsLikeAProperty(String variable) {
+        String word = secondWord(variable);
+        return declared.stream()
+                .flatMap(one -> Stream.of(one.name(), one.name().replace("-", "")))
+                .anyMatch(one -> distance(word, secondWord(variable(one))) <= word.length() / 3);
+    }
+
+    private static String secondWord(String variable) {
+        return variable.split("_", -1)[1];
+    }
+
+    private boolean fillsAPlaceholder(String variable) {
+        Pattern placeholder = Pattern.compile("\\$\\{" + Pattern.quote(variable) + "[:}]");
+        for (ConfigurationPropertySource source : sources) {
+            if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> values) {
+                for (String name : values.getPropertyNames()) {
+                    if (values.getProperty(name) instanceof CharSequence text && placeholder.matcher(text).find()) {
+                        return true;
+                    }
                 }
             }
         }
-    }
-
-    private static SortedMap<String, String> unknown(Environment environment, Collection<String> known) {
-        SortedMap<String, String> unknown = new TreeMap<>();
-        List<ConfigurationPropertyName> names = known.stream().map(ConfigurationPropertyName::of).toList();
-        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-            if (source instanceof IterableConfigurationPropertySource iterable && !isEnvironment(source)) {
-                iterable.stream()
-                        .filter(PREFIX::isAncestorOf)
-                        .filter(name -> names.stream().noneMatch(one -> one.equals(name) || one.isAncestorOf(name)))
-                        .forEach(name -> unknown.putIfAbsent(name.toString(),
-                                origin(source.getConfigurationProperty(name))));
-            }
-        }
-        return unknown;
+        return false;
     }
 
     private static boolean isEnvironment(ConfigurationPropertySource source) {
@@ -99,15 +116,15 @@ final class UnknownProperties {
     }
 
     private static String origin(@Nullable ConfigurationProperty property) {
-        return property == null || property.getOrigin() == null ? "" : property.getOrigin().toString();
+        return property == null || property.getOrigin() == null ? "" : " (" + property.getOrigin() + ")";
     }
 
-    private static String nearest(String name, Collection<String> known) {
-        return known.stream()
-                .min(Comparator.comparingInt(one -> distance(name, one)))
-                .filter(one -> distance(name, one) < ALIKE)
-                .map(one -> "; did you mean " + one + "?")
-                .orElse("; remove it");
+    /** The property that a name abbreviates, extends or misspells. */
+    private Optional<String> nearest(String name) {
+        return declared.stream()
+                .map(DeclaredProperty::name)
+                .filter(one -> one.startsWith(name) || name.startsWith(one) || distance(name, one) < ALIKE)
+                .min(Comparator.comparingInt(one -> one.equals(name + ".enabled") ? 0 : distance(name, one)));
     }
 
     /** The Levenshtein distance between two texts. */

@@ -1,15 +1,19 @@
 package io.kay.inspect;
 
 import java.lang.foreign.MemorySegment;
+import java.math.BigDecimal;
 import java.util.List;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.StateField;
+import io.kay.state.Tails;
 
 /** A numeric field, read as a {@code double} without the code generated for its type. */
-record NumericField(String name, FieldKind kind, long distance) {
+record NumericField(String name, FieldKind kind, int offset, long distance) {
 
     /**
      * Finds a field by name.
@@ -25,7 +29,7 @@ record NumericField(String name, FieldKind kind, long distance) {
                     throw new IllegalArgumentException(
                             type.name() + "." + name + " is " + field.kind() + ", not a number; " + use(numeric));
                 }
-                return new NumericField(name, field.kind(), type.layout().distance(field.offset()));
+                return new NumericField(name, field.kind(), field.offset(), type.layout().distance(field.offset()));
             }
         }
         throw new IllegalArgumentException(type.name() + " has no field " + name + "; " + use(numeric));
@@ -37,13 +41,28 @@ record NumericField(String name, FieldKind kind, long distance) {
 
     private static boolean isNumeric(StateField field) {
         return switch (field.kind()) {
-            case BYTE, SHORT, INT, LONG, FLOAT, DOUBLE -> true;
+            case BYTE, SHORT, INT, LONG, FLOAT, DOUBLE, DECIMAL -> true;
             default -> false;
         };
     }
 
-    /** The value in a row; a {@code long} beyond 2^53 is rounded. */
-    double read(MemorySegment chunk, long row) {
+    /** The value in a row, given what {@link #read} returned for it; null if that cannot have been rounded. */
+    @Nullable
+    BigDecimal exact(MemorySegment chunk, long row, Tails tails, double read) {
+        if (kind == FieldKind.DECIMAL) {
+            return decimal(chunk, row, tails);
+        }
+        return kind == FieldKind.LONG && Math.abs(read) >= 0x1p53
+                ? BigDecimal.valueOf(chunk.get(RowAccess.LONG, row + distance))
+                : null;
+    }
+
+    private BigDecimal decimal(MemorySegment chunk, long row, Tails tails) {
+        return RowAccess.decimal(tails.getString(chunk, row, offset));
+    }
+
+    /** The value in a row; a decimal, or a {@code long} beyond 2^53, is rounded. */
+    double read(MemorySegment chunk, long row, Tails tails) {
         long at = row + distance;
         return switch (kind) {
             case BYTE -> chunk.get(RowAccess.BYTE, at);
@@ -52,6 +71,7 @@ record NumericField(String name, FieldKind kind, long distance) {
             case LONG -> chunk.get(RowAccess.LONG, at);
             case FLOAT -> chunk.get(RowAccess.FLOAT, at);
             case DOUBLE -> chunk.get(RowAccess.DOUBLE, at);
+            case DECIMAL -> decimal(chunk, row, tails).doubleValue();
             default -> throw new IllegalStateException(name + " is " + kind + ", not a number");
         };
     }

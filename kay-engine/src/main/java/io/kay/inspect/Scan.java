@@ -86,7 +86,7 @@ final class Scan<V> {
         SlotScan slots = new SlotScan(store, at.slot());
         int row = slots.next();
         for (int seen = 1; row != InstanceStore.NONE; seen++) {
-            visitor.visit(store.chunk(row), store.offset(row));
+            visitor.visit(store.chunk(row), store.offset(row), store.tails());
             if (seen % STEP == 0 && time.nanoTime() - start >= SLICE_NANOS) {
                 break;
             }

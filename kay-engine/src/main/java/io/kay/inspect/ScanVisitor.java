@@ -7,6 +7,7 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Instance;
+import io.kay.state.Tails;
 
 /**
  * Visits the instances of an actor type during a scan. Workers call it one after another, never two at a time, and each
@@ -21,8 +22,9 @@ interface ScanVisitor<V> {
      *
      * @param chunk the chunk with the row
      * @param row offset of the row in it
+     * @param tails the values of the partition that lie outside its rows
      */
-    void visit(MemorySegment chunk, long row);
+    void visit(MemorySegment chunk, long row, Tails tails);
 
     /**
      * Called after some instances, before the owner of the partition does anything else.

@@ -6,6 +6,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.state.Tails;
+
 /**
  * Statistics of one field. The first round over the instances finds the range of the values, the second fills the
  * histogram.
@@ -29,8 +31,8 @@ final class StatisticsScan implements ScanVisitor<FieldStatistics> {
     }
 
     @Override
-    public void visit(MemorySegment chunk, long row) {
-        double value = field.read(chunk, row);
+    public void visit(MemorySegment chunk, long row, Tails tails) {
+        double value = field.read(chunk, row, tails);
         if (histogram != null) {
             if (!Double.isNaN(value)) {
                 histogram.add(value);

@@ -1,6 +1,7 @@
 package io.kay.inspect;
 
 import java.lang.foreign.MemorySegment;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Instance;
 import io.kay.state.StateReader;
+import io.kay.state.Tails;
 
 /** Keeps the instances with the highest or lowest values of a field. Among equal values it keeps those seen first. */
 final class TopScan implements ScanVisitor<List<Instance<?>>> {
@@ -28,20 +30,23 @@ final class TopScan implements ScanVisitor<List<Instance<?>>> {
     private static final class Candidate implements Comparable<Candidate> {
 
         final double rank;
+        /** Orders values that were rounded to the same rank; zero if the rank is exact. */
+        final BigDecimal exactRank;
         final long number;
         final long id;
         @Nullable Instance<?> picture;
         boolean dropped;
 
-        Candidate(double rank, long number, long id) {
+        Candidate(double rank, BigDecimal exactRank, long number, long id) {
             this.rank = rank;
+            this.exactRank = exactRank;
             this.number = number;
             this.id = id;
         }
 
         @Override
         public int compareTo(Candidate other) {
-            int byRank = Double.compare(other.rank, rank);
+            int byRank = other.rank == rank ? other.exactRank.compareTo(exactRank) : Double.compare(other.rank, rank);
             return byRank != 0 ? byRank : Long.compare(number, other.number);
         }
     }
@@ -53,18 +58,21 @@ final class TopScan implements ScanVisitor<List<Instance<?>>> {
     }
 
     @Override
-    public void visit(MemorySegment chunk, long row) {
-        double rank = sign * field.read(chunk, row);
-        if (Double.isNaN(rank)) {
+    public void visit(MemorySegment chunk, long row, Tails tails) {
+        double value = field.read(chunk, row, tails);
+        double rank = sign * value;
+        if (Double.isNaN(rank) || (kept.size() == limit && rank < kept.element().rank)) {
             return;
         }
+        BigDecimal exact = field.exact(chunk, row, tails, value);
+        BigDecimal exactRank = exact == null ? BigDecimal.ZERO : exact.multiply(BigDecimal.valueOf(sign));
         if (kept.size() == limit) {
-            if (rank <= kept.element().rank) {
+            if (rank == kept.element().rank && exactRank.compareTo(kept.element().exactRank) <= 0) {
                 return;
             }
             kept.remove().dropped = true;
         }
-        Candidate candidate = new Candidate(rank, seen++, StateReader.id(chunk, row));
+        Candidate candidate = new Candidate(rank, exactRank, seen++, StateReader.id(chunk, row));
         kept.add(candidate);
         withoutPicture.add(candidate);
     }

@@ -5,8 +5,6 @@ public final class InvalidIdException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;
 
-    private static final int LONGEST_SHOWN = 40;
-
     /**
      * Text that cannot be used.
      *
@@ -16,14 +14,9 @@ public final class InvalidIdException extends IllegalArgumentException {
         super(message);
     }
 
-    /** Text that does not have the form of an id. The message shows only as much of it as fits a line. */
+    /** Text that does not have the form of an id. It is not quoted: it may be a key that was given by mistake. */
     static InvalidIdException notAnId(String text) {
-        StringBuilder shown = new StringBuilder();
-        for (int i = 0; i < text.length() && i < LONGEST_SHOWN; i++) {
-            char c = text.charAt(i);
-            shown.append(Character.isISOControl(c) || Character.isSurrogate(c) ? '?' : c);
-        }
-        return new InvalidIdException("Not an id: \"" + shown + (text.length() > LONGEST_SHOWN ? "…" : "")
-                + "\"; an id is written domain.type.slot.version, such as 0.2.17.1");
+        return new InvalidIdException("Not an id: a text of " + text.length()
+                + " chars; an id is written domain.type.slot.version, such as 0.2.17.1");
     }
 }

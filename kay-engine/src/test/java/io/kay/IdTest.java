@@ -39,11 +39,11 @@ class IdTest {
                     "0.1.268435456.1", "0.1.99999999999999999999.1", " 0.1.2.3", "0.1.2.3\n"})
     void textThatIsNoIdIsRefused(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> Id.parse(text))
-                .withMessageStartingWith("Not an id: \"")
+                .withMessageStartingWith("Not an id: a text of " + text.length() + " chars;")
                 .withMessageEndingWith("such as 0.2.17.1");
     }
 
-    /** What a client may send as a path variable: it is refused by its length, and only its beginning is shown. */
+    /** What a client may send as a path variable: it is refused by its length. */
     @Test
     void aHugeTextIsRefusedWithoutBeingTakenApart() {
         assertThatExceptionOfType(InvalidIdException.class).isThrownBy(() -> Id.parse(".".repeat(20_000_000)))

@@ -41,6 +41,7 @@ final class Compilation {
     private final ActorReader actorReader;
     private final UnhandledMessages unhandledMessages;
     private final UnresolvedTypes unresolvedTypes;
+    private final TextLimitWriter textLimits;
     private final PageFiles pageFiles;
     private final PageProgramWriter pageProgram;
     private final PagePermissions pagePermissions;
@@ -61,6 +62,7 @@ final class Compilation {
         this.traitCheck = new TraitCheck(mirrors, diagnostics, sources);
         this.actorReader = new ActorReader(mirrors, diagnostics, sources,
                 new SharedFieldCheck(mirrors, diagnostics, environment));
+        this.textLimits = new TextLimitWriter(mirrors, environment);
         this.pageFiles = new PageFiles(mirrors, diagnostics, messageReader, environment);
         this.pageProgram = new PageProgramWriter(mirrors, diagnostics, environment);
         this.pagePermissions = new PagePermissions(mirrors, diagnostics, environment);
@@ -178,7 +180,7 @@ final class Compilation {
             unhandledMessages.checkActorType(type, known);
         }
         if (model.isPresent() && haveCodecs(model.get()) && diagnostics.count() == before) {
-            write(new DefinitionWriter(mirrors, model.get()).write(), type);
+            write(new DefinitionWriter(mirrors, model.get()).write(textLimits), type);
             pagePermissions.print(model.get());
         }
     }

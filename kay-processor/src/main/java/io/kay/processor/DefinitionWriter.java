@@ -38,7 +38,7 @@ final class DefinitionWriter {
     //     private static final long STRIDE = 16;
     //     …
     //     private static final class Row extends Stall {
-    JavaFile write() {
+    JavaFile write(TextLimitWriter limits) {
         UndoCode undo = new UndoCode(actor.rows());
         TypeSpec.Builder definition = TypeSpec.classBuilder(name)
                 .addJavadoc("What the engine knows about {@link $T}.\n", actor.name())
@@ -61,6 +61,7 @@ final class DefinitionWriter {
             definition.addMethod(key.method());
             definition.addType(key.write());
         });
+        limits.method(actor).ifPresent(definition::addMethod);
         definition.addTypes(elements.typeSpecs());
         return JavaFile.builder(name.packageName(), definition.build()).indent("    ").build();
     }

@@ -2,6 +2,7 @@ package io.kay.jackson;
 
 import java.util.function.Supplier;
 
+import org.springframework.boot.convert.ApplicationConversionService;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -21,11 +22,16 @@ import tools.jackson.databind.ser.std.StdScalarSerializer;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.InvalidIdException;
+import io.kay.KeyAddress;
+import io.kay.convert.KeyConversion;
 
 /**
  * Ids in JSON as text, {@code "0.2.17.1"}, both as values and as map keys. A number would lose digits in JavaScript.
  * Input is checked by {@link ActorSystem#parse} against the type argument, an actor type or trait: {@code Id<Car>}
  * accepts only the id of a car. {@code Id<?>} accepts the id of an instance of any type.
+ *
+ * <p>A {@link KeyAddress} is the text of its key, which is checked against the type argument too. A key that is a record
+ * may also be an object, and is written as one if it has no text that reads as the same key.
  *
  * <p>Messages that could not be sent, because a value is missing for example, are refused too: the cause is an
  * {@link InvalidMessageException} that names the value.
@@ -35,6 +41,7 @@ public final class IdModule extends SimpleModule {
     private static final long serialVersionUID = 1L;
 
     private final transient Supplier<? extends ActorSystem> system;
+    private final transient KeyAddresses addresses;
 
     /**
      * Creates a module for the ids of one system.
@@ -42,8 +49,21 @@ public final class IdModule extends SimpleModule {
      * @param system supplies the system when the first id is read
      */
     public IdModule(Supplier<? extends ActorSystem> system) {
+        this(system, new KeyConversion(ApplicationConversionService::getSharedInstance));
+    }
+
+    /**
+     * Creates a module that knows the application's own conversions of keys.
+     *
+     * @param system supplies the system when the first id is read
+     * @param keys reads and writes keys
+     */
+    public IdModule(Supplier<? extends ActorSystem> system, KeyConversion keys) {
         super("kay-ids");
         this.system = system;
+        this.addresses = new KeyAddresses(keys);
+        addSerializer(addresses.valueWriter());
+        addKeySerializer(KeyAddress.class, addresses.nameWriter());
         addSerializer(new Value());
         addKeySerializer(Id.class, new Key());
     }
@@ -56,17 +76,22 @@ public final class IdModule extends SimpleModule {
             @Override
             public ValueDeserializer<?> findBeanDeserializer(JavaType type, DeserializationConfig config,
                     BeanDescription.Supplier description) {
+                if (type.hasRawClass(KeyAddress.class)) {
+                    return addresses.valueReader(type);
+                }
                 return type.hasRawClass(Id.class) ? new ValueReader(system, type)
                         : super.findBeanDeserializer(type, config, description);
             }
 
             @Override
             public boolean hasDeserializerFor(DeserializationConfig config, Class<?> type) {
-                return type == Id.class;
+                return type == Id.class || type == KeyAddress.class;
             }
         });
         context.addKeyDeserializers(
                 (type, _, _) -> type.hasRawClass(Id.class) ? new KeyReader(system, type) : null);
+        context.addKeyDeserializers(
+                (type, _, _) -> type.hasRawClass(KeyAddress.class) ? addresses.nameReader(type) : null);
         context.addDeserializerModifier(new MessageReader.Modifier());
     }
 

@@ -66,7 +66,7 @@ record KeyLookup(Supplier<? extends ActorSystem> system, KeyAddressConverter key
                     throw failed(failure);
                 })
                 .thenApply(found -> found.orElseThrow(() -> new NoSuchInstanceException(
-                        "No " + address.type().getSimpleName() + " has the key " + address.key())));
+                        "No " + address.type().getSimpleName() + " has this key")));
     }
 
     private static RuntimeException failed(Throwable failure) {

@@ -16,6 +16,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.data.jdbc.core.convert.JdbcCustomConversions;
 import org.springframework.data.relational.core.dialect.Dialect;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.reactive.config.WebFluxConfigurer;
 import org.springframework.web.reactive.result.method.annotation.ArgumentResolverConfigurer;
@@ -25,6 +26,7 @@ import tools.jackson.databind.JacksonModule;
 import io.kay.ActorSystem;
 import io.kay.data.IdConverters;
 import io.kay.jackson.IdModule;
+import io.kay.web.AddressBindingAdvice;
 import io.kay.web.IdConverter;
 import io.kay.web.KeyAddressConverter;
 import io.kay.web.WebFluxKeyResolver;
@@ -98,6 +100,19 @@ public final class KayIdAutoConfiguration {
         }
     }
 
+    /** Addresses in model attributes. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication
+    @ConditionalOnClass(WebDataBinder.class)
+    static class Binding {
+
+        @Bean
+        @ConditionalOnMissingBean
+        AddressBindingAdvice kayAddressBindingAdvice() {
+            return new AddressBindingAdvice();
+        }
+    }
+
     /** Ids in JSON. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(JacksonModule.class)
@@ -106,8 +121,8 @@ public final class KayIdAutoConfiguration {
         @Bean
         @ConditionalOnSingleCandidate(ActorSystem.class)
         @ConditionalOnMissingBean
-        IdModule kayIdModule(ObjectProvider<ActorSystem> system) {
-            return new IdModule(system::getObject);
+        IdModule kayIdModule(ObjectProvider<ActorSystem> system, KeyAddressConverter converter) {
+            return new IdModule(system::getObject, converter.keys());
         }
     }
 

@@ -85,7 +85,7 @@ public final class BlockCheck {
     /** Checks a number that only makes a value, such as a date, from {@code least} to {@code greatest}. */
     public static void number(long number, long least, long greatest, String component) {
         if (number < least || number > greatest) {
-            throw new MalformedMessageException(component, "the number is out of range");
+            throw MalformedMessageException.pastLimit(component, "the number is out of range");
         }
     }
 
@@ -99,7 +99,7 @@ public final class BlockCheck {
     /** Checks how deeply a record is nested whose class can contain itself. */
     public static void depth(int depth, String component) {
         if (depth > MAX_DEPTH) {
-            throw new MalformedMessageException(component,
+            throw MalformedMessageException.pastLimit(component,
                     "records are nested more than " + MAX_DEPTH + " levels deep");
         }
     }

@@ -1,5 +1,7 @@
 package io.kay.spring.boot.autoconfigure;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -7,8 +9,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.security.core.Authentication;
 import org.springframework.web.socket.server.support.WebSocketHandlerMapping;
 
@@ -38,7 +43,8 @@ public final class KayBrowserAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean
         BrowserGateway kayBrowserGateway(Engine engine, BrowserAccess access, KayBrowserProperties properties) {
-            return new BrowserGateway(engine.guests().orElseThrow(), access, properties.settings());
+            return new BrowserGateway(engine.guests().orElseThrow(), access, properties.settings(), engine,
+                    properties.sessionCheck());
         }
 
         @Bean
@@ -95,6 +101,26 @@ public final class KayBrowserAutoConfiguration {
         @ConditionalOnMissingBean
         BrowserAccess kayBrowserAccess() {
             return (_, _) -> false;
+        }
+    }
+
+    /** Whoever sets the property has decided: a filter or the servlet container can sign users in, too. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnMissingClass("org.springframework.security.web.SecurityFilterChain")
+    @ConditionalOnWebApplication
+    @Lazy(false)
+    static class WithoutSignIn {
+
+        private static final Logger LOG = LoggerFactory.getLogger(KayBrowserAutoConfiguration.class);
+
+        WithoutSignIn(Environment environment) {
+            if (!Binder.get(environment).bind("kay.browser.require-authentication", Boolean.class).isBound()) {
+                LOG.warn("kay.browser.enabled is true and only signed-in users may connect, but Spring Security's web"
+                        + " support is not on the class path, so every page may be refused with status 401. Add the"
+                        + " dependency org.springframework.boot:spring-boot-starter-security, or admit everybody with"
+                        + " kay.browser.require-authentication=false. If something else signs users in, write"
+                        + " kay.browser.require-authentication=true");
+            }
         }
     }
 

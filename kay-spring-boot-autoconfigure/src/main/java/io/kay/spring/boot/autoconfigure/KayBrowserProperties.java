@@ -33,6 +33,7 @@ import io.kay.spring.boot.browser.BrowserSettings;
  * @param ping Time of silence after which a page is asked for a sign of life, up to 1h.
  * @param grace Time for which a page may come back after its connection has broken, up to 1m. 0 turns that off.
  * @param maxAge Time after which a page must connect again, so that its user is checked.
+ * @param sessionCheck Time between two checks whether the HTTP sessions of pages still exist, up to 1h.
  */
 @ConfigurationProperties("kay.browser")
 record KayBrowserProperties(@DefaultValue("false") boolean enabled, @DefaultValue("/kay/browser") String path,
@@ -44,7 +45,8 @@ record KayBrowserProperties(@DefaultValue("false") boolean enabled, @DefaultValu
         @DefaultValue("1000") int messagesPerSecond,
         @DefaultValue("1MB") DataSize bytesPerSecond, @DefaultValue("256") int asks,
         @DefaultValue("5s") Duration helloTimeout, @DefaultValue("20s") Duration ping,
-        @DefaultValue("10s") Duration grace, @DefaultValue("8h") Duration maxAge) implements Validator {
+        @DefaultValue("10s") Duration grace, @DefaultValue("8h") Duration maxAge,
+        @DefaultValue("5s") Duration sessionCheck) implements Validator {
 
     private static final int MOST_PAGES = 8000;
     /** So that a page can send it. */
@@ -82,6 +84,7 @@ record KayBrowserProperties(@DefaultValue("false") boolean enabled, @DefaultValu
         ranges.check("ping", isUpTo(ping, HOUR), "must be more than 0, up to 1h");
         ranges.check("grace", !grace.isNegative() && grace.compareTo(MINUTE) <= 0, "must be 0 to 1m");
         ranges.check("max-age", isUpTo(maxAge, YEAR), "must be more than 0, up to 365d");
+        ranges.check("session-check", isUpTo(sessionCheck, HOUR), "must be more than 0, up to 1h");
     }
 
     private static boolean isOrigin(String text) {

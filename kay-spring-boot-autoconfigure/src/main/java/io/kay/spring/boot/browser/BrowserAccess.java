@@ -8,7 +8,7 @@ import io.kay.Id;
 
 /**
  * Decides what users of pages may do, in addition to the annotations. Declare a bean to replace the default. Its methods
- * are called by threads of the web server, several at a time. If one throws, the page is refused.
+ * are called by threads of the web server and of kay, several at a time. If one throws, the page is refused.
  */
 public interface BrowserAccess {
 
@@ -36,7 +36,7 @@ public interface BrowserAccess {
      *
      * @param user signed in when the page connected, null if nobody was
      * @param message class of the message
-     * @param to the instance
+     * @param to the instance, also if the page names it by its key; {@link Id#none()} if no instance has that key
      */
     default boolean maySend(@Nullable Principal user, Class<?> message, Id<?> to) {
         return true;

@@ -98,7 +98,7 @@ final class BrowserConnection {
             end(CloseCode.GOING_AWAY);
         } catch (RuntimeException e) {
             LOG.error("A frame of page {} could not be handled; the page is closed", domain(), e);
-            end(CloseCode.VIOLATION);
+            end(CloseCode.FAILED);
         }
     }
 
@@ -113,7 +113,9 @@ final class BrowserConnection {
         }
         gateway.greeted(this);
         if (!said.ticket().isEmpty()) {
-            user = new BrowserUser(gateway.user(said.ticket()), user.address(), user.session());
+            Tickets.Ticket ticket = gateway.redeem(said.ticket());
+            user = new BrowserUser(ticket.user(), user.address(),
+                    ticket.session() == null ? user.session() : ticket.session());
             rights = new PageRights(gateway.access(), user.principal());
         }
         if (gateway.settings().authentication() && rights.name() == null) {

@@ -2,6 +2,7 @@ package io.kay.spring.boot.browser;
 
 import java.security.Principal;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.ActorSystem;
 import io.kay.guest.Guest;
 import io.kay.guest.GuestGate;
 import io.kay.link.BrowserSchema;
@@ -27,11 +29,14 @@ import io.kay.link.BrowserSchema;
 public final class BrowserGateway implements BrowserSessions, AutoCloseable {
 
     private static final long CLOSING_SECONDS = 5;
+    private static final Duration SESSION_CHECK = Duration.ofSeconds(5);
 
     private final GuestGate gate;
     private final BrowserAccess access;
     private final BrowserSettings settings;
     private final PageTypes types;
+    private final PageKeys keys;
+    private final SessionWatch sessions;
     private final byte[] hello;
     private final long start = new SecureRandom().nextLong();
     private final Secrets<BrowserPage> tokens = new Secrets<>();
@@ -52,24 +57,40 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * A gateway without pages.
+     * A gateway without pages, which lets them address by id only.
      *
      * @param gate where pages join the system
      * @param access decides what users may do
      * @param settings the limits
      */
     public BrowserGateway(GuestGate gate, BrowserAccess access, BrowserSettings settings) {
+        this(gate, access, settings, null, SESSION_CHECK);
+    }
+
+    /**
+     * A gateway without pages.
+     *
+     * @param gate where pages join the system
+     * @param access decides what users may do
+     * @param settings the limits
+     * @param system that of the gate, which finds instances by key; null if pages may address by id only
+     * @param sessionCheck the pause between two checks whether the HTTP sessions of pages still exist
+     */
+    public BrowserGateway(GuestGate gate, BrowserAccess access, BrowserSettings settings, @Nullable ActorSystem system,
+            Duration sessionCheck) {
         this.gate = gate;
         this.access = access;
         this.settings = settings;
         this.types = new PageTypes(gate);
-        this.hello = Hello.common(types, BrowserSchema.of(gate.registry().messages()),
-                settings.grace(), gate.blocks());
+        this.keys = new PageKeys(system, types.reachable());
+        this.hello = Hello.common(types, keys, BrowserSchema.of(gate.registry().messages()), settings);
         this.counts = new PageCounts(settings.pages());
         this.newCounts = new PageCounts(settings.pages());
         this.arrivals = new PageArrivals(settings.newPagesPerMinute(), System.nanoTime());
         this.ticketArrivals = new PageArrivals(settings.newPagesPerMinute(), System.nanoTime());
         this.memory = new QueueMemory(settings.memoryBytes(), this::closeTheSlowest);
+        this.sessions = new SessionWatch(pages, sessionCheck);
+        sessions.start();
     }
 
     /**
@@ -170,22 +191,22 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
      * @return null if the user had too many in this minute
      */
     @Nullable
-    String ticket(Principal user) {
+    String ticket(Principal user, @Nullable PageSession session) {
         long now = System.nanoTime();
-        return ticketArrivals.enter(user.getName(), now) ? tickets.issue(user, now) : null;
+        return ticketArrivals.enter(user.getName(), now) ? tickets.issue(user, session, now) : null;
     }
 
     /**
-     * The user who shows a ticket.
+     * Uses up a ticket that a page shows.
      *
      * @throws ClosingException if it is not good
      */
-    Principal user(String ticket) {
-        Principal user = settings.tickets() ? tickets.use(ticket, System.nanoTime()) : null;
-        if (user == null) {
+    Tickets.Ticket redeem(String text) {
+        Tickets.Ticket ticket = settings.tickets() ? tickets.use(text, System.nanoTime()) : null;
+        if (ticket == null) {
             throw new ClosingException(CloseCode.SIGN_IN);
         }
-        return user;
+        return ticket;
     }
 
     // What connections use
@@ -204,6 +225,10 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
 
     PageTypes types() {
         return types;
+    }
+
+    PageKeys keys() {
+        return keys;
     }
 
     /** The secrets with which pages come back. */
@@ -290,7 +315,8 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
 
     /** An HTTP session has ended, as when its user signs out: the pages that it opened are closed. */
     void sessionEnded(String id) {
-        end(page -> id.equals(page.connection().user().session()), CloseCode.SIGN_IN);
+        end(page -> page.connection().user().session() instanceof PageSession session && id.equals(session.id()),
+                CloseCode.SIGN_IN);
     }
 
     private int end(Predicate<BrowserPage> which, CloseCode code) {
@@ -306,6 +332,7 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        sessions.close();
         List<BrowserConnection> greeting = List.copyOf(newConnections);
         greeting.forEach(connection -> connection.end(CloseCode.GOING_AWAY));
         List<BrowserPage> ending = List.copyOf(pages);

@@ -2,7 +2,6 @@ package io.kay.spring.boot.browser;
 
 import java.util.Map;
 
-import jakarta.servlet.http.HttpSession;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.ServerHttpRequest;
@@ -14,8 +13,8 @@ import org.springframework.web.socket.server.HandshakeInterceptor;
 /** Has Spring MVC refuse who may not open a socket. */
 final class BrowserHandshake implements HandshakeInterceptor {
 
-    /** The attribute of a socket with the id of the HTTP session that opened it. */
-    static final String SESSION = HttpSession.class.getName();
+    /** The attribute of a socket with the HTTP session that opened it. */
+    static final String SESSION = PageSession.class.getName();
 
     private final HandshakeCheck check;
 
@@ -31,9 +30,9 @@ final class BrowserHandshake implements HandshakeInterceptor {
         if (refused != null) {
             response.setStatusCode(refused);
         } else if (request instanceof ServletServerHttpRequest servlet) {
-            HttpSession session = servlet.getServletRequest().getSession(false);
+            PageSession session = ServletSessions.of(servlet.getServletRequest());
             if (session != null) {
-                attributes.put(SESSION, session.getId());
+                attributes.put(SESSION, session);
             }
         }
         return refused == null;

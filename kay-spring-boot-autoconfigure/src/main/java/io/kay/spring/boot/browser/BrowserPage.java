@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import io.kay.ActorSystemStoppedException;
 import io.kay.guest.Guest;
 import io.kay.message.Block;
 import io.kay.message.MalformedMessageException;
@@ -20,6 +23,8 @@ import io.kay.message.MalformedMessageException;
  * messages arrive once and in order, as if nothing had happened. Any thread.
  */
 final class BrowserPage {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BrowserGateway.class);
 
     /** The page is told that its frames have arrived whenever there are as many new ones. */
     private static final int CONFIRMED_FRAMES = 16;
@@ -36,6 +41,7 @@ final class BrowserPage {
     private final PageOutput output;
     private final RateLimit bytes;
     private final RateLimit records;
+    private final PageBacklog backlog = new PageBacklog(this::failed);
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
 
     /** Held while a frame of the page is handled, so that the connections of a page bring one frame after the other. */
@@ -147,8 +153,7 @@ final class BrowserPage {
 
     /** The part that checks what the page sends on one connection. */
     PageInput input(PageRights rights) {
-        return new PageInput(guest, gateway.types(), rights, output, asks, traffic, records,
-                gateway.gate().blocks());
+        return new PageInput(guest, gateway, rights, output, asks, traffic, records, backlog);
     }
 
     /**
@@ -167,9 +172,9 @@ final class BrowserPage {
                 throw new ClosingException(CloseCode.RATE);
             }
             forgetEarlierToken();
-            input.read(frame, size, now);
+            boolean pinged = input.read(frame, size, now);
             received++;
-            if (received % CONFIRMED_FRAMES == 0) {
+            if (pinged || received % CONFIRMED_FRAMES == 0) {
                 output.received(received);
             }
         } finally {
@@ -178,6 +183,15 @@ final class BrowserPage {
     }
 
     // Its end
+
+    private void failed(Throwable failure) {
+        if (failure instanceof ActorSystemStoppedException) {
+            end(CloseCode.GOING_AWAY);
+        } else {
+            LOG.error("A message of page {} could not be delivered; the page is closed", domain(), failure);
+            end(CloseCode.FAILED);
+        }
+    }
 
     /** Ends the connection, and the page with it unless it may come back. Returns at once. */
     void end(CloseCode code) {
@@ -235,12 +249,14 @@ final class BrowserPage {
             }
         }
         queue.close();
-        try {
-            guest.leave();
-        } finally {
-            gateway.left(this);
-            gone.complete(null);
-        }
+        backlog.run(0, () -> { // after its last message
+            try {
+                guest.leave();
+            } finally {
+                gateway.left(this);
+                gone.complete(null);
+            }
+        });
     }
 
     /** Completes when the page is gone. */

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param principal signed in at that time, null if nobody was
  * @param address of the browser, or of the proxy before it
- * @param session id of the HTTP session, null if there was none
+ * @param session the HTTP session, null if there was none
  */
-record BrowserUser(@Nullable Principal principal, String address, @Nullable String session) {
+record BrowserUser(@Nullable Principal principal, String address, @Nullable PageSession session) {
 
     /** @param remote the other end of the socket, null if the web server does not know it */
-    BrowserUser(@Nullable Principal principal, @Nullable InetSocketAddress remote, @Nullable String session) {
+    BrowserUser(@Nullable Principal principal, @Nullable InetSocketAddress remote, @Nullable PageSession session) {
         this(principal, remote == null || remote.getAddress() == null ? "" : remote.getAddress().getHostAddress(),
                 session);
     }

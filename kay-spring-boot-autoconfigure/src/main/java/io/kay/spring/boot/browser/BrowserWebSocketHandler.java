@@ -53,7 +53,7 @@ final class BrowserWebSocketHandler extends AbstractWebSocketHandler {
     @Override
     public void afterConnectionEstablished(WebSocketSession session) {
         BrowserUser user = new BrowserUser(session.getPrincipal(), session.getRemoteAddress(),
-                (String) session.getAttributes().get(BrowserHandshake.SESSION));
+                (PageSession) session.getAttributes().get(BrowserHandshake.SESSION));
         BrowserConnection connection = gateway.connect(new Transport(session), user);
         if (connection != null) {
             session.getAttributes().put(FRAMES, new FrameParts(connection));

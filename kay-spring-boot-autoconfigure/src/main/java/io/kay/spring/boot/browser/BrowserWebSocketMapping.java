@@ -49,8 +49,8 @@ public final class BrowserWebSocketMapping extends WebSocketHandlerMapping {
 
     private static HttpRequestHandler tickets(BrowserGateway gateway) {
         return (request, response) -> {
-            TicketAnswer answer =
-                    TicketAnswer.of(gateway, HttpMethod.valueOf(request.getMethod()), request.getUserPrincipal());
+            TicketAnswer answer = TicketAnswer.of(gateway, HttpMethod.valueOf(request.getMethod()),
+                    request.getUserPrincipal(), ServletSessions.of(request));
             response.setStatus(answer.status().value());
             answer.headers().forEach((name, values) -> response.setHeader(name, values.getFirst()));
             response.getWriter().write(answer.ticket());

@@ -7,6 +7,8 @@ enum CloseCode {
     BYE(1000, "Goodbye"),
     /** The server stops. */
     GOING_AWAY(1001, "The server stops"),
+    /** The server could not handle a frame, through no fault of the page. It may connect as a new one. */
+    FAILED(1011, "The server failed; its log says why"),
     /** The page was built for another protocol. */
     PROTOCOL(4001, "The server speaks another version of the protocol"),
     /** The page sent what no page sends. It must not connect again. */

@@ -21,6 +21,7 @@ final class HandshakeCheck {
     private final OriginCheck origins;
     private final boolean authentication;
     private final LogLimit warnings = new LogLimit();
+    private final LogLimit anonymous = new LogLimit();
 
     /**
      * The check of one gateway.
@@ -46,11 +47,15 @@ final class HandshakeCheck {
             if (warnings.isDue()) {
                 LOG.warn("A page of {} was refused at {}. If it belongs to this application, add its origin to"
                         + " kay.browser.allowed-origins, or set server.forward-headers-strategy behind a proxy",
-                        shown(String.valueOf(origin)), shown(String.valueOf(address)));
+                        shown(String.valueOf(origin)), shown(address.getScheme() + "://" + address.getRawAuthority()));
             }
             return HttpStatus.FORBIDDEN;
         }
         if (authentication && !signedIn) {
+            if (anonymous.isDue()) {
+                LOG.info("A page was refused with status 401, as its user is not signed in;"
+                        + " kay.browser.require-authentication=false would admit everybody");
+            }
             return HttpStatus.UNAUTHORIZED;
         }
         return headers.getValuesAsList(PROTOCOLS).contains(PROTOCOL) ? null : HttpStatus.BAD_REQUEST;

@@ -3,17 +3,15 @@ package io.kay.spring.boot.browser;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 import io.kay.guest.Guest;
-import io.kay.inbox.BlockPool;
 import io.kay.link.BrowserSchema;
-import io.kay.link.BrowserSchema.WireMessage;
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
 import io.kay.message.MalformedMessageException;
+import io.kay.state.KeyFormat;
 
 /**
  * The first record in both directions. After the header, the page says:
@@ -46,6 +44,26 @@ import io.kay.message.MalformedMessageException;
  *       short tag
  *       text  name of the class
  *       long  hash: page and server understand each other if they have the same
+ * </pre>
+ *
+ * <p>The rest is optional in version 1. A page need not read it. It sends pings and keys only to a server that says it.
+ *
+ * <pre>
+ * int   milliseconds of silence after which the page should ping
+ * int   the most bytes of a key
+ * int   number of types, for each
+ *       int   its number in ids
+ *       byte  1 if it lives in pages
+ *       int   number of classes that its ids may be declared with, for each
+ *             int   String.hashCode of the name, as pages need not learn the server's names
+ * int   number of types that pages may address by key, for each
+ *       text  name of the class
+ *       int   its number in ids
+ *       int   number of parts of the key, for each
+ *             text  its path, such as place.row
+ *             text  its FieldKind
+ *             int   its MaxLength, or 0
+ *             int   number of enum constants, and a text for each
  * </pre>
  *
  * <p>Both then send again the frames that the other has not received, and continue.
@@ -104,33 +122,39 @@ record Hello(int protocol, String token, String ticket, long received, List<Stri
     }
 
     /** What the server says to all pages alike: how long it keeps them, its types and messages. */
-    static byte[] common(PageTypes types, BrowserSchema schema, Duration grace, BlockPool memory) {
-        List<WireMessage> messages = schema.messages();
-        int names = types.ofPages().values().stream().mapToInt(type -> Block.stringBound(type.type().getName())).sum()
-                + messages.stream().mapToInt(type -> Block.stringBound(type.name())).sum();
-        Block block = memory.acquire(Long.BYTES + 3 * Integer.BYTES + names + types.ofPages().size() * Integer.BYTES
-                + messages.size() * (Short.BYTES + Long.BYTES));
-        try {
-            block.seek(0);
-            block.putInt((int) grace.toMillis());
-            block.putLong(schema.hash());
-            block.putInt(types.ofPages().size());
-            types.ofPages().forEach((number, type) -> {
-                block.putString(type.type().getName());
-                block.putInt(number);
-            });
-            block.putInt(messages.size());
-            for (WireMessage message : messages) {
-                block.putShort(message.tag());
-                block.putString(message.name());
-                block.putLong(message.hash());
-            }
-            byte[] bytes = new byte[block.cursor()];
-            block.copyTo(0, bytes, 0, bytes.length);
-            return bytes;
-        } finally {
-            memory.release(block);
-        }
+    static byte[] common(PageTypes types, PageKeys keys, BrowserSchema schema, BrowserSettings settings) {
+        WireWriter out = new WireWriter();
+        out.putInt((int) settings.grace().toMillis());
+        out.putLong(schema.hash());
+        out.putAll(types.ofPages().entrySet(), type -> {
+            out.putText(type.getValue().type().getName());
+            out.putInt(type.getKey());
+        });
+        out.putAll(schema.messages(), message -> {
+            out.putShort(message.tag());
+            out.putText(message.name());
+            out.putLong(message.hash());
+        });
+        out.putInt((int) settings.ping().toMillis());
+        out.putInt(KeyFormat.MAX_BYTES);
+        out.putAll(types.idTypes(), type -> {
+            out.putInt(type.number());
+            out.putByte((byte) (type.inPages() ? 1 : 0));
+            out.putAll(type.declarable(), declared -> out.putInt(declared.getName().hashCode()));
+        });
+        out.putAll(keys.all(), key -> put(key, out));
+        return out.bytes();
+    }
+
+    private static void put(PageKey key, WireWriter out) {
+        out.putText(key.type().type().getName());
+        out.putInt(key.type().number());
+        out.putAll(key.parts(), part -> {
+            out.putText(part.name());
+            out.putText(part.kind().name());
+            out.putInt(PageKey.maxLength(part));
+            out.putAll(part.constants(), out::putText);
+        });
     }
 
     /**

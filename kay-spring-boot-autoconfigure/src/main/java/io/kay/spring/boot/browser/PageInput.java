@@ -1,5 +1,7 @@
 package io.kay.spring.boot.browser;
 
+import java.util.function.LongSupplier;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +19,8 @@ import io.kay.message.MessageType;
 
 /**
  * Checks what one page sends, record by record, and passes it on. Nothing is trusted: the engine writes envelopes of its
- * own. What the page may not do is refused. Bytes that no page writes are a violation. One thread at a time.
+ * own. What the page may not do is refused. Bytes that no page writes are a violation. One thread at a time
+ * reads; the {@link PageBacklog} may deliver on another.
  */
 final class PageInput {
 
@@ -29,6 +32,8 @@ final class PageInput {
 
     private final Guest page;
     private final PageTypes types;
+    private final PageKeys keys;
+    private final PageBacklog backlog;
     private final PageRights rights;
     private final PageIds ids;
     private final PageOutput output;
@@ -45,19 +50,21 @@ final class PageInput {
      * @param asks the questions of the page that wait for answers
      * @param traffic counts what arrives, and what is refused
      * @param rate limits the number of records
-     * @param memory for copies of messages
+     * @param backlog keeps deliveries in order
      */
-    PageInput(Guest page, PageTypes types, PageRights rights, PageOutput output, OpenAsks asks,
-            PageTraffic traffic, RateLimit rate, BlockPool memory) {
+    PageInput(Guest page, BrowserGateway gateway, PageRights rights, PageOutput output, OpenAsks asks,
+            PageTraffic traffic, RateLimit rate, PageBacklog backlog) {
         this.page = page;
-        this.types = types;
+        this.types = gateway.types();
+        this.keys = gateway.keys();
+        this.backlog = backlog;
         this.rights = rights;
         this.ids = new PageIds(types, page);
         this.output = output;
         this.asks = asks;
         this.traffic = traffic;
         this.rate = rate;
-        this.memory = memory;
+        this.memory = gateway.gate().blocks();
     }
 
     /**
@@ -65,10 +72,12 @@ final class PageInput {
      *
      * @param end its length
      * @param now the time in nanoseconds
+     * @return whether the page asks for a heartbeat
      * @throws MalformedMessageException if no page writes such bytes
      * @throws ClosingException if the connection ends for another reason
      */
-    void read(Block frame, int end, long now) {
+    boolean read(Block frame, int end, long now) {
+        boolean pinged = false;
         int next;
         for (int at = 0; at < end; at = next) {
             next = at + WireRecord.length(frame, at, end);
@@ -78,29 +87,36 @@ final class PageInput {
             traffic.received(next - at);
             byte kind = Envelope.kind(frame, at);
             switch (kind) {
-                case WireRecord.MESSAGE -> message(frame, at, next);
-                case WireRecord.QUESTION -> question(frame, at, next, now);
+                case WireRecord.MESSAGE, WireRecord.MESSAGE_BY_KEY -> message(frame, at, next, now);
+                case WireRecord.QUESTION, WireRecord.QUESTION_BY_KEY -> question(frame, at, next, now);
                 case WireRecord.ANSWER -> answer(frame, at, next);
                 case WireRecord.PANIC -> panic(frame, at + WireRecord.HEADER, next, now);
                 case WireRecord.BYE -> throw new ClosingException(CloseCode.BYE);
                 case WireRecord.UNKNOWN_TAGS -> unknownTags(frame, at + WireRecord.HEADER, next);
                 case WireRecord.RECEIVED -> received(Envelope.recipient(frame, at));
+                case WireRecord.PING -> pinged = true;
                 default -> throw new MalformedMessageException("record", "a page sends none of kind " + kind);
             }
         }
+        return pinged;
     }
 
-    private void message(Block frame, int at, int end) {
-        short tag = Envelope.tag(frame, at);
-        long to = Envelope.recipient(frame, at);
-        try {
-            MessageType type = type(tag, Kind.MESSAGE);
-            byte[] payload = accepted(type, to, frame, at + WireRecord.HEADER, end);
-            requireSent(page.send(to, type, payload));
-        } catch (RefusedException e) {
-            traffic.refused(e.refusal());
-            output.refused(tag, to, e.refusal());
+    /**
+     * A message or question of the page.
+     *
+     * @param to the recipient as the page wrote it
+     * @param number that of a question
+     */
+    private record Call(MessageType type, long to, long number) {
+
+        boolean isQuestion() {
+            return type.codec().kind() == Kind.QUESTION;
         }
+    }
+
+    private void message(Block frame, int at, int end, long now) {
+        Call call = new Call(type(Envelope.tag(frame, at), Kind.MESSAGE), Envelope.recipient(frame, at), 0);
+        pass(call, Envelope.kind(frame, at) == WireRecord.MESSAGE_BY_KEY, frame, at + WireRecord.HEADER, end, now);
     }
 
     private void question(Block frame, int at, int end, long now) {
@@ -108,28 +124,59 @@ final class PageInput {
         long number = Envelope.number(frame, at);
         if (!asks.begin(number, now)) {
             traffic.refused(Refusal.FULL);
-            output.noAnswer(number, WireRecord.REJECTED);
+            output.rejected(number, new RefusedException(Refusal.FULL,
+                    "the page has as many open questions as kay.browser.asks allows; wait for answers"));
             return;
         }
+        Call call = new Call(type(Envelope.tag(frame, at), Kind.QUESTION), Envelope.recipient(frame, at), number);
+        pass(call, Envelope.kind(frame, at) == WireRecord.QUESTION_BY_KEY, frame, from, end, now);
+    }
+
+    /** Checks what needs no recipient, and has the call delivered in its turn. */
+    private void pass(Call call, boolean byKey, Block frame, int from, int end, long now) {
         try {
-            long to = Envelope.recipient(frame, at);
-            MessageType type = type(Envelope.tag(frame, at), Kind.QUESTION);
-            byte[] payload = accepted(type, to, frame, from, end);
-            Outcome outcome = page.ask(to, type, number, payload);
-            if (outcome == Outcome.PANICKED) {
-                noAnswer(number, WireRecord.PANICKED);
+            BrowserCodec codec = permitted(call);
+            if (backlog.isFull()) {
+                throw new RefusedException(Refusal.FULL, "too much waits for keys to be looked up; send less");
+            }
+            PageKey.Read key = byKey ? keys.of(call.to()).read(frame, from, end) : null;
+            byte[] payload = accepted(codec, frame, key == null ? from : key.end(), end);
+            if (key == null) {
+                backlog.run(end - from, () -> deliver(call, call::to, payload));
             } else {
-                requireSent(outcome);
+                backlog.runInBackground(end - from, () -> deliver(call, () -> keys.find(key.address(), now), payload));
             }
         } catch (RefusedException e) {
-            traffic.refused(e.refusal());
-            noAnswer(number, e.refusal() == Refusal.NOBODY ? WireRecord.NOBODY : WireRecord.REJECTED);
+            refuse(call, e);
         }
     }
 
-    private void noAnswer(long number, byte outcome) {
-        asks.end(number);
-        output.noAnswer(number, outcome);
+    private void deliver(Call call, LongSupplier recipient, byte[] payload) {
+        try {
+            long to = recipient.getAsLong();
+            if (!rights.maySend(call.type().codec().type(), to)) {
+                throw new RefusedException(Refusal.FORBIDDEN);
+            }
+            Outcome outcome = call.isQuestion() ? page.ask(to, call.type(), call.number(), payload)
+                    : page.send(to, call.type(), payload);
+            requireSent(outcome);
+            if (outcome == Outcome.PANICKED) {
+                asks.end(call.number());
+                output.noAnswer(call.number(), WireRecord.PANICKED);
+            }
+        } catch (RefusedException e) {
+            refuse(call, e);
+        }
+    }
+
+    private void refuse(Call call, RefusedException reason) {
+        traffic.refused(reason.refusal());
+        if (call.isQuestion()) {
+            asks.end(call.number());
+            output.rejected(call.number(), reason);
+        } else {
+            output.refused(call.type().tag(), call.to(), reason);
+        }
     }
 
     private MessageType type(short tag, Kind kind) {
@@ -148,28 +195,35 @@ final class PageInput {
         }
     }
 
-    /** The payload of a message that the page may send, with the name of the user if it belongs there. */
-    private byte[] accepted(MessageType type, long to, Block frame, int from, int end) {
-        BrowserCodec codec = type.codec().browser();
-        if (codec == null || !has(codec.authority()) || !has(types.authority(to, type))) {
+    /** The codec of a call that the annotations allow. */
+    private BrowserCodec permitted(Call call) {
+        BrowserCodec codec = call.type().codec().browser();
+        if (codec == null || !has(codec.authority()) || !has(types.authority(call.to(), call.type()))) {
             throw new RefusedException(Refusal.FORBIDDEN);
         }
+        return codec;
+    }
+
+    /** The checked payload, with the name of the user if it belongs there. */
+    private byte[] accepted(BrowserCodec codec, Block frame, int from, int end) {
         String caller = codec.callerLength() == 0 ? "" : rights.name();
-        if (caller == null || caller.length() > codec.callerLength()) {
-            throw new RefusedException(Refusal.FORBIDDEN);
+        if (caller == null) {
+            throw new RefusedException(Refusal.FORBIDDEN, "it has a @Caller, and nobody is signed in");
+        }
+        if (caller.length() > codec.callerLength()) {
+            throw new RefusedException(Refusal.FORBIDDEN,
+                    "the user's name exceeds the @MaxLength(" + codec.callerLength() + ") of its @Caller");
         }
         Block copy = memory.acquire(end - from + Block.stringBound(caller));
-        byte[] payload;
         try {
-            payload = new byte[codec.accept(frame, from, end, ids, caller, copy, 0)];
+            byte[] payload = new byte[codec.accept(frame, from, end, ids, caller, copy, 0)];
             copy.copyTo(0, payload, 0, payload.length);
+            return payload;
+        } catch (MalformedMessageException e) {
+            throw e.exceedsLimit() ? new RefusedException(Refusal.INVALID, String.valueOf(e.getMessage())) : e;
         } finally {
             memory.release(copy);
         }
-        if (!rights.maySend(type.codec().type(), to)) {
-            throw new RefusedException(Refusal.FORBIDDEN);
-        }
-        return payload;
     }
 
     private boolean has(@Nullable String authority) {
@@ -198,12 +252,24 @@ final class PageInput {
                 told = Envelope.ANSWERED;
             } catch (RefusedException e) {
                 LOG.debug("An answer of page {} names an id that it must not name", page.domain(), e);
+            } catch (MalformedMessageException e) {
+                if (!e.exceedsLimit()) {
+                    throw e;
+                }
+                LOG.debug("An answer of page {} exceeds a limit", page.domain(), e);
             }
         }
-        page.answer(number, told, value);
+        deliverAnswer(number, told, value);
     }
 
-    /** What a stranger says about an error. At most one a second is logged. */
+    private void deliverAnswer(long number, byte outcome, byte[] value) {
+        if (backlog.isFull()) { // an answer cannot be refused
+            throw new ClosingException(CloseCode.RATE);
+        }
+        backlog.run(value.length, () -> page.answer(number, outcome, value));
+    }
+
+    /** What a stranger says about an error. At most one a second is logged, without its text: that may quote values. */
     private void panic(Block frame, int from, int end, long now) {
         int message = BlockCheck.text(frame, from, end, "type");
         int error = BlockCheck.text(frame, message, end, "message");
@@ -212,7 +278,7 @@ final class PageInput {
         if (LOG.isDebugEnabled() && (panicked == 0 || now - panicked > SECOND)) {
             panicked = now;
             frame.seek(from);
-            LOG.debug("An actor in page {} failed: {} on {}: {}", page.domain(), shown(frame), shown(frame),
+            LOG.debug("An actor in page {} failed: {} on {}; its console says why", page.domain(), shown(frame),
                     shown(frame));
         }
     }

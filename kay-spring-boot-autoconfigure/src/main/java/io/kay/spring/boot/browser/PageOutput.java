@@ -103,8 +103,23 @@ final class PageOutput implements Guest.Receiver {
     }
 
     /** Tells the page that its message was refused. */
-    void refused(short tag, long to, Refusal reason) {
-        add(WireRecord.REFUSED, tag, to, 1, frame -> frame.put(reason.number()));
+    void refused(short tag, long to, RefusedException reason) {
+        byte[] why = bytes(reason);
+        add(WireRecord.REFUSED, tag, to, why.length, frame -> frame.put(why));
+    }
+
+    /** Tells the page that its question was refused. */
+    void rejected(long number, RefusedException reason) {
+        byte outcome = reason.refusal() == Refusal.NOBODY ? WireRecord.NOBODY : WireRecord.REJECTED;
+        byte[] why = bytes(reason);
+        add(WireRecord.ANSWER, NO_TAG, number, 1 + why.length, frame -> frame.put(outcome).put(why));
+    }
+
+    private static byte[] bytes(RefusedException reason) {
+        WireWriter out = new WireWriter();
+        out.putByte(reason.refusal().number());
+        out.putText(reason.detail());
+        return out.bytes();
     }
 
     /** Tells the page how many of its frames have arrived. */

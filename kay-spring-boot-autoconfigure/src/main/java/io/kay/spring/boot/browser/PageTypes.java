@@ -1,5 +1,6 @@
 package io.kay.spring.boot.browser;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -95,6 +96,36 @@ final class PageTypes {
     boolean livesOnServers(long id, Class<?> wanted) {
         RegisteredType<?> type = ofServer.get(Id.type(id));
         return type != null && wanted.isAssignableFrom(type.type());
+    }
+
+    /**
+     * What a type number in an id stands for.
+     *
+     * @param declarable each {@code A} for which such an id is an {@code Id<A>}
+     */
+    record IdType(int number, boolean inPages, List<Class<?>> declarable) {}
+
+    /** All that {@link #livesInPages} and {@link #livesOnServers} accept, so that pages can check ids themselves. */
+    List<IdType> idTypes() {
+        List<IdType> all = new ArrayList<>();
+        ofPages.forEach((number, type) -> all.add(new IdType(number, true, withSupertypes(type.type()).toList())));
+        ofServer.forEach((number, type) -> all.add(new IdType(number, false, withSupertypes(type.type()).toList())));
+        return all;
+    }
+
+    private static Stream<Class<?>> withSupertypes(Class<?> type) {
+        Stream<Class<?>> direct =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        return Stream.concat(Stream.of(type), direct.flatMap(PageTypes::withSupertypes)).distinct();
+    }
+
+    /** The actor types to which pages may send something. */
+    List<RegisteredType<?>> reachable() {
+        return ofServer.values().stream().filter(type -> isReachable(type.definition())).toList();
+    }
+
+    private static boolean isReachable(ActorTypeDefinition<?> type) {
+        return type.handled().stream().anyMatch(codec -> permission(type, codec).isPresent());
     }
 
     /**

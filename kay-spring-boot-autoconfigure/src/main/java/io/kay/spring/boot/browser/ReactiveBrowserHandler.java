@@ -101,8 +101,10 @@ final class ReactiveBrowserHandler implements WebHandler {
             exchange.getResponse().setStatusCode(refused);
             return exchange.getResponse().setComplete();
         }
-        return sockets.handleRequest(exchange,
-                new Socket(new BrowserUser(principal.orElse(null), request.getRemoteAddress(), null)));
+        return ReactiveSessions.of(exchange)
+                .map(session -> new BrowserUser(principal.orElse(null), request.getRemoteAddress(),
+                        session.orElse(null)))
+                .flatMap(user -> sockets.handleRequest(exchange, new Socket(user)));
     }
 
     private final class Socket implements WebSocketHandler {

@@ -46,8 +46,9 @@ public final class ReactiveBrowserMapping extends SimpleUrlHandlerMapping {
         HttpMethod method = exchange.getRequest().getMethod();
         ServerHttpResponse response = exchange.getResponse();
         return exchange.getPrincipal()
-                .map(user -> TicketAnswer.of(gateway, method, user))
-                .defaultIfEmpty(TicketAnswer.of(gateway, method, null))
+                .flatMap(user -> ReactiveSessions.of(exchange)
+                        .map(session -> TicketAnswer.of(gateway, method, user, session.orElse(null))))
+                .defaultIfEmpty(TicketAnswer.of(gateway, method, null, null))
                 .flatMap(answer -> {
                     response.setStatusCode(answer.status());
                     response.getHeaders().putAll(answer.headers());

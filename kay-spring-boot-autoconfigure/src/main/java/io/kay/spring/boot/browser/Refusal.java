@@ -10,7 +10,9 @@ enum Refusal {
     /** An id in the message names what the page must not name. */
     FOREIGN_ID(2),
     /** The inbox of the recipient is full. */
-    FULL(3);
+    FULL(3),
+    /** A value or the key exceeds a limit. */
+    INVALID(4);
 
     private final byte number;
 

@@ -21,14 +21,15 @@ record TicketAnswer(HttpStatus status, String ticket) {
     /** Below the path of the socket. */
     static final String PATH = "/ticket";
 
-    static TicketAnswer of(BrowserGateway gateway, HttpMethod method, @Nullable Principal user) {
+    static TicketAnswer of(BrowserGateway gateway, HttpMethod method, @Nullable Principal user,
+            @Nullable PageSession session) {
         if (!HttpMethod.POST.equals(method)) {
             return new TicketAnswer(HttpStatus.METHOD_NOT_ALLOWED, "");
         }
         if (user == null) {
             return new TicketAnswer(HttpStatus.UNAUTHORIZED, "");
         }
-        String ticket = gateway.ticket(user);
+        String ticket = gateway.ticket(user, session);
         return ticket == null ? new TicketAnswer(HttpStatus.TOO_MANY_REQUESTS, "")
                 : new TicketAnswer(HttpStatus.OK, ticket);
     }

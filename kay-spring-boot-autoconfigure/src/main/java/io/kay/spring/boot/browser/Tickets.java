@@ -14,7 +14,8 @@ final class Tickets {
 
     private final Secrets<Ticket> secrets = new Secrets<>();
 
-    private record Ticket(Principal user, long issued) {
+    /** @param session in which it was issued, null if there was none */
+    record Ticket(Principal user, @Nullable PageSession session, long issued) {
 
         boolean isOver(long now) {
             return now - issued > GOOD_NANOS;
@@ -26,15 +27,15 @@ final class Tickets {
      *
      * @param now the time in nanoseconds
      */
-    String issue(Principal user, long now) {
+    String issue(Principal user, @Nullable PageSession session, long now) {
         secrets.revokeIf(ticket -> ticket.isOver(now));
-        return secrets.issue(new Ticket(user, now));
+        return secrets.issue(new Ticket(user, session, now));
     }
 
-    /** The user of a ticket, null if it is not good. */
+    /** Uses up a ticket; null if it is not good. */
     @Nullable
-    Principal use(String text, long now) {
+    Ticket use(String text, long now) {
         Ticket ticket = secrets.revoke(Secrets.hash(text));
-        return ticket == null || ticket.isOver(now) ? null : ticket.user();
+        return ticket == null || ticket.isOver(now) ? null : ticket;
     }
 }

@@ -25,7 +25,7 @@ final class WireRecord {
     static final byte ANSWER = 3;
     /** The first record in both directions, see {@link Hello}. */
     static final byte HELLO = 16;
-    /** To a page: its messages of this class were refused. The reason follows as a byte, see {@link Refusal}. */
+    /** To a page: its messages of this class were refused. A {@link Refusal} follows as a byte, then a text. */
     static final byte REFUSED = 17;
     /** From a page: an actor failed. The type, the message and the error follow as texts. */
     static final byte PANIC = 18;
@@ -36,6 +36,12 @@ final class WireRecord {
 
     /** In both directions: the recipient is the number of frames that have arrived. They are not sent again. */
     static final byte RECEIVED = 21;
+    /** From a page: it wants a {@link #RECEIVED} as a heartbeat. Scripts cannot see the pings of a WebSocket. */
+    static final byte PING = 22;
+    /** From a page: of the recipient only the type counts, and a {@link PageKey} precedes the message. */
+    static final byte MESSAGE_BY_KEY = 23;
+    /** From a page: likewise, with the key between the number and the question. */
+    static final byte QUESTION_BY_KEY = 24;
 
     /** The largest frame that a page may send. Pages know this limit, so it cannot be set. */
     static final int FRAME_BYTES = 64 << 10;
@@ -50,7 +56,7 @@ final class WireRecord {
     static final byte NOBODY = 1;
     /** Outcome of a question: a panic prevents the answer. */
     static final byte PANICKED = 2;
-    /** Outcome of a question: the other side refused it. */
+    /** Outcome of a question: the other side refused it. The reason may follow, as in {@link #REFUSED}. */
     static final byte REJECTED = 3;
     /** Outcome of a question: the handler refused to answer, and its reason follows as text. */
     static final byte REFUSED_BY_HANDLER = 8;

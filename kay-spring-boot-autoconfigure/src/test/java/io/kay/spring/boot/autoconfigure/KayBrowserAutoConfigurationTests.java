@@ -3,10 +3,13 @@ package io.kay.spring.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.web.socket.server.support.WebSocketHandlerMapping;
 
 import io.kay.city.City;
@@ -57,6 +60,16 @@ class KayBrowserAutoConfigurationTests {
 
         enabled.withBean(BrowserAccess.class, () -> own)
                 .run(context -> assertThat(context.getBean(BrowserAccess.class)).isSameAs(own));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void theStartWarnsIfNothingSignsUsersInUnlessThatIsDecided(CapturedOutput output) {
+        for (boolean decided : new boolean[] {true, false}) {
+            enabled.withPropertyValues("kay.browser.require-authentication=" + decided)
+                    .run(_ -> assertThat(output).doesNotContain("status 401"));
+        }
+        enabled.run(_ -> assertThat(output).contains("WARN", "status 401", "kay.browser.require-authentication=false"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.kay.spring.boot.browser;
 
 import java.net.URI;
 import java.security.Principal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -20,6 +21,7 @@ import org.springframework.http.server.reactive.HttpHandler;
 import org.springframework.http.server.reactive.ReactorHttpHandlerAdapter;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
@@ -33,6 +35,8 @@ final class BoardApplication implements AutoCloseable {
     static final String USER = "X-User";
     static final String SIGN_IN = "/in";
     static final String SIGN_OUT = "/out";
+    static final String NEW_ID = "/new-id";
+    static final String EXPIRE = "/expire";
 
     final ConfigurableApplicationContext context;
     final Id<Board> board;
@@ -43,7 +47,11 @@ final class BoardApplication implements AutoCloseable {
     }
 
     BoardApplication(Server server, String... properties) {
-        context = new SpringApplicationBuilder(Application.class)
+        this(server, List.of(), properties);
+    }
+
+    BoardApplication(Server server, List<Class<?>> beans, String... properties) {
+        context = new SpringApplicationBuilder(Application.class).sources(beans.toArray(Class<?>[]::new))
                 .properties("server.port=0", "kay.workers=2", "kay.browser.enabled=true",
                         "kay.browser.require-authentication=false", "kay.browser.grace=100ms",
                         "kay.browser.new-pages-per-minute=1000000",
@@ -103,6 +111,8 @@ final class BoardApplication implements AutoCloseable {
                 switch (asked.getRequestURI()) {
                     case SIGN_IN -> asked.getSession();
                     case SIGN_OUT -> asked.getSession().invalidate();
+                    case NEW_ID -> asked.changeSessionId();
+                    case EXPIRE -> asked.getSession().setMaxInactiveInterval(1);
                     default -> chain.doFilter(new SignedIn(asked), response);
                 }
             };
@@ -113,8 +123,15 @@ final class BoardApplication implements AutoCloseable {
         WebFilter reactiveUser() {
             return (exchange, chain) -> {
                 String user = exchange.getRequest().getHeaders().getFirst(USER);
-                return chain.filter(user == null ? exchange
-                        : exchange.mutate().principal(Mono.just(principal(user))).build());
+                Mono<WebSession> session = exchange.getSession();
+                return switch (exchange.getRequest().getPath().value()) {
+                    case SIGN_IN -> session.doOnNext(WebSession::start).then();
+                    case SIGN_OUT -> session.flatMap(WebSession::invalidate);
+                    case NEW_ID -> session.flatMap(WebSession::changeSessionId);
+                    case EXPIRE -> session.doOnNext(idle -> idle.setMaxIdleTime(Duration.ofSeconds(1))).then();
+                    default -> chain.filter(user == null ? exchange
+                            : exchange.mutate().principal(Mono.just(principal(user))).build());
+                };
             };
         }
     }

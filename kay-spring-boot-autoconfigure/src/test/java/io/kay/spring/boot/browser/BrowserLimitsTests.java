@@ -1,6 +1,7 @@
 package io.kay.spring.boot.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
@@ -11,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.Id;
 
@@ -205,6 +209,33 @@ class BrowserLimitsTests {
                 awaitClosed(page, 4012);
                 assertThat(other.closed).isNotDone();
             }
+        }
+    }
+
+    @Test
+    void aPingIsAnswered() {
+        try (BoardApplication application = new BoardApplication(); TestPage page = application.page()) {
+            page.raw(Wire.record(0, 22, 0, new byte[0]));
+
+            await().until(page.heartbeat::isDone);
+            assertThat(page.heartbeat.join()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void theLogShowsNoValueOfAUser(CapturedOutput output) {
+        try (BoardApplication application = new BoardApplication("logging.level.io.kay.spring.boot.browser=debug");
+                TestPage page = application.page("MRKR")) {
+            URI withQuery = URI.create(application.address() + "?user=MRKR");
+            assertThatThrownBy(() -> new TestPage(withQuery, Map.of("Origin", "https://other.example.com")))
+                    .hasMessageContaining("WebSocketHandshakeException");
+            page.raw(Wire.record(0, 18, 0, Wire.empty().text("Watcher").text("Posted").text("no MRKR").bytes()));
+            page.send(application.board.bits(), Board.Post.class, Wire.empty().text("MRKR").text("MRKR"));
+            awaitClosed(page, 4003);
+
+            assertThat(output).contains("was refused at", "failed: Watcher on Posted", "sent malformed bytes")
+                    .doesNotContain("MRKR");
         }
     }
 

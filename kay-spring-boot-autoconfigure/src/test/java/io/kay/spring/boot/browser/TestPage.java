@@ -23,6 +23,8 @@ final class TestPage implements WebSocket.Listener, AutoCloseable {
 
     final List<String> received = new CopyOnWriteArrayList<>();
     final CompletableFuture<Integer> closed = new CompletableFuture<>();
+    /** The number of frames that the server confirmed first. */
+    final CompletableFuture<Long> heartbeat = new CompletableFuture<>();
     final Map<String, Integer> types = new HashMap<>();
     final Map<String, Integer> tags = new HashMap<>();
     private final Map<Integer, String> names = new HashMap<>();
@@ -199,7 +201,7 @@ final class TestPage implements WebSocket.Listener, AutoCloseable {
                 default -> "no answer";
             });
             case 16 -> welcome(content);
-            case 21 -> {}
+            case 21 -> heartbeat.complete(recipient);
             case 17 -> received.add(name + " refused: " + Refusal.values()[content.raw()]);
             default -> received.add("kind " + kind);
         }

@@ -15,16 +15,16 @@ class TicketsTests {
 
     @Test
     void aTicketIsGoodOnce() {
-        String ticket = tickets.issue(ADA, 0);
+        String ticket = tickets.issue(ADA, null, 0);
 
-        assertThat(tickets.use(ticket, 1)).isSameAs(ADA);
+        assertThat(tickets.use(ticket, 1).user()).isSameAs(ADA);
         assertThat(tickets.use(ticket, 1)).isNull();
         assertThat(tickets.use("", 1)).isNull();
     }
 
     @Test
     void aTicketIsGoodForHalfAMinute() {
-        String ticket = tickets.issue(ADA, 0);
+        String ticket = tickets.issue(ADA, null, 0);
 
         assertThat(tickets.use(ticket, TimeUnit.SECONDS.toNanos(31))).isNull();
     }

@@ -102,7 +102,8 @@ test('a question is given up after its time', async () => {
     const answer = kay.ask(TILE, Tile.HowBusy(), 200);
     mock.timers.tick(200);
 
-    await assert.rejects(answer, { reason: 'timeout', message: 'city.Tile$HowBusy was not answered within 200 ms' });
+    await assert.rejects(answer, { reason: 'timeout',
+        message: 'city.Tile$HowBusy was not answered by ws://localhost/app/kay/browser within 200 ms' });
 });
 
 test('a question may wait for ever', async () => {
@@ -266,4 +267,16 @@ test('a page that is older than the server is loaded anew with new scripts, once
         delete globalThis.sessionStorage;
         delete globalThis.location;
     }
+});
+
+test('a value that would not arrive as it is written is refused at the call', () => {
+    const write = (kind, value) => () => schema.write(new schema.Writer(), 'value', kind, value);
+
+    assert.throws(write(list(int), new Array(1)), /value\[0]: undefined is not a whole number/);
+    assert.throws(write(schema.float, 1e39), /range of a float/);
+    [Infinity, NaN, 3.4e38].forEach(value => assert.doesNotThrow(write(schema.float, value)));
+});
+
+test('a server that has offered no keys gets none', () => {
+    assert.throws(() => kay.send(schema.keyOf('city.Tile')(1), Tile.Name({ name: '' })), { reason: 'unknown' });
 });

@@ -1,6 +1,6 @@
 // A server for one page, in place of the WebSocket of a browser. It speaks as the Java gateway does.
 
-import { Kind, PageHello, ServerHello, records } from '../../main/resources/io/kay/browser/frames.js';
+import { Kind, PageHello, ServerHello, ServerRules, records } from '../../main/resources/io/kay/browser/frames.js';
 import { Writer, byte, id, int, short } from '../../main/resources/io/kay/browser/values.js';
 
 export const sockets = [];
@@ -39,7 +39,7 @@ globalThis.WebSocket = class {
         for (const { reader, ...header } of records(bytes.buffer)) {
             if (header.kind === Kind.HELLO) {
                 this.hello = PageHello.read(reader);
-                this.push(Kind.HELLO, 0, 0n, ServerHello, hello);
+                this.push(Kind.HELLO, 0, 0n, ServerHello, hello, ...hello.rules ? [ServerRules, hello.rules] : []);
             } else {
                 // The reader moves on with the frame.
                 const own = Object.assign(Object.create(Object.getPrototypeOf(reader)), reader);

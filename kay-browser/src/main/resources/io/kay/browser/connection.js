@@ -1,9 +1,9 @@
 // The connection of a page to a server. It makes the page a machine of its own, whose actors send, ask and are reached.
 
-import { Actors } from './actors.js';
-import { Kind, Outcome, records } from './frames.js';
-import { KayError, LONGEST_PAUSE, links } from './link.js';
-import { byte, list, long, messages, short, text, traits } from './schema.js';
+import { Actors, idText } from './actors.js';
+import { FROM_SCRIPT, Kind, Outcome, records } from './frames.js';
+import { KayError, LONGEST_PAUSE, inTime, links } from './link.js';
+import { KeyAddress, byte, keyKind, list, long, messages, short, text, traits } from './schema.js';
 
 /** More than this may not wait for the server. */
 const MOST_WAITING = 4 << 20;
@@ -18,6 +18,8 @@ export class Kay {
     /** The messages that page and server understand alike: tags by class name, types by tag. */
     #tags = new Map();
     #types = new Map();
+    /** The actor types that the server finds by key, by class name. */
+    #keys;
     /** Questions that wait for an answer, by number. */
     #asked = new Map();
     #number = 0n;
@@ -33,7 +35,7 @@ export class Kay {
     static async connect(options = {}) {
         const url = new URL(options.url ?? 'kay/browser', globalThis.document?.baseURI);
         url.protocol = url.protocol.replace('http', 'ws');
-        const link = links.create(url, [...traits], options.ticket);
+        const link = links.create(url, [...traits], options.ticket, options.timeout);
         return new Kay(link, await link.open(), options);
     }
 
@@ -41,6 +43,8 @@ export class Kay {
         this.#link = link;
         this.#options = options;
         this.#actors = new Actors(hello);
+        this.#keys = new Map(hello.keys?.map(({ name, number, parts }) =>
+            [name, { recipient: BigInt(number) << 40n, kind: keyKind(parts, hello.keyBytes) }]));
         this.#compare(hello);
         link.onframe = frame => this.#receive(frame);
         link.onend = error => this.#ended(error);
@@ -67,7 +71,7 @@ export class Kay {
             this.#link.frames.add('tags', Kind.UNKNOWN_TAGS, 0, 0n, list(short), unknown);
         }
         if (changed.length > 0) {
-            refreshScripts().then(() => (this.#options.outdated ?? reloadOnce)(changed, hello.start));
+            refreshScripts(this.#link.timeout).then(() => (this.#options.outdated ?? reloadOnce)(changed, hello.start));
         }
     }
 
@@ -88,7 +92,7 @@ export class Kay {
         if (type.answer) {
             throw new TypeError(`${type.name} is a question; use ask`);
         }
-        this.#link.frames.add(type.name, Kind.MESSAGE, this.#tag(type), to, type.content, value);
+        this.#add(to, type, value);
     }
 
     /** Asks a question. Completes with the answer. */
@@ -99,13 +103,60 @@ export class Kay {
                 throw new TypeError(`${type.name} is a message, which nobody answers; use send`);
             }
             const number = ++this.#number;
-            this.#link.frames.add(type.name, Kind.QUESTION, this.#tag(type), to, long, number, type.content, value);
+            this.#add(to, type, value, long, number);
             const timer = setTimeout(() => {
                 this.#asked.delete(number);
-                reject(new KayError('timeout', `${type.name} was not answered within ${millis} ms`));
+                reject(new KayError('timeout', `${type.name} was not answered by ${this.#link.url} within ${millis} ms`));
             }, Math.min(millis, LONGEST_PAUSE));
             this.#asked.set(number, { type, resolve, reject, timer });
         });
+    }
+
+    /**
+     * Adds the record of a message or question.
+     *
+     * @param {bigint | KeyAddress} to
+     * @param {...unknown} head kinds and values that follow the header
+     */
+    #add(to, type, value, ...head) {
+        const { frames } = this.#link;
+        const tag = this.#tag(type);
+        const content = this.#actors.isHere(to) ? type.content : this.#forServer(type, type.content);
+        if (!(to instanceof KeyAddress)) {
+            frames.add(type.name, type.answer ? Kind.QUESTION : Kind.MESSAGE, tag, to, ...head, content, value);
+            return;
+        }
+        const key = this.#keys.get(to.type);
+        if (!key) {
+            throw new KayError('unknown', `${this.#link.url} does not find ${to.type} by key; reload the page`);
+        }
+        frames.add(type.name, type.answer ? Kind.QUESTION_BY_KEY : Kind.MESSAGE_BY_KEY, tag, key.recipient, ...head,
+            key.kind, to.key, content, value);
+    }
+
+    /**
+     * The same kind of value, which also refuses the ids that the server would refuse.
+     *
+     * @param {{ name: string, serverIds: boolean }} type the message class
+     * @param {import('./values.js').ValueKind} kind that of its content or answer
+     */
+    #forServer({ name, serverIds }, kind) {
+        const checkId = (id, declared, inPages) => {
+            if (!this.#actors.mayName(id, declared, inPages) && !(serverIds && this.#actors.mayName(id, declared, false))) {
+                const where = !inPages ? 'a server' : serverIds ? 'this connection or a server' : 'this connection';
+                throw new KayError('refused', `${name}: ${idText(id)} is not the id of one ${declared} of ${where}`);
+            }
+        };
+        return {
+            write(writer, value) {
+                writer.checkId = checkId;
+                try {
+                    kind.write(writer, value);
+                } finally {
+                    writer.checkId = undefined;
+                }
+            },
+        };
     }
 
     /** Sends what waits, and ends the connection. */
@@ -133,7 +184,8 @@ export class Kay {
                 { cause: this.#error });
         }
         if (this.#link.waiting > MOST_WAITING) {
-            throw new KayError('full', 'The server reads more slowly than this page sends, or cannot be reached; send less');
+            throw new KayError('full',
+                `${this.#link.url} reads more slowly than this page sends, or cannot be reached; send less`);
         }
     }
 
@@ -146,11 +198,11 @@ export class Kay {
     }
 
     #receive(frame) {
-        for (const { tag, kind, recipient, reader } of records(frame)) {
+        for (const { tag, kind, recipient, reader, end } of records(frame)) {
             if (kind === Kind.ANSWER) {
-                this.#answered(recipient, reader);
+                this.#answered(recipient, reader, end);
             } else if (kind === Kind.REFUSED) {
-                this.#refused(tag, byte.read(reader));
+                this.#refused(tag, refusal(reader, end));
             } else if (kind === Kind.QUESTION) {
                 this.#answer(this.#types.get(tag), recipient, reader);
             } else if (kind === Kind.MESSAGE) {
@@ -159,7 +211,7 @@ export class Kay {
         }
     }
 
-    #answered(number, reader) {
+    #answered(number, reader, end) {
         const asked = this.#asked.get(number);
         if (!asked) {
             return; // too late
@@ -169,15 +221,16 @@ export class Kay {
         clearTimeout(timer);
         switch (byte.read(reader)) {
             case Outcome.ANSWERED: return resolve(type.answer.read(reader));
-            case Outcome.NOBODY: return reject(new KayError('nobody', `${type.name}: no instance has this id`));
+            case Outcome.NOBODY: return reject(new KayError('nobody', `${type.name}: no instance has this id or key`));
             case Outcome.PANICKED: return reject(new KayError('panicked', `${type.name}: the instance failed`));
             case Outcome.REFUSED_BY_HANDLER: return reject(new KayError('refused', text.read(reader)));
-            default: return reject(new KayError('refused', `${type.name} was refused by the server`));
+            default: return reject(new KayError('refused', `${type.name} was refused by the server`
+                + (reader.at < end ? `: ${refusal(reader, end)}` : '')));
         }
     }
 
     #refused(tag, reason) {
-        const error = new KayError('refused', `The server refused ${this.#types.get(tag)?.name}: ${REFUSALS[reason]}`);
+        const error = new KayError('refused', `The server refused ${this.#types.get(tag)?.name}: ${reason}`);
         (this.#options.refused ?? console.warn)(error);
     }
 
@@ -206,7 +259,7 @@ export class Kay {
         const question = type.content.read(reader);
         try {
             const value = await actor.handlers[actor.methods.get(type.name)](question);
-            answer(Outcome.ANSWERED, type.answer, value);
+            answer(Outcome.ANSWERED, number < FROM_SCRIPT ? this.#forServer(type, type.answer) : type.answer, value);
         } catch (error) {
             answer(Outcome.PANICKED);
             this.#panic(actor, type, error);
@@ -217,6 +270,17 @@ export class Kay {
         console.error(`An actor with trait ${name} failed at ${type.name}`, error);
         this.#link.panicked(name, type.name, error);
     }
+}
+
+/**
+ * Reads why the server refused something.
+ *
+ * @param {import('./values.js').Reader} reader
+ * @param {number} end of the record
+ */
+function refusal(reader, end) {
+    const general = REFUSALS[byte.read(reader)];
+    return (reader.at < end && text.read(reader)) || general;
 }
 
 /** Loads the page anew if it is older than the server, but only once for each start of the server. */
@@ -232,8 +296,9 @@ function reloadOnce(names, start) {
 }
 
 /** A reloaded page may take its scripts from the browser's cache without asking the server for newer ones. So this asks. */
-function refreshScripts() {
+function refreshScripts(millis) {
     const scripts = performance.getEntriesByType('resource')
         .filter(({ initiatorType, name }) => initiatorType === 'script' && new URL(name).origin === location.origin);
-    return Promise.allSettled(scripts.map(async ({ name }) => (await fetch(name, { cache: 'no-cache' })).blob()));
+    const load = async name => (await fetch(name, { cache: 'no-cache' })).blob();
+    return Promise.all(scripts.map(({ name }) => inTime(load(name), millis, `${name} was not loaded`).catch(console.warn)));
 }

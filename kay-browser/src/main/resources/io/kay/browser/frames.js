@@ -7,13 +7,13 @@
 //  8 long  recipient; for an answer the number of the question, for RECEIVED a number of frames
 // 16       what the kind says
 
-import { Reader, Writer, byte, id, int, list, long, record, short, text, write } from './values.js';
+import { Reader, Writer, boolean, byte, id, int, list, long, record, short, text, write } from './values.js';
 
 export const PROTOCOL = 1;
 
 export const Kind = {
     MESSAGE: 0, QUESTION: 2, ANSWER: 3, HELLO: 16, REFUSED: 17, PANIC: 18, BYE: 19, UNKNOWN_TAGS: 20,
-    RECEIVED: 21,
+    RECEIVED: 21, PING: 22, MESSAGE_BY_KEY: 23, QUESTION_BY_KEY: 24,
 };
 
 export const Outcome = { ANSWERED: 0, NOBODY: 1, PANICKED: 2, REFUSED: 3, REFUSED_BY_HANDLER: 8 };
@@ -29,6 +29,18 @@ export const ServerHello = record({
     types: list(record({ name: text, number: int })),
     messages: list(record({ tag: short, name: text, hash: long })),
 });
+
+/** The optional rest of the server's hello. The Java class Hello describes it. */
+export const ServerRules = record({
+    ping: int, keyBytes: int,
+    idTypes: list(record({ number: int, inPages: boolean, declarable: list(int) })),
+    keys: list(record({
+        name: text, number: int, parts: list(record({ path: text, kind: text, maxLength: int, constants: list(text) })),
+    })),
+});
+
+/** Marks the number of a question that JavaScript asks an actor of this page. Those of the server are lower. */
+export const FROM_SCRIPT = 1n << 61n;
 
 export const Panic = record({ type: text, message: text, error: text });
 
@@ -98,6 +110,6 @@ export function* records(buffer) {
         const tag = short.read(reader);
         const kind = byte.read(reader);
         reader.next(1);
-        yield { tag, kind, recipient: id.read(reader), reader };
+        yield { tag, kind, recipient: id.read(reader), reader, end };
     }
 }

@@ -1,13 +1,15 @@
 // Actors written in Java that run in the page, as WebAssembly. They share the connection with those in JavaScript. Both
 // reach each other by their ids, without the server.
 
-import { LONGEST_PAUSE, links } from './link.js';
+import { LONGEST_PAUSE, inTime, links } from './link.js';
 import { messages, traits } from './schema.js';
 import { SharedLink } from './shared-link.js';
 import { Reader, Writer, int, list, long, record, short, text } from './values.js';
 import { start } from './webassembly.js';
 
 const ALL_SLOTS = (1n << 28n) - 1n;
+/** In milliseconds. A module is larger than all else that a page waits for. */
+const LOAD_TIMEOUT = 60_000;
 
 /** What a module says first. The class WebAssemblyPage writes it, and reads the address. */
 const Program = record({
@@ -30,7 +32,10 @@ const REASON = 3;
  */
 export async function loadActors(url, argument = () => '', begin = start) {
     const actors = new JavaActors(argument);
-    await actors.load(url, begin);
+    const loaded = actors.load(url, begin).catch(cause => {
+        throw new Error(`The actors in ${url} could not be loaded: ${cause}`, { cause });
+    });
+    await inTime(loaded, LOAD_TIMEOUT, `The actors in ${url} were not loaded`);
     const { create } = links;
     links.create = (...parts) => new SharedLink(create(...parts), actors);
 }
@@ -110,7 +115,8 @@ export class JavaActors {
             .map(({ number }) => BigInt(number)));
         const hashes = new Map(this.#program.messages.map(({ name, hash }) => [name, hash]));
         const tags = known.filter(({ name, hash }) => hashes.get(name) === hash);
-        const argument = await this.#argument();
+        const argument = await inTime(this.#argument(), link.timeout,
+            `The argument of the actors for ${link.url} did not come`);
         const writer = new Writer();
         Address.write(writer, { domain, incarnation, argument, types, tags });
         this.#call('connected', writer.slice(0, writer.at));

@@ -7,6 +7,12 @@ declare const asked: unique symbol;
 /** The address of an actor or instance that understands the messages of A. Only servers and `Kay.actor` make them. */
 export type Id<A> = bigint & { readonly [addressed]: A };
 
+/** Addresses whichever instance of A has a key. `Cart.key('ann')` makes one. */
+export interface KeyAddress<A> {
+    readonly [addressed]: A;
+    readonly key: unknown;
+}
+
 /** The id of nobody. Messages to it are lost. */
 export declare const none: Id<never>;
 
@@ -55,6 +61,8 @@ export interface Options {
     readonly url?: string | URL;
     /** Gets a ticket for each connection, if the application has no cookies: what a POST to `kay/browser/ticket` returns. */
     readonly ticket?: () => string | Promise<string>;
+    /** For how many milliseconds to wait for a ticket, and then for the server to answer; by default 10,000. */
+    readonly timeout?: number;
     /** Told of messages that the server refused; by default they are shown on the console. */
     readonly refused?: (error: KayError) => void;
     /** Told of messages that have changed on the server; by default the page is loaded anew, once for each start of it. */
@@ -83,8 +91,14 @@ export declare class Kay {
     /** Sends a message. It arrives at most once, after those that this page sent to the same actor before. */
     send<A>(to: Id<A>, message: Message<A>): void;
 
+    /** Sends a message to an id or a key. The order holds across both. */
+    send<A>(to: Id<A> | KeyAddress<A>, message: Message<A>): void;
+
     /** Asks a question, and fails if there is no answer in time: 10 seconds if nothing else is said. */
     ask<A, R>(to: Id<A>, question: Question<A, R>, millis?: number): Promise<R>;
+
+    /** Asks an id or a key. If no instance has the key, the reason is `nobody`. */
+    ask<A, R>(to: Id<A> | KeyAddress<A>, question: Question<A, R>, millis?: number): Promise<R>;
 
     /** Sends what waits, and ends the connection. */
     close(): void;

@@ -1,12 +1,11 @@
 // A link that actors written in Java share with a connection, which sees nothing but a link. Records for actors of this page
 // never reach the server.
 
-import { Frames, Kind, records } from './frames.js';
+import { FROM_SCRIPT, Frames, Kind, records } from './frames.js';
+import { KayError } from './link.js';
 
 /** Java numbers its questions from here. */
 const FROM_JAVA = 1n << 62n;
-/** Marks the number of a question that JavaScript asks an actor of this page. */
-const FROM_SCRIPT = 1n << 61n;
 const RECIPIENT = 8;
 const NUMBER = 16;
 
@@ -43,8 +42,17 @@ export class SharedLink {
     async open() {
         const hello = await this.#link.open();
         // Later, so that the page can start the actors in JavaScript that those in Java look for.
-        setTimeout(() => this.#begin(hello));
+        setTimeout(() => this.#begin(hello).catch(cause => this.end(new KayError('disconnected',
+            `The actors in Java could not start with ${this.url}: ${cause}`, { cause }))));
         return hello;
+    }
+
+    get url() {
+        return this.#link.url;
+    }
+
+    get timeout() {
+        return this.#link.timeout;
     }
 
     get waiting() {

@@ -3,9 +3,13 @@
 // A kind of value has two methods: write(writer, value) and read(reader). Kinds are named after the types of Java.
 
 const WIDE = 1;
+/** BlockCheck.MAX_DEPTH of the server. */
+const MAX_DEPTH = 256;
+
+/** @typedef {{ read(reader: Reader): any, write(writer: Writer, value: any): void }} ValueKind */
 
 /** A value does not fit its kind. The message begins with the path to it. */
-class InvalidValueError extends TypeError {
+export class InvalidValueError extends TypeError {
     constructor(value, expected) {
         super(`: ${shown(value)} is not ${expected}`);
         this.name = 'InvalidValueError';
@@ -31,6 +35,10 @@ export class Writer {
     view = new DataView(this.#bytes.buffer);
     /** The offset of the next value. */
     at = 0;
+    /** How many records that can contain themselves lie directly around the next value. */
+    depth = 0;
+    /** @type {((id: bigint, type: string, inPages: boolean) => void) | undefined} throws for ids that a server refuses */
+    checkId;
 
     /** Makes room for a value and returns its offset. Take the view afterwards: it may be another one. */
     next(size) {
@@ -106,12 +114,47 @@ const isNumber = value => typeof value === 'number';
 export const byte = integer('byte', 1, 'Int8', Int8Array, -128, 127);
 export const short = integer('short', 2, 'Int16', Int16Array, -32768, 32767);
 export const int = integer('int', 4, 'Int32', Int32Array, -2147483648, 2147483647);
-export const float = number('a number', 4, 'Float32', Float32Array, isNumber);
+export const float = number('a number in the range of a float', 4, 'Float32', Float32Array,
+    value => isNumber(value) && Number.isFinite(Math.fround(value)) === Number.isFinite(value));
 export const double = number('a number', 8, 'Float64', Float64Array, isNumber);
 export const long = number('a bigint of 64 bits', 8, 'BigInt64', BigInt64Array,
     value => typeof value === 'bigint' && BigInt.asIntN(64, value) === value);
 export const id = number('an id', 8, 'BigUint64', BigUint64Array,
     value => typeof value === 'bigint' && BigInt.asUintN(64, value) === value);
+
+/**
+ * A whole number with narrower bounds than those of its kind, such as the nanoseconds of an Instant.
+ *
+ * @param {ValueKind} kind
+ * @param {bigint} least
+ * @param {bigint} greatest
+ * @returns {ValueKind}
+ */
+export function ranged(kind, least, greatest) {
+    return {
+        read: kind.read,
+        write(writer, value) {
+            kind.write(writer, value);
+            if (value < least || value > greatest) {
+                throw new InvalidValueError(value, `from ${least} to ${greatest}`);
+            }
+        },
+    };
+}
+
+/** @type {(inPages: boolean) => (type: string) => ValueKind} */
+const typedId = inPages => type => ({
+    read: id.read,
+    write(writer, value) {
+        id.write(writer, value);
+        writer.checkId?.(value, type, inPages);
+    },
+});
+
+/** The id of an instance of a server, given the class name of its actor type or trait. */
+export const serverId = typedId(false);
+/** The id of an actor whose type or trait lives in pages. */
+export const pageId = typedId(true);
 
 export const boolean = {
     read: reader => reader.view.getUint8(reader.next(1)) !== 0,
@@ -165,7 +208,7 @@ export const text = {
     },
 };
 
-const DECIMAL = /^([+-]?\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/i;
+const DECIMAL = /^([+-]?(?=\.?\d)\d*)(?:\.(\d*))?(?:e([+-]?\d+))?$/i;
 const MAX_DECIMAL_BYTES = 256;
 
 /** A number of any precision as a text, such as '19.90' or, without the last three digits, '12E+3'. */
@@ -182,7 +225,7 @@ export const decimal = {
     write(writer, value) {
         const [, whole, fraction = '', exponent = '0'] = (typeof value === 'string' && DECIMAL.exec(value)) || [];
         const scale = fraction.length - exponent;
-        const bytes = whole ? bytesOf(BigInt(whole + fraction)) : [];
+        const bytes = whole === undefined ? [] : bytesOf(BigInt(whole + fraction));
         if (bytes.length === 0 || bytes.length > MAX_DECIMAL_BYTES || scale !== scale << 16 >> 16) {
             throw new InvalidValueError(value, "a decimal number such as '19.90'");
         }
@@ -246,17 +289,18 @@ export function list(element) {
             if (!Array.isArray(values)) {
                 throw new InvalidValueError(values, 'an array');
             }
-            int.write(writer, values.length);
-            values.forEach((value, i) => {
+            const { length } = values;
+            int.write(writer, length);
+            for (let i = 0; i < length; i++) { // forEach would skip holes
                 try {
-                    element.write(writer, value);
+                    element.write(writer, values[i]);
                 } catch (error) {
                     throw within(`[${i}]`, error);
                 }
                 if (element.isEmpty) {
                     byte.write(writer, 0);
                 }
-            });
+            }
         },
     };
 }
@@ -276,8 +320,9 @@ export function map(key, value) {
                 throw new InvalidValueError(values, 'a Map');
             }
             const keys = new Set();
-            int.write(writer, values.size);
-            values.forEach((each, name) => {
+            const entries = [...values]; // a getter of a value may change the map
+            int.write(writer, entries.length);
+            entries.forEach(([name, each]) => {
                 const start = writer.at;
                 try {
                     key.write(writer, name);
@@ -306,8 +351,13 @@ export function optional(element) {
     };
 }
 
-/** A record: the kinds of its components by their names, in order. */
-export function record(components) {
+/**
+ * A record.
+ *
+ * @param {Record<string, ValueKind>} components their kinds by their names, in order
+ * @param {{ recursive?: boolean }} options whether it can contain itself
+ */
+export function record(components, { recursive = false } = {}) {
     const names = Object.keys(components);
     const kinds = Object.values(components);
     return {
@@ -323,6 +373,11 @@ export function record(components) {
             if (typeof value !== 'object' || value === null) {
                 throw new InvalidValueError(value, 'an object');
             }
+            const { depth } = writer;
+            writer.depth = recursive ? depth + 1 : 0;
+            if (writer.depth > MAX_DEPTH) {
+                throw new InvalidValueError(value, `within ${MAX_DEPTH} levels of nesting`);
+            }
             for (let i = 0; i < names.length; i++) {
                 try {
                     kinds[i].write(writer, value[names[i]]);
@@ -330,6 +385,7 @@ export function record(components) {
                     throw within(`.${names[i]}`, error);
                 }
             }
+            writer.depth = depth;
         },
     };
 }
@@ -349,6 +405,7 @@ export function write(writer, name, kind, value) {
         kind.write(writer, value);
     } catch (error) {
         writer.at = start;
+        writer.depth = 0;
         throw within(name, error);
     }
 }

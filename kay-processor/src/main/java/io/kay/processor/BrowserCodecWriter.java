@@ -19,6 +19,7 @@ final class BrowserCodecWriter {
     private final BrowserModel browser;
     private final ClassName name;
     private final EnumConstants enums = new EnumConstants();
+    private final Optional<IdCheckCode> ids;
     private final RecordMethods records;
     /** For messages of the server itself, whose ids need no check. */
     private final RecordMethods ownRecords;
@@ -28,7 +29,8 @@ final class BrowserCodecWriter {
         this.message = message;
         this.browser = browser;
         this.name = Names.browserCodec(message.name());
-        this.records = new RecordMethods(enums, Optional.of(new IdCheckCode(mirrors, browser.serverIds())));
+        this.ids = Optional.of(new IdCheckCode(mirrors, browser.serverIds()));
+        this.records = new RecordMethods(enums, ids);
         this.ownRecords = new RecordMethods(enums);
     }
 
@@ -83,7 +85,9 @@ final class BrowserCodecWriter {
     // }
     private MethodSpec check(String method, Shape checked, String path) {
         CodeBlock.Builder code = CodeBlock.builder();
-        records.checkCode(code).all(checked, path);
+        // A message that contains itself is the first level, as it is when another domain checks it.
+        String depth = checked.equals(browser.sent()) && message.shape().isRecursive() ? "2" : "1";
+        new CheckCode(code, records, enums, ids, depth).all(checked, path);
         return checking(method).addCode(code.build()).addStatement("return at").build();
     }
 

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -97,13 +99,15 @@ final class PageFiles {
                 .toList();
         String name = packageElement.getQualifiedName().toString();
         String file = packageElement.isUnnamed() ? "unnamed" : name;
-        if (messages.isEmpty() && traits.isEmpty()) {
+        Map<TypeElement, Shape> keys = keys(types, messages);
+        if (messages.isEmpty() && traits.isEmpty() && keys.isEmpty()) {
             delete(target.resolve(file + ".js"), where);
             delete(target.resolve(file + ".d.ts"), where);
             return false;
         }
         PageModule module = new PageModule(mirrors, name);
         messages.forEach(module::add);
+        keys.forEach(module::addKey);
         for (TypeElement trait : traits) {
             List<MessageModel> ofTrait = DeclaredMessages.of(trait, known, mirrors)
                     .stream()
@@ -115,6 +119,29 @@ final class PageFiles {
         write(target.resolve(file + ".js"), module.script().getBytes(StandardCharsets.UTF_8), where);
         write(target.resolve(file + ".d.ts"), module.declarations().getBytes(StandardCharsets.UTF_8), where);
         return true;
+    }
+
+    /** The keys of the actor types that get these messages, or that let pages send those of their traits. */
+    private Map<TypeElement, Shape> keys(List<TypeElement> types, List<MessageModel> messages) {
+        Stream<TypeElement> recipients =
+                messages.stream().map(message -> mirrors.element(message.declaration().recipient().orElseThrow()));
+        Map<TypeElement, Shape> keys = new LinkedHashMap<>();
+        Stream.concat(recipients, types.stream().filter(type -> mirrors.has(type, Names.FROM_BROWSER)))
+                .filter(type -> mirrors.has(type, Names.ACTOR_TYPE))
+                .distinct()
+                .forEach(type -> key(type).ifPresent(key -> keys.put(type, key)));
+        return keys;
+    }
+
+    private Optional<Shape> key(TypeElement type) {
+        Members members = new Members(mirrors, type);
+        ShapeReader shapes = new ShapeReader(mirrors, diagnostics, mirrors.packageOf(type),
+                TypeQualifier.forSubclass(type, mirrors), ShapeReader.Usage.KEY);
+        return members.abstractMethods()
+                .stream()
+                .filter(method -> members.keys().contains(method.getSimpleName().toString()))
+                .findFirst()
+                .flatMap(getter -> shapes.read(members.signature(getter).getReturnType(), type, Members.path(getter)));
     }
 
     private static Stream<TypeElement> withNested(Element element) {

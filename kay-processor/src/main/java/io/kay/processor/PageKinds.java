@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import javax.lang.model.element.TypeElement;
 
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.TypeName;
@@ -13,10 +14,15 @@ import com.palantir.javapoet.TypeName;
 /** Writes JavaScript that tells how values travel, in the words of {@code schema.js}. */
 final class PageKinds {
 
+    private final Mirrors mirrors;
     private final StringBuilder definitions = new StringBuilder();
     private final NameAllocator names = new NameAllocator();
     private final Map<TypeName, String> records = new HashMap<>();
     private final Set<TypeName> unfinished = new HashSet<>();
+
+    PageKinds(Mirrors mirrors) {
+        this.mirrors = mirrors;
+    }
 
     /** The constants that the expressions use. */
     String definitions() {
@@ -29,9 +35,9 @@ final class PageKinds {
             case Shape.Primitive primitive -> of(primitive.scalar());
             case Shape.Text _ -> "kay.text";
             case Shape.Decimal _ -> "kay.decimal";
-            case Shape.Address _ -> "kay.id";
+            case Shape.Address address -> BrowserValues.addressed(address, mirrors).map(this::id).orElse("kay.id");
             case Shape.Value value -> "kay.record({ "
-                    + String.join(", ", value.value().eachPart((part, _) -> part.name() + ": " + of(part.scalar())))
+                    + String.join(", ", value.value().eachPart((part, _) -> part.name() + ": " + of(part)))
                     + " })";
             case Shape.Enumeration enumeration -> "kay.constant("
                     + enumeration.constants().stream().map(PageKinds::quoted).collect(Collectors.joining(", ")) + ")";
@@ -43,6 +49,17 @@ final class PageKinds {
             case Shape.Composite composite -> record(composite);
             case Shape.Growing growing -> throw new IllegalArgumentException(growing + " cannot travel");
         };
+    }
+
+    private String id(TypeElement addressed) {
+        return (mirrors.has(addressed, Names.IN_BROWSER) ? "kay.pageId(" : "kay.serverId(")
+                + quoted(mirrors.elements().getBinaryName(addressed).toString()) + ")";
+    }
+
+    /** With the bounds that {@link CheckCode} has the server check. */
+    private static String of(JdkValue.Part part) {
+        String kind = of(part.scalar());
+        return part.isLimited() ? "kay.ranged(" + kind + ", " + part.least() + "n, " + part.greatest() + "n)" : kind;
     }
 
     private static String of(Scalar scalar) {
@@ -68,7 +85,8 @@ final class PageKinds {
         unfinished.add(composite.type());
         String components = components(composite);
         unfinished.remove(composite.type());
-        definitions.append("const ").append(name).append(" = kay.record(").append(components).append(");\n");
+        String arguments = composite.isRecursive() ? components + ", { recursive: true }" : components;
+        definitions.append("const ").append(name).append(" = kay.record(").append(arguments).append(");\n");
         return name;
     }
 

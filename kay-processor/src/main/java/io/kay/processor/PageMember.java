@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -60,21 +60,22 @@ final class PageMember {
         StringBuilder script = new StringBuilder();
         members.forEach((name, member) -> {
             if (member.hasValue()) {
-                script.append("\nexport const ").append(name).append(" = ").append(member.value("")).append(";\n");
+                script.append("\nexport const ").append(name).append(" = ").append(member.value(name, "")).append(";\n");
             }
         });
         return script.toString();
     }
 
-    private String value(String indent) {
-        return value.apply(object(indent, "", ",", inner -> inner.value(indent + INDENT)));
+    private String value(String name, String indent) {
+        String object = object(indent, "", ",", (innerName, inner) -> inner.value(innerName, indent + INDENT));
+        return isValue ? value.apply(object) : "kay.members(" + PageKinds.quoted(name) + ", " + object + ")";
     }
 
     private String valueType(String indent) {
-        return valueType.apply(object(indent, "readonly ", ";", inner -> inner.valueType(indent + INDENT)));
+        return valueType.apply(object(indent, "readonly ", ";", (_, inner) -> inner.valueType(indent + INDENT)));
     }
 
-    private String object(String indent, String prefix, String end, Function<PageMember, String> of) {
+    private String object(String indent, String prefix, String end, BiFunction<String, PageMember, String> of) {
         StringBuilder object = new StringBuilder("{");
         members.forEach((name, member) -> {
             if (member.hasValue()) {
@@ -84,7 +85,7 @@ final class PageMember {
                         .append(prefix)
                         .append(name)
                         .append(": ")
-                        .append(of.apply(member))
+                        .append(of.apply(name, member))
                         .append(end);
             }
         });

@@ -1,6 +1,7 @@
 package io.kay.processor;
 
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import javax.lang.model.element.TypeElement;
 
@@ -13,12 +14,13 @@ final class PageModule {
     private final Mirrors mirrors;
     private final String packageName;
     private final PageMember members = new PageMember();
-    private final PageKinds kinds = new PageKinds();
+    private final PageKinds kinds;
     private final PageTypes types;
 
     PageModule(Mirrors mirrors, String packageName) {
         this.mirrors = mirrors;
         this.packageName = packageName;
+        this.kinds = new PageKinds(mirrors);
         this.types = new PageTypes(mirrors, packageName, members);
     }
 
@@ -33,15 +35,34 @@ final class PageModule {
         String arguments = quotedName(message.declaration().record())
                 + ", 0x" + Long.toHexString(BrowserHash.of(mirrors, message, browser)) + "n, "
                 + kinds.components(browser.sent());
+        String options = options(message, browser);
         String value = message.answer()
-                .map(answer -> "kay.question(" + arguments + ", " + kinds.of(answer) + ")")
-                .orElse("kay.message(" + arguments + ")");
+                .map(answer -> "kay.question(" + arguments + ", " + kinds.of(answer) + options + ")")
+                .orElse("kay.message(" + arguments + options + ")");
         String type = message.answer()
                 .map(answer -> "kay.QuestionType<" + recipient + ", " + content + ", " + types.of(answer) + ">")
                 .orElse("kay.MessageType<" + recipient + ", " + content + ">");
         members.at(record)
                 .define(inner -> inner.equals("{}") ? value : "Object.assign(" + value + ", " + inner + ")",
                         inner -> inner.equals("{}") ? type : type + " & " + inner);
+    }
+
+    private static String options(MessageModel message, BrowserModel browser) {
+        StringJoiner options = new StringJoiner(", ", ", { ", " }").setEmptyValue("");
+        if (browser.serverIds()) {
+            options.add("serverIds: true");
+        }
+        if (message.shape().isRecursive()) {
+            options.add("recursive: true");
+        }
+        return options.toString();
+    }
+
+    /** Lets pages address the instances of an actor type by key. */
+    void addKey(TypeElement type, Shape key) {
+        String path = types.actor(type);
+        String function = "(key: " + types.of(key) + ") => kay.KeyAddress<" + path + ">";
+        members.at(path + ".key").define(_ -> "kay.keyOf(" + quotedName(type) + ")", _ -> function);
     }
 
     /** Adds a trait of actors in pages. All its messages have been added. */

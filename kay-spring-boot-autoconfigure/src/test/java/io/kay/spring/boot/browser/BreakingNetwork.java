@@ -19,6 +19,7 @@ final class BreakingNetwork implements AutoCloseable {
 
     private final ServerSocket server;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> forgotten = ConcurrentHashMap.newKeySet();
     private final IntSupplier life;
     private volatile int target;
 
@@ -71,6 +72,11 @@ final class BreakingNetwork implements AutoCloseable {
         sockets.forEach(BreakingNetwork::reset);
     }
 
+    /** The present connections carry nothing any more, not even their end. */
+    void forget() {
+        forgotten.addAll(sockets);
+    }
+
     private void accept() {
         try {
             while (true) {
@@ -101,6 +107,9 @@ final class BreakingNetwork implements AutoCloseable {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                if (forgotten.contains(from)) {
+                    return;
+                }
                 int before = left.getAndAdd(-read);
                 out.write(buffer, 0, Math.clamp(before, 0, read));
                 if (before <= read) {
@@ -133,5 +142,6 @@ final class BreakingNetwork implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
+        forgotten.forEach(BreakingNetwork::reset);
     }
 }

@@ -35,6 +35,10 @@ class BrowserPageTests {
     @TempDir private Path profile;
 
     private ChromeDriver browser() {
+        return browser(profile);
+    }
+
+    static ChromeDriver browser(Path profile) {
         assumeTrue(Files.isExecutable(CHROMIUM) && Files.isExecutable(CHROMEDRIVER), "needs Chromium of Debian");
         ChromeOptions options = new ChromeOptions();
         options.addArguments("--headless=new", "--disable-gpu", "--no-first-run",
@@ -95,6 +99,22 @@ class BrowserPageTests {
             await().until(() -> (Long) browser.executeScript("return window.posted.length") >= 500);
             assertThat(browser.executeScript("return window.posted"))
                     .isEqualTo(IntStream.range(0, 500).mapToObj(String::valueOf).toList());
+            assertThat(browser.executeScript("return window.starts")).isEqualTo(1L);
+        } finally {
+            browser.quit();
+        }
+    }
+
+    @Test
+    void aPageNoticesThatItsConnectionHasDiedSilently() throws IOException {
+        ChromeDriver browser = browser();
+        try (BoardApplication application = new BoardApplication("kay.browser.grace=1m", "kay.browser.ping=500ms");
+                BreakingNetwork network = BreakingNetwork.calm(application.address().getPort())) {
+            open(browser, network, application);
+            network.forget();
+            browser.executeScript("window.post('meanwhile')");
+
+            await().until(() -> browser.executeScript("return window.posted"), List.of("meanwhile")::equals);
             assertThat(browser.executeScript("return window.starts")).isEqualTo(1L);
         } finally {
             browser.quit();

@@ -23,6 +23,7 @@ import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreeScanner;
@@ -76,7 +77,7 @@ final class StoredTexts {
 
     /** Questions and births can be refused, also by a method that is given the text, with a reason of their own. */
     private boolean maySpareTheRest(Tree tree) {
-        return tree.getKind() == Tree.Kind.RETURN
+        return tree instanceof ReturnTree
                 || (tree instanceof AssignmentTree assignment && isMessage(assignment.getVariable()))
                 || (handler.kind() != MessageKind.MESSAGE && isMessage(tree));
     }

@@ -102,7 +102,7 @@ class KeyCheck {
         KeyDefinition key = ActorTypeDefinitions.of(Keyed.Bus.class).key();
 
         assertThatThrownBy(() -> key.of(new Keyed.Ticket.Print(1))).isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Keyed.Bus is not born from Print[number=1]");
+                .hasMessage("Keyed.Bus is not born from city.Keyed$Ticket$Print");
     }
 
     @Test

@@ -90,7 +90,7 @@ final class HandlerWorld implements World {
     public <A> Reply<Id<A>> trySpawn(Spawning<A> spawning) {
         requireHere();
         MessageType type = mail.messages().of(spawning);
-        PageReply<Id<A>> reply = new PageReply<>(this, spawning.getClass().getSimpleName());
+        PageReply<Id<A>> reply = new PageReply<>(this, mail, spawning.getClass().getSimpleName());
         spawn(Envelope.TRY_SPAWN, mail.expect(type, reply, port.nanoTime() + nanos(ASK_TIMEOUT)), type, spawning);
         return reply;
     }
@@ -155,7 +155,7 @@ final class HandlerWorld implements World {
     @Override
     public <A, R> Reply<R> ask(Id<A> to, Question<? super A, R> question, Duration timeout) {
         requireHere();
-        PageReply<R> reply = new PageReply<>(this, question.getClass().getSimpleName());
+        PageReply<R> reply = new PageReply<>(this, mail, question.getClass().getSimpleName());
         mail.ask(to.bits(), mail.messages().of(question), question, reply, port.nanoTime(), nanos(timeout));
         return reply;
     }

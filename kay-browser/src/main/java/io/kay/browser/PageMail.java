@@ -79,9 +79,20 @@ final class PageMail {
     /** Sends a message each time it is run, as the message is now. */
     Runnable later(long to, Object message) {
         MessageType type = messages.of(message);
-        Block copy = Memory.block(type.bound(message));
-        var _ = type.untyped().write(message, copy, 0);
+        Block copy = encoded(type, message);
         return () -> send(to, type, type.untyped().read(copy, 0));
+    }
+
+    /** A message as it is now: a copy if its sender could still change it. */
+    Object frozen(Object message) {
+        MessageType type = messages.of(message);
+        return type.isMutable() ? type.untyped().read(encoded(type, message), 0) : message;
+    }
+
+    private static Block encoded(MessageType type, Object message) {
+        Block block = Memory.block(type.bound(message));
+        var _ = type.untyped().write(message, block, 0);
+        return block;
     }
 
     /** Asks one instance. The answer comes later, also if there will be none. */

@@ -16,6 +16,7 @@ import io.kay.Reply;
 final class PageReply<R> implements Reply<R>, PageReplies.Asker {
 
     private final HandlerWorld world;
+    private final PageMail mail;
     private final long call;
     private final String question;
     private long valueRecipient;
@@ -28,8 +29,9 @@ final class PageReply<R> implements Reply<R>, PageReplies.Asker {
      *
      * @param question name of its class
      */
-    PageReply(HandlerWorld world, String question) {
+    PageReply(HandlerWorld world, PageMail mail, String question) {
         this.world = world;
+        this.mail = mail;
         this.call = world.call();
         this.question = question;
     }
@@ -47,6 +49,15 @@ final class PageReply<R> implements Reply<R>, PageReplies.Asker {
         requireHere();
         failureRecipient = to.bits();
         onFailure = message;
+        return this;
+    }
+
+    @Override
+    public <A> Reply<R> orElseSend(Id<A> to, Message<? super A> message) {
+        requireHere();
+        Object frozen = mail.frozen(message);
+        failureRecipient = to.bits();
+        onFailure = _ -> frozen;
         return this;
     }
 

@@ -248,7 +248,7 @@ public final class Block {
         cursor = offset;
     }
 
-    /** The offset of the next value. */
+    /** The offset of the next value. Beyond the capacity after a value did not fit. */
     public int cursor() {
         return cursor;
     }
@@ -435,17 +435,18 @@ public final class Block {
     /** Writes a text: one byte per char if all chars are below 256, otherwise two. */
     public void putString(String value) {
         int length = value.length();
-        int start = cursor + Integer.BYTES;
+        int header = advance(Integer.BYTES + length);
+        int start = header + Integer.BYTES;
         for (int i = 0; i < length; i++) {
             char c = value.charAt(i);
             if (c > 0xFF) {
+                seek(header);
                 putWide(value);
                 return;
             }
             bytes.set(JAVA_BYTE, start + i, (byte) c);
         }
-        putInt(length << 1);
-        advance(length);
+        putInt(header, length << 1);
     }
 
     private void putWide(String value) {

@@ -1,5 +1,10 @@
 package io.kay.message;
 
+import java.util.ConcurrentModificationException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +111,7 @@ public abstract class MessageCodec<M> {
      * @param offset where it begins
      * @return the offset after its last byte
      * @throws IllegalArgumentException if a component is null
+     * @throws ConcurrentModificationException if it has grown since {@link #bound}, and the block is too small for it
      */
     public abstract int write(M message, Block block, int offset);
 
@@ -139,6 +145,21 @@ public abstract class MessageCodec<M> {
             throw BlockCheck.missing(type.getSimpleName());
         }
         return from + size;
+    }
+
+    /**
+     * For generated code: a map whose iterator meets no key twice, which {@link #check} would refuse. That of a concurrent
+     * map can, if the key is removed and put again meanwhile. That of a {@code HashMap} throws then.
+     */
+    protected static <K, V> Map<K, V> distinct(Map<K, V> map) {
+        return map instanceof HashMap ? map : new LinkedHashMap<>(map);
+    }
+
+    /** For generated code: names the cause if writing ran past the end of a block. Otherwise user code has thrown. */
+    protected static RuntimeException explained(IndexOutOfBoundsException thrown, Block block, String what) {
+        return block.cursor() <= block.capacity() ? thrown
+                : new ConcurrentModificationException(what + " grew while it was being written, and was not sent;"
+                        + " send a copy of each list, map or array that another thread changes");
     }
 
     /** For generated code: rejects null in a message and names the component. */

@@ -22,6 +22,11 @@ public record MessageType(short tag, MessageCodec<?> codec, boolean essential, i
         this(tag, codec, codec.essential(), codec.size(), codec.runsUserCode());
     }
 
+    /** Whether the sender may be able to change a message after it was made, through an array, a list or a map. */
+    public boolean isMutable() {
+        return size == MessageCodec.VARIABLE && (runsUserCode || codec.carriesArrays());
+    }
+
     /** The codec, for a message whose class is known to be the codec's. */
     @SuppressWarnings("unchecked")
     public MessageCodec<Object> untyped() {

@@ -15,6 +15,13 @@ public interface Asker {
     /** The message types of the system. */
     MessageTypes messages();
 
+    /**
+     * A message as it is now, for sending it later: a copy if its sender could still change it.
+     *
+     * @throws IllegalArgumentException if no actor type handles it
+     */
+    Object frozen(Object message);
+
     /** The world through which the messages of replies are sent. */
     World world();
 

@@ -88,10 +88,10 @@ public final class PendingReply<R> implements Reply<R> {
     @Override
     public <A> Reply<R> orElseSend(Id<A> to, Message<? super A> message) {
         requireHere();
-        var _ = partition.messages().of(message); // refuses at once a message of an unknown type
+        Object frozen = partition.frozen(message);
         failureRecipient = to.bits();
-        onFailure = _ -> message;
-        failureMessage = message;
+        onFailure = _ -> frozen;
+        failureMessage = frozen;
         return this;
     }
 

@@ -42,7 +42,7 @@ public final class EncodedMessage {
 
     /** As {@link #of(BlockPool, MessageType, Object)}, for a message that will soon be decoded. */
     public static EncodedMessage kept(BlockPool blocks, MessageType type, Object message) {
-        return new EncodedMessage(type, encode(blocks, type, message), type.codec().carriesArrays() ? null : message);
+        return new EncodedMessage(type, encode(blocks, type, message), type.isMutable() ? null : message);
     }
 
     /** As {@link #kept} followed by {@link #before}, without an atomic operation and with one copy. */
@@ -53,7 +53,7 @@ public final class EncodedMessage {
             byte[] bytes = new byte[length + suffix.length];
             block.copyTo(0, bytes, 0, length);
             System.arraycopy(suffix, 0, bytes, length, suffix.length);
-            return new EncodedMessage(type, bytes, type.codec().carriesArrays() ? null : message);
+            return new EncodedMessage(type, bytes, type.isMutable() ? null : message);
         } finally {
             blocks.release(block);
         }
@@ -151,7 +151,7 @@ public final class EncodedMessage {
     }
 
     /**
-     * The message; a new object on each call if it carries arrays.
+     * The message; a new object on each call, unless all recipients may share one.
      *
      * @throws RuntimeException whatever the record's constructor throws
      */

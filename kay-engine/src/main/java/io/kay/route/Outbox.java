@@ -294,11 +294,32 @@ public abstract class Outbox {
         MessageCodec<Object> codec = type.untyped();
         int envelope = Envelope.size(kind);
         int size = type.size();
+        if (size == MessageCodec.VARIABLE && type.runsUserCode()) {
+            writeViaCopy(lane, type, kind, recipient, number, asker, message);
+            return;
+        }
         Block block = room(lane, envelope + (size == MessageCodec.VARIABLE ? type.bound(message) : size));
         int start = block.end();
         int end = codec.write(message, block, start + envelope);
         Envelope.write(block, start, end - start, type.tag(), kind, recipient, number, asker);
         add(lane, block, start, end, kind == Envelope.SPAWN);
+    }
+
+    /** Keeps the open block out of reach of user code: a list that computes its elements may send meanwhile. */
+    private void writeViaCopy(int lane, MessageType type, byte kind, long recipient, long number, int asker,
+            Object message) {
+        Block payload = blocks.acquire(type.bound(message));
+        try {
+            int envelope = Envelope.size(kind);
+            int length = type.untyped().write(message, payload, 0);
+            Block block = room(lane, envelope + length);
+            int start = block.end();
+            block.copyFrom(payload, 0, start + envelope, length);
+            Envelope.write(block, start, envelope + length, type.tag(), kind, recipient, number, asker);
+            add(lane, block, start, start + envelope + length, kind == Envelope.SPAWN);
+        } finally {
+            blocks.release(payload);
+        }
     }
 
     /** Adds a sent message to its block. */
@@ -320,11 +341,30 @@ public abstract class Outbox {
     /** Answers a question of a partition, or of another domain. */
     public final void answer(int asker, MessageType type, long number, Object answer) {
         int lane = registry.laneOf(asker, type.essential());
+        if (type.question().isAnswerMutable()) {
+            answerViaCopy(lane, asker, type, number, answer);
+            return;
+        }
         int envelope = Envelope.size(Envelope.ANSWER) + 1;
         Block block = room(lane, envelope + type.answerBound(answer));
         int start = beginAnswer(block, type.tag(), number, asker, Envelope.ANSWERED);
         int end = type.question().writeAnswer(answer, block, start + envelope);
         finish(block, start, end, lane, false);
+    }
+
+    /** As {@link #writeViaCopy}, for an answer. */
+    private void answerViaCopy(int lane, int asker, MessageType type, long number, Object answer) {
+        Block payload = blocks.acquire(type.answerBound(answer));
+        try {
+            int envelope = Envelope.size(Envelope.ANSWER) + 1;
+            int length = type.question().writeAnswer(answer, payload, 0);
+            Block block = room(lane, envelope + length);
+            int start = beginAnswer(block, type.tag(), number, asker, Envelope.ANSWERED);
+            block.copyFrom(payload, 0, start + envelope, length);
+            finish(block, start, start + envelope + length, lane, false);
+        } finally {
+            blocks.release(payload);
+        }
     }
 
     /** Tells the asker, a partition or another domain, why there is no answer. */

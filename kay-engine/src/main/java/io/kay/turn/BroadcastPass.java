@@ -152,6 +152,9 @@ public final class BroadcastPass {
             shared = decoded();
             return true;
         } catch (Throwable unreadable) { // any of them: the record's constructor is user code
+            if (answers != null) {
+                return true; // the first instance fails to read it, which tells the asker
+            }
             if (!restored) {
                 throw unreadable;
             }
@@ -280,7 +283,11 @@ public final class BroadcastPass {
 
     private int call(MemorySegment chunk, long row, int count) {
         Dispatcher dispatcher = turn.dispatcher();
-        Object handled = shared == null ? decoded() : shared;
+        Object handled = shared;
+        if (handled == null) {
+            dispatcher.at(chunk, row); // if decoding throws, a rollback must not undo what the previous call wrote
+            handled = decoded();
+        }
         if (answers == null) {
             return dispatcher.broadcast(handler, handled, chunk, row, count, turn.world());
         }

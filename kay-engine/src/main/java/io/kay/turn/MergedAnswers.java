@@ -11,26 +11,32 @@ import io.kay.route.EncodedMessage;
 /** Merges the answers of a partition and passes on one. */
 final class MergedAnswers implements BroadcastPass.Answers {
 
-    private final MergingQuestion<?, Object> question;
+    private final EncodedMessage encoded;
+    private final BlockPool blocks;
     private final BroadcastPass.Answers answers;
+    /** Decoded during the pass, which tells the asker if that throws. */
+    private @Nullable MergingQuestion<?, Object> question;
     private @Nullable Object merged;
 
-    private MergedAnswers(MergingQuestion<?, Object> question, BroadcastPass.Answers answers) {
-        this.question = question;
+    private MergedAnswers(EncodedMessage encoded, BlockPool blocks, BroadcastPass.Answers answers) {
+        this.encoded = encoded;
+        this.blocks = blocks;
         this.answers = answers;
     }
 
     /** Who receives the answers to a question on behalf of another one; that one itself if the question merges nothing. */
-    @SuppressWarnings("unchecked") // it gets only answers to itself
     static BroadcastPass.Answers of(EncodedMessage question, BlockPool blocks, BroadcastPass.Answers answers) {
         return MergingQuestion.class.isAssignableFrom(question.type().codec().type())
-                ? new MergedAnswers((MergingQuestion<?, Object>) question.decode(blocks), answers)
+                ? new MergedAnswers(question, blocks, answers)
                 : answers;
     }
 
     @Override
-    @SuppressWarnings("NullAway") // no answer of a handler is null
+    @SuppressWarnings({"unchecked", "NullAway"}) // the question gets only answers to itself, and none is null
     public void accept(@Nullable Object answer) {
+        if (question == null) {
+            question = (MergingQuestion<?, Object>) encoded.decode(blocks);
+        }
         merged = merged == null ? answer : question.merge(merged, answer);
     }
 

@@ -266,6 +266,12 @@ public final class Partition implements Asker {
     }
 
     @Override
+    public Object frozen(Object message) {
+        MessageType type = messages().of(message);
+        return type.isMutable() ? EncodedMessage.of(routing.blocks(), type, message).decode(routing.blocks()) : message;
+    }
+
+    @Override
     public World world() {
         return turn.world();
     }

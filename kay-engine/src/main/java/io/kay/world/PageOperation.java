@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.kay.AnswerPage;
 import io.kay.KayException;
+import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.BlockPool;
 import io.kay.message.MessageType;
 import io.kay.reply.Results;
@@ -82,6 +83,7 @@ public final class PageOperation<R> implements Operation {
         List<R> answers = new ArrayList<>();
         long leftOut = 0;
         int row = InstanceStore.NONE;
+        Object decoded = null;
         try {
             while (answers.size() < limit && (row = scan.next()) != InstanceStore.NONE) {
                 if (!essential && turn.paused().reason(turn.store().id(row)) != null) {
@@ -89,9 +91,13 @@ public final class PageOperation<R> implements Operation {
                     continue;
                 }
                 turn.store().touch(row);
+                Dispatcher dispatcher = turn.at(row);
+                if (decoded == null || asked.codec().carriesArrays()) {
+                    decoded = question.decode(blocks);
+                }
                 @SuppressWarnings("unchecked") // the handler returns the question's answer type
                 R answer = (R) AnswerCopy.of(blocks, asked, Objects.requireNonNull(
-                        turn.at(row).answer(handler, question.decode(blocks), turn.world())));
+                        dispatcher.answer(handler, decoded, turn.world())));
                 answers.add(answer);
                 turn.counters().handled++;
                 if (turn.watches().contains(turn.store().id(row))) {

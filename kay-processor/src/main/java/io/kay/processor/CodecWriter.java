@@ -188,7 +188,26 @@ final class CodecWriter {
         } else {
             records.cursorCode(code).putComponents(shape, "message");
         }
-        return method.addCode(code.build()).addStatement("return block.cursor()").build();
+        boolean mayGrow = message.runsUserCode() || Sequences.anyIn(shape);
+        return method.addCode(mayGrow ? explainingGrowth(code.build(), type.simpleName()) : code.build())
+                .addStatement("return block.cursor()")
+                .build();
+    }
+
+    // try {
+    //     block.seek(offset);
+    //     …
+    // } catch (IndexOutOfBoundsException e) {
+    //     throw explained(e, block, "Close");
+    // }
+    private static CodeBlock explainingGrowth(CodeBlock writing, String what) {
+        return CodeBlock.builder()
+                .beginControlFlow("try")
+                .add(writing)
+                .nextControlFlow("catch ($T e)", IndexOutOfBoundsException.class)
+                .addStatement("throw explained(e, block, $S)", what)
+                .endControlFlow()
+                .build();
     }
 
     // @Override
@@ -212,7 +231,6 @@ final class CodecWriter {
 
     // @Override
     // public int writeAnswer(List<String> answer, Block block, int offset) {
-    //     block.seek(offset);
     //     …
     //     return block.cursor();
     // }
@@ -235,7 +253,9 @@ final class CodecWriter {
         }
         code.addStatement("block.seek(offset)");
         records.cursorCode(code).put(answer, CodeBlock.of("answer"), message.declaration().answerPath(), "values");
-        return method.addCode(code.build()).addStatement("return block.cursor()").build();
+        return method.addCode(explainingGrowth(code.build(), message.declaration().answerPath()))
+                .addStatement("return block.cursor()")
+                .build();
     }
 
     // @Override

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
@@ -191,10 +192,8 @@ final class CursorCode {
     }
 
     // List<Id<Basket>> baskets = present(message.baskets(), "Close.baskets");
-    // block.putInt(baskets.size());
-    // for (Id<Basket> basketsElement : baskets) {
-    //     block.putLong(present(basketsElement, "Close.baskets[]").bits());
-    // }
+    // …
+    // block.putInt(basketsAt, basketsCount);
     private void putPresent(Shape shape, CodeBlock present, String path, String name) {
         switch (shape) {
             case Shape.Primitive primitive ->
@@ -216,13 +215,17 @@ final class CursorCode {
                 code.addStatement("block.put$Ls($L)", sequence.bulk().get().blockSuffix(), present);
             case Shape.Sequence sequence -> {
                 String local = local(shape, present, name);
-                code.addStatement("block.putInt($L)", size(sequence, local));
-                forEach(sequence, local, path, name, sequence.isPadded() ? this::putPadded : this::put);
+                ElementStatements each = sequence.isPadded() ? this::putPadded : this::put;
+                if (sequence.isArray()) {
+                    code.addStatement("block.putInt($L.length)", local);
+                    forEach(sequence, local, path, name, each);
+                } else {
+                    putCounted(name, each, counting -> forEach(sequence, local, path, name, counting));
+                }
             }
             case Shape.Mapping mapping -> {
-                String local = local(shape, present, name);
-                code.addStatement("block.putInt($L.size())", local);
-                forEachEntry(mapping, local, path, name, this::put);
+                String local = local(shape, CodeBlock.of("distinct($L)", present), name);
+                putCounted(name, this::put, counting -> forEachEntry(mapping, local, path, name, this::put, counting));
             }
             case Shape.Option option -> {
                 String local = local(shape, present, name);
@@ -230,6 +233,28 @@ final class CursorCode {
                 ifPresent(option, local, path, name, this::putPresent);
             }
         }
+    }
+
+    /** Writes the number of elements that the loop has met. The size of a collection may be that of another moment. */
+    // int basketsAt = block.cursor();
+    // int basketsCount = 0;
+    // block.putInt(0);
+    // for (Id<Basket> basketsElement : baskets) {
+    //     block.putLong(present(basketsElement, "Close.baskets[]").bits());
+    //     basketsCount++;
+    // }
+    // block.putInt(basketsAt, basketsCount);
+    private void putCounted(String name, ElementStatements each, Consumer<ElementStatements> loop) {
+        String at = names.newName(name + "At");
+        String count = names.newName(name + "Count");
+        code.addStatement("int $L = block.cursor()", at);
+        code.addStatement("int $L = 0", count);
+        code.addStatement("block.putInt(0)");
+        loop.accept((shape, value, path, element) -> {
+            each.add(shape, value, path, element);
+            code.addStatement("$L++", count);
+        });
+        code.addStatement("block.putInt($L, $L)", at, count);
     }
 
     // if (point.isPresent()) {
@@ -330,7 +355,7 @@ final class CursorCode {
         int each = constantBound(mapping.key()) + constantBound(mapping.value());
         boundEach(each, CodeBlock.of("$L.size()", local));
         if (!mapping.key().isFixed() || !mapping.value().isFixed()) {
-            forEachEntry(mapping, local, path, name, this::bound);
+            forEachEntry(mapping, local, path, name, this::bound, this::bound);
         }
     }
 
@@ -362,12 +387,13 @@ final class CursorCode {
     }
 
     // for (Map.Entry<String, Integer> stockEntry : stock.entrySet()) { … }
-    private void forEachEntry(Shape.Mapping mapping, String local, String path, String name, ElementStatements body) {
+    private void forEachEntry(Shape.Mapping mapping, String local, String path, String name, ElementStatements key,
+            ElementStatements value) {
         String entry = names.newName(name + "Entry");
         code.beginControlFlow("for ($T $L : $L.entrySet())", ParameterizedTypeName.get(ClassName.get(Map.Entry.class),
                 mapping.key().type(), mapping.value().type()), entry, local);
-        body.add(mapping.key(), CodeBlock.of("$L.getKey()", entry), path + ".key", name + "Key");
-        body.add(mapping.value(), CodeBlock.of("$L.getValue()", entry), path + ".value", name + "Value");
+        key.add(mapping.key(), CodeBlock.of("$L.getKey()", entry), path + ".key", name + "Key");
+        value.add(mapping.value(), CodeBlock.of("$L.getValue()", entry), path + ".value", name + "Value");
         code.endControlFlow();
     }
 

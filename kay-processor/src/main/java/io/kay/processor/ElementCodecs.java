@@ -97,7 +97,7 @@ final class ElementCodecs {
     // public void write(Basket.Item value, MemorySegment chunk, long row) {
     //     Objects.requireNonNull(value, "Item is null; state carries no nulls");
     //     …
-    //     chunk.set(RowAccess.INT, row + 0, value.pieces());
+    //     chunk.set(RowAccess.INT, row + 0, pieces);
     // }
     private static MethodSpec write(Shape.Composite record, RowCode rowCode) {
         NameAllocator locals = new NameAllocator();

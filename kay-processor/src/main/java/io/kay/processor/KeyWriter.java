@@ -57,7 +57,7 @@ final class KeyWriter {
     //     if (spawning instanceof Pitch.Rent birth) {
     //         return birth.place();
     //     }
-    //     throw new IllegalArgumentException("Pitch is not born from " + spawning);
+    //     throw new IllegalArgumentException("Pitch is not born from " + spawning.getClass().getName());
     // }
     private MethodSpec of() {
         MethodSpec.Builder method = MethodSpec.methodBuilder("of")
@@ -70,7 +70,7 @@ final class KeyWriter {
                     .addStatement("return birth.$L()", birth.component())
                     .endControlFlow();
         }
-        return method.addStatement("throw new $T($S + spawning)", IllegalArgumentException.class,
+        return method.addStatement("throw new $T($S + spawning.getClass().getName())", IllegalArgumentException.class,
                 Names.display(actor.type()) + " is not born from ").build();
     }
 

@@ -82,12 +82,14 @@ final class RowCode {
                         generic ? "<>" : "", offset));
     }
 
-    /** Writes a value. All checks come before the first write, so no record with a null in it is stored in part. */
+    /** Writes a value. All checks come before the first write, so no record is stored in part. */
     // Objects.requireNonNull(value, "Item is null; state carries no nulls");
     // String name = value.name();
     // Objects.requireNonNull(name, "Item.name is null; use \"\" for no text");
+    // RowAccess.requireFit(name, 8, "Item.name");
+    // int pieces = value.pieces();
     // RowAccess.setText(chunk, row + 4, name, 8, "Item.name");
-    // chunk.set(RowAccess.INT, row + 0, value.pieces());
+    // chunk.set(RowAccess.INT, row + 0, pieces);
     void set(Shape shape, CodeBlock value, String path, NameAllocator names, CodeBlock.Builder checks,
             CodeBlock.Builder writes) {
         if (shape.isReference()) {
@@ -95,14 +97,14 @@ final class RowCode {
         }
         if (shape instanceof Shape.Composite composite) {
             for (Shape.Component component : composite.components()) {
-                CodeBlock part = CodeBlock.of("$L.$L()", value, component.name());
                 String partPath = RowLayout.path(path, component);
-                if (component.shape().isReference()) {
-                    String local = names.newName(component.name());
-                    checks.addStatement("$T $L = $L", component.shape().type(), local, part);
-                    part = CodeBlock.of("$L", local);
+                String local = names.newName(component.name());
+                checks.addStatement("$T $L = $L.$L()", component.shape().type(), local, value, component.name());
+                set(component.shape(), CodeBlock.of("$L", local), partPath, names, checks, writes);
+                if (component.shape() instanceof Shape.Text && component.maxLength() > 0) {
+                    checks.addStatement("$T.requireFit($L, $L, $S)", Names.ROW_ACCESS, local, component.maxLength(),
+                            qualified(partPath));
                 }
-                set(component.shape(), part, partPath, names, checks, writes);
             }
             return;
         }

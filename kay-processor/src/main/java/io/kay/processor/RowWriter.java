@@ -130,7 +130,7 @@ final class RowWriter {
     // }
     private MethodSpec setter(Property property, ExecutableElement method) {
         NameAllocator names = new NameAllocator();
-        List.of("value", "chunk", "row").forEach(names::newName);
+        List.of("value", "chunk", "row", "tails").forEach(names::newName);
         CodeBlock.Builder checks = CodeBlock.builder();
         CodeBlock.Builder writes = CodeBlock.builder();
         rowCode.set(property.shape(), CodeBlock.of("value"), property.name(), names, checks, writes);

@@ -36,7 +36,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(2)
+@GeneratedVersion(3)
 public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
     private static final long STRIDE = 24;
 
@@ -205,8 +205,10 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
             Objects.requireNonNull(value, "Item is null; state carries no nulls");
             String name = value.name();
             Objects.requireNonNull(name, "Item.name is null; use \"\" for no text");
+            RowAccess.requireFit(name, 8, "Item.name");
+            int pieces = value.pieces();
             RowAccess.setText(chunk, row + 4, name, 8, "Item.name");
-            chunk.set(RowAccess.INT, row + 0, value.pieces());
+            chunk.set(RowAccess.INT, row + 0, pieces);
         }
     }
 }

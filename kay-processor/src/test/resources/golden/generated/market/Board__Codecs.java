@@ -7,6 +7,7 @@ import io.kay.message.BrowserCodec;
 import io.kay.message.Decimals;
 import io.kay.message.MessageCodec;
 import io.kay.message.QuestionCodec;
+import java.lang.IndexOutOfBoundsException;
 import java.lang.Integer;
 import java.lang.Override;
 import java.lang.String;
@@ -72,17 +73,25 @@ final class Board__Codecs {
 
         @Override
         public int write(Board.Goods message, Block block, int offset) {
-            block.seek(offset);
-            Map<String, Integer> stock = present(message.stock(), "Goods.stock");
-            block.putInt(stock.size());
-            for (Map.Entry<String, Integer> stockEntry : stock.entrySet()) {
-                block.putString(present(stockEntry.getKey(), "Goods.stock.key"));
-                block.putInt(present(stockEntry.getValue(), "Goods.stock.value"));
-            }
-            Optional<BigDecimal> price = present(message.price(), "Goods.price");
-            block.putBoolean(price.isPresent());
-            if (price.isPresent()) {
-                Decimals.put(block, price.get());
+            try {
+                block.seek(offset);
+                Map<String, Integer> stock = distinct(present(message.stock(), "Goods.stock"));
+                int stockAt = block.cursor();
+                int stockCount = 0;
+                block.putInt(0);
+                for (Map.Entry<String, Integer> stockEntry : stock.entrySet()) {
+                    block.putString(present(stockEntry.getKey(), "Goods.stock.key"));
+                    block.putInt(present(stockEntry.getValue(), "Goods.stock.value"));
+                    stockCount++;
+                }
+                block.putInt(stockAt, stockCount);
+                Optional<BigDecimal> price = present(message.price(), "Goods.price");
+                block.putBoolean(price.isPresent());
+                if (price.isPresent()) {
+                    Decimals.put(block, price.get());
+                }
+            } catch (IndexOutOfBoundsException e) {
+                throw explained(e, block, "Goods");
             }
             return block.cursor();
         }
@@ -128,11 +137,15 @@ final class Board__Codecs {
 
         @Override
         public int writeAnswer(Optional<BigDecimal> answer, Block block, int offset) {
-            block.seek(offset);
-            Optional<BigDecimal> values = present(answer, "The answer to Board.Goods");
-            block.putBoolean(values.isPresent());
-            if (values.isPresent()) {
-                Decimals.put(block, values.get());
+            try {
+                block.seek(offset);
+                Optional<BigDecimal> values = present(answer, "The answer to Board.Goods");
+                block.putBoolean(values.isPresent());
+                if (values.isPresent()) {
+                    Decimals.put(block, values.get());
+                }
+            } catch (IndexOutOfBoundsException e) {
+                throw explained(e, block, "The answer to Board.Goods");
             }
             return block.cursor();
         }
@@ -215,14 +228,22 @@ final class Board__Codecs {
 
         @Override
         public int write(Board.Post message, Block block, int offset) {
-            block.seek(offset);
-            List<Board.Line> lines = present(message.lines(), "Post.lines");
-            block.putInt(lines.size());
-            for (Board.Line linesElement : lines) {
-                putLine(block, present(linesElement, "Post.lines[]"));
+            try {
+                block.seek(offset);
+                List<Board.Line> lines = present(message.lines(), "Post.lines");
+                int linesAt = block.cursor();
+                int linesCount = 0;
+                block.putInt(0);
+                for (Board.Line linesElement : lines) {
+                    putLine(block, present(linesElement, "Post.lines[]"));
+                    linesCount++;
+                }
+                block.putInt(linesAt, linesCount);
+                block.putString(present(message.who(), "Post.who"));
+                block.putBoolean(message.urgent());
+            } catch (IndexOutOfBoundsException e) {
+                throw explained(e, block, "Post");
             }
-            block.putString(present(message.who(), "Post.who"));
-            block.putBoolean(message.urgent());
             return block.cursor();
         }
 

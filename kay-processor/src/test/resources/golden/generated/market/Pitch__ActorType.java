@@ -30,7 +30,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(2)
+@GeneratedVersion(3)
 public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
     private static final long STRIDE = 24;
 
@@ -188,7 +188,7 @@ public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
             if (spawning instanceof Pitch.Rent birth) {
                 return birth.place();
             }
-            throw new IllegalArgumentException("Pitch is not born from " + spawning);
+            throw new IllegalArgumentException("Pitch is not born from " + spawning.getClass().getName());
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
 import io.kay.message.MessageCodec;
+import java.lang.IndexOutOfBoundsException;
 import java.lang.Override;
 import java.lang.SuppressWarnings;
 import java.util.ArrayList;
@@ -50,11 +51,19 @@ final class Stall__Codecs {
 
         @Override
         public int write(Stall.Close message, Block block, int offset) {
-            block.seek(offset);
-            List<Id<Basket>> baskets = present(message.baskets(), "Close.baskets");
-            block.putInt(baskets.size());
-            for (Id<Basket> basketsElement : baskets) {
-                block.putLong(present(basketsElement, "Close.baskets[]").bits());
+            try {
+                block.seek(offset);
+                List<Id<Basket>> baskets = present(message.baskets(), "Close.baskets");
+                int basketsAt = block.cursor();
+                int basketsCount = 0;
+                block.putInt(0);
+                for (Id<Basket> basketsElement : baskets) {
+                    block.putLong(present(basketsElement, "Close.baskets[]").bits());
+                    basketsCount++;
+                }
+                block.putInt(basketsAt, basketsCount);
+            } catch (IndexOutOfBoundsException e) {
+                throw explained(e, block, "Close");
             }
             return block.cursor();
         }

@@ -6,6 +6,7 @@ import io.kay.message.BlockCheck;
 import io.kay.message.BrowserCodec;
 import io.kay.message.MessageCodec;
 import io.kay.message.QuestionCodec;
+import java.lang.IndexOutOfBoundsException;
 import java.lang.Override;
 import java.lang.String;
 import java.lang.SuppressWarnings;
@@ -132,14 +133,22 @@ public final class Watcher__Codecs {
 
         @Override
         public int write(Watcher.Queue message, Block block, int offset) {
-            block.seek(offset);
-            List<String> names = present(message.names(), "Queue.names");
-            block.putInt(names.size());
-            for (String namesElement : names) {
-                block.putString(present(namesElement, "Queue.names[]"));
+            try {
+                block.seek(offset);
+                List<String> names = present(message.names(), "Queue.names");
+                int namesAt = block.cursor();
+                int namesCount = 0;
+                block.putInt(0);
+                for (String namesElement : names) {
+                    block.putString(present(namesElement, "Queue.names[]"));
+                    namesCount++;
+                }
+                block.putInt(namesAt, namesCount);
+                block.putLong(present(message.stall(), "Queue.stall").bits());
+                block.putInt(message.waiting());
+            } catch (IndexOutOfBoundsException e) {
+                throw explained(e, block, "Queue");
             }
-            block.putLong(present(message.stall(), "Queue.stall").bits());
-            block.putInt(message.waiting());
             return block.cursor();
         }
 

@@ -8,6 +8,9 @@ import java.util.function.Supplier;
  * a getter without a setter. Snapshots do not contain it: after a restart there is none, see {@link #getOrSet}. An
  * {@link AutoCloseable} is closed when it is replaced, when the instance dies, and when the system stops.
  *
+ * <p>When an instance is rolled back, it gets its earlier object again, still open, and a newer one is closed. So an
+ * object that is replaced during a panic stays open until that is resolved. Changes inside the object are not undone.
+ *
  * <p>Like the actor object itself, this is a window onto the instance whose handler runs. Only that handler may use it,
  * and only until it returns. Otherwise every method throws {@link IllegalStateException}.
  *

@@ -3,6 +3,7 @@ package io.kay.persistence;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -28,6 +29,8 @@ final class PanicsReader {
     private final List<InstanceStore> stores;
     private final TagTranslation tags;
     private final Set<Partition> busy;
+    /** The oldest panic of an instance comes first. The states of later ones contain what its handler has left. */
+    private final Set<Long> rolledBack = new HashSet<>();
 
     /**
      * Reads the panics of one actor type.
@@ -85,7 +88,7 @@ final class PanicsReader {
         if (row == InstanceStore.NONE && !birth && !id.isAll()) { // a birth may have found no memory for a row
             return;
         }
-        if (image.length > 0 && row != InstanceStore.NONE) {
+        if (image.length > 0 && row != InstanceStore.NONE && rolledBack.add(id.bits())) {
             store.touch(row);
             StateBefore.Image.of(type.layout(), image, contents)
                     .restore(store.chunk(row), store.offset(row), store.tails());

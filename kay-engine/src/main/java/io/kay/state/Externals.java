@@ -1,10 +1,7 @@
 package io.kay.state;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Queue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +17,7 @@ final class Externals {
     private int[] free = new int[16];
     private int freeCount;
     private int next;
-    /** Objects to be closed, see {@link #pollAbandoned}. */
-    private final Queue<AutoCloseable> abandoned = new ArrayDeque<>();
+    private final AbandonedCompanions abandoned = new AbandonedCompanions();
 
     /**
      * Creates an empty table.
@@ -45,6 +41,7 @@ final class Externals {
     }
 
     int add(Object object) {
+        abandoned.reclaim(object);
         int handle = freeCount > 0 ? free[--freeCount] : next++;
         if (handle - first >= objects.length) {
             objects = Arrays.copyOf(objects, 2 * objects.length);
@@ -59,7 +56,8 @@ final class Externals {
         Object before = objects[handle - first];
         objects[handle - first] = object;
         if (before != object) {
-            abandon(before);
+            abandoned.reclaim(object);
+            abandoned.add(before);
         }
     }
 
@@ -74,31 +72,17 @@ final class Externals {
             free = Arrays.copyOf(free, 2 * free.length);
         }
         free[freeCount++] = handle;
-        abandon(object);
+        abandoned.add(object);
     }
 
-    /** Its close method is user code: it runs when the turn is over, not while an instance is half removed. */
-    private void abandon(@Nullable Object object) {
-        if (object instanceof AutoCloseable closeable) {
-            abandoned.add(closeable);
-        }
-    }
-
-    /** Takes an object that no longer belongs to an instance, for the caller to close; null if there is none. */
-    @Nullable
-    AutoCloseable pollAbandoned() {
-        return abandoned.poll();
-    }
-
-    /** Whether {@link #pollAbandoned} has an object to return. */
-    boolean hasAbandoned() {
-        return !abandoned.isEmpty();
+    /** The objects that no longer belong to an instance. */
+    AbandonedCompanions abandoned() {
+        return abandoned;
     }
 
     /** Takes all objects, for the caller to close. */
     List<AutoCloseable> takeAll() {
-        List<AutoCloseable> taken = new ArrayList<>(abandoned);
-        abandoned.clear();
+        List<AutoCloseable> taken = abandoned.takeAll();
         for (int i = 0; i < next - first; i++) {
             if (objects[i] instanceof AutoCloseable closeable) {
                 taken.add(closeable);

@@ -24,39 +24,35 @@ public final class RowExternal<T> implements External<T> {
         this.call = tails.call();
     }
 
-    private int handle() {
+    private void check() {
         if (tails.call() != call || call == 0 || thread != Thread.currentThread()) {
             throw tails.stale(offset);
         }
-        return tails.ref(chunk, row, offset);
     }
 
     @Override
     @SuppressWarnings("unchecked") // only set puts objects there
     public Optional<T> get() {
-        return Optional.ofNullable((T) tails.externals().get(handle()));
+        check();
+        return Optional.ofNullable((T) tails.companion(chunk, row, offset));
     }
 
     @Override
     public boolean isPresent() {
-        return tails.isPresent(handle());
+        check();
+        return tails.companion(chunk, row, offset) != null;
     }
 
     @Override
     public void set(T object) {
         Objects.requireNonNull(object, "An External cannot hold null; use clear()");
-        int handle = handle();
-        if (!tails.isPresent(handle)) {
-            tails.companion(chunk, row, offset, tails.externals().add(object));
-        } else {
-            tails.externals().replace(handle, object);
-        }
+        check();
+        tails.companion(chunk, row, offset, object);
     }
 
     @Override
     public void clear() {
-        int handle = handle();
-        tails.companion(chunk, row, offset, 0);
-        tails.externals().remove(handle);
+        check();
+        tails.companion(chunk, row, offset, null);
     }
 }

@@ -73,12 +73,14 @@ public final class RowImage {
         return layout.growing().stream().filter(field -> field.kind().hasTail());
     }
 
-    /** Restores the state into the row of its instance. On-heap companions keep their current objects. */
+    /** Restores the state into the row of its instance. An image has no companions, so it gives up its own. */
     public void restore(MemorySegment chunk, long at, Tails tails) {
         for (StateField field : layout.fields()) {
             if (field.kind().hasTail()) {
                 tails.content(chunk, at, field, Objects.requireNonNull(contents.get(field)));
-            } else if (field.kind() != FieldKind.EXTERNAL) {
+            } else if (field.kind() == FieldKind.EXTERNAL) {
+                tails.companion(chunk, at, field.offset(), null);
+            } else {
                 layout.write(row, field.offset(), chunk, at, field);
             }
         }

@@ -68,7 +68,8 @@ public final class RowView {
                 contents.put(field, tails.beginningBefore(chunk, row, field));
             } else {
                 MemorySegment.ofArray(bytes)
-                        .set(RowAccess.INT, field.offset(), tails.companionBefore(chunk, row, field.offset()));
+                        .set(RowAccess.INT, field.offset(),
+                                tails.companionBefore(chunk, row, field.offset()) == null ? 0 : 1);
             }
         }
         return new RowView(layout, bytes, contents, Set.of());

@@ -3,6 +3,7 @@ package io.kay.state;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ public final class StateBefore {
     private final long id;
     private final byte[] row;
     private final Map<Integer, TailUndo> undos;
+    private final Map<Integer, Object> companions;
 
     /**
      * A state.
@@ -27,17 +29,25 @@ public final class StateBefore {
      * @param id of the instance
      * @param row the bytes of the row, except references to values outside it
      * @param undos by offset of the field; a value without an undo is unchanged
+     * @param companions by offset of the field
      */
-    StateBefore(StateLayout layout, long id, byte[] row, Map<Integer, TailUndo> undos) {
+    StateBefore(StateLayout layout, long id, byte[] row, Map<Integer, TailUndo> undos,
+            Map<Integer, Object> companions) {
         this.layout = layout;
         this.id = id;
         this.row = row;
         this.undos = undos;
+        this.companions = companions;
     }
 
     /** The id of the instance. */
     long id() {
         return id;
+    }
+
+    /** The companions that the instance had. */
+    Collection<Object> companions() {
+        return companions.values();
     }
 
     /** The undo that must be informed, because a growing value is about to change. */
@@ -52,7 +62,7 @@ public final class StateBefore {
             TailUndo undo = undos.get(field.offset());
             contents.add(undo == null ? null : undo.image());
         });
-        return new Image(layout, row, contents);
+        return new Image(layout, row, contents, companions);
     }
 
     private static Stream<StateField> growing(StateLayout layout) {
@@ -66,15 +76,18 @@ public final class StateBefore {
         private final byte[] row;
         /** In the order of the growing fields; null for an unchanged value. */
         private final List<TailUndo.@Nullable Image> contents;
+        private final Map<Integer, Object> companions;
 
-        private Image(StateLayout layout, byte[] row, List<TailUndo.@Nullable Image> contents) {
+        private Image(StateLayout layout, byte[] row, List<TailUndo.@Nullable Image> contents,
+                Map<Integer, Object> companions) {
             this.layout = layout;
             this.row = row;
             this.contents = contents;
+            this.companions = companions;
         }
 
         /**
-         * An image made of these parts.
+         * An image made of these parts, without companions.
          *
          * @param row as returned by {@link #row()}
          * @param contents as returned by {@link #contents()}
@@ -86,7 +99,7 @@ public final class StateBefore {
                         : new TailUndo.Image(content.used(), content.savedFrom(), content.saved(), content.log(),
                                 content.log().length));
             }
-            return new Image(layout, row, undos);
+            return new Image(layout, row, undos, Map.of());
         }
 
         /** The bytes of the row. */
@@ -109,7 +122,7 @@ public final class StateBefore {
             return new Content(undo.used(), undo.savedFrom(), saved, Arrays.copyOf(undo.log(), undo.logEnd()));
         }
 
-        /** Restores this state of the instance, in a row. On-heap companions keep their current objects. */
+        /** Restores this state of the instance, in a row. Companions that it has got since are given up. */
         public void restore(MemorySegment chunk, long at, Tails tails) {
             int growing = 0;
             for (StateField field : layout.fields()) {
@@ -122,6 +135,7 @@ public final class StateBefore {
                     layout.write(row, field.offset(), chunk, at, field);
                 }
             }
+            tails.restoreCompanions(chunk, at, companions);
         }
     }
 

@@ -3,6 +3,7 @@ package io.kay.state;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,11 @@ public abstract class Tails {
     private final @Nullable TailUndo[] undos;
     /** Kept states of instances whose handler threw, by instance id. */
     private final Map<Long, List<StateBefore>> kept = new HashMap<>();
-    /** Companions that a handler call has set or removed: the call and the previous handle, by field offset. */
+    /** Companions that a handler call has set or removed: the call and the previous object, by field offset. */
     private final long[] companionCalls;
-    private final int[] companionsWere;
+    private final @Nullable Object[] companionsWere;
+    /** Whether {@link #leave} has to let go of previous objects. */
+    private boolean companionsChanged;
     /** Created with the first companion. */
     private @Nullable Externals externals;
     private int firstExternal = 1;
@@ -45,7 +48,7 @@ public abstract class Tails {
         int fields = layout.stride() / Integer.BYTES;
         this.undos = new TailUndo[fields];
         this.companionCalls = new long[fields];
-        this.companionsWere = new int[fields];
+        this.companionsWere = new Object[fields];
     }
 
     /** The layout of the rows. */
@@ -89,6 +92,11 @@ public abstract class Tails {
     /** No handler is running: all views are rejected. */
     public final void leave() {
         call = 0;
+        if (companionsChanged) {
+            companionsChanged = false;
+            Arrays.fill(companionsWere, null);
+            Arrays.fill(companionCalls, 0);
+        }
     }
 
     final long call() {
@@ -218,6 +226,7 @@ public abstract class Tails {
      */
     public final StateBefore keepBefore(byte[] before, MemorySegment chunk, long row) {
         Map<Integer, TailUndo> taken = new HashMap<>();
+        Map<Integer, Object> companions = new HashMap<>();
         for (StateField field : layout.growing()) {
             int index = field.offset() / Integer.BYTES;
             TailUndo undo = undos[index];
@@ -225,13 +234,30 @@ public abstract class Tails {
                 taken.put(field.offset(), undo);
                 undos[index] = null;
             }
+            if (field.kind() == FieldKind.EXTERNAL) {
+                retain(companionBefore(chunk, row, field.offset()), field, companions);
+            }
         }
-        return keep(new StateBefore(layout, StateReader.id(chunk, row), before, taken));
+        return keep(new StateBefore(layout, StateReader.id(chunk, row), before, taken, companions));
     }
 
     /** Keeps the current state of an instance. */
     public final StateBefore keep(MemorySegment chunk, long row) {
-        return keep(new StateBefore(layout, StateReader.id(chunk, row), layout.copy(chunk, row), new HashMap<>()));
+        Map<Integer, Object> companions = new HashMap<>();
+        for (StateField field : layout.growing()) {
+            if (field.kind() == FieldKind.EXTERNAL) {
+                retain(companion(chunk, row, field.offset()), field, companions);
+            }
+        }
+        return keep(new StateBefore(layout, StateReader.id(chunk, row), layout.copy(chunk, row), new HashMap<>(),
+                companions));
+    }
+
+    private void retain(@Nullable Object companion, StateField field, Map<Integer, Object> companions) {
+        if (companion != null) {
+            companions.put(field.offset(), companion);
+            externals().abandoned().retain(companion);
+        }
     }
 
     private StateBefore keep(StateBefore state) {
@@ -239,10 +265,12 @@ public abstract class Tails {
         return state;
     }
 
-    /** Drops a kept state that is no longer needed. */
+    /** Drops a kept state. It can still be restored until abandoned companions are closed. */
     public final void forget(StateBefore state) {
         kept.computeIfPresent(state.id(), (_, states) -> {
-            states.remove(state);
+            if (states.remove(state)) {
+                state.companions().forEach(companion -> externals().abandoned().release(companion));
+            }
             return states.isEmpty() ? null : states;
         });
     }
@@ -402,20 +430,46 @@ public abstract class Tails {
         return externals;
     }
 
-    /** Replaces the handle of a companion. */
-    final void companion(MemorySegment chunk, long row, int offset, int handle) {
-        int field = offset / Integer.BYTES;
-        if (companionCalls[field] != calls) {
-            companionCalls[field] = calls;
-            companionsWere[field] = ref(chunk, row, offset);
-        }
-        ref(chunk, row, offset, handle);
+    /** The companion in a field; null if there is none. */
+    final @Nullable Object companion(MemorySegment chunk, long row, int offset) {
+        return externals == null ? null : externals.get(ref(chunk, row, offset));
     }
 
-    /** The handle of a companion before the last handler call, which was on this row. */
-    final int companionBefore(MemorySegment chunk, long row, int offset) {
+    /** Replaces the companion in a field, or removes it. The previous one is abandoned. */
+    final void companion(MemorySegment chunk, long row, int offset, @Nullable Object object) {
         int field = offset / Integer.BYTES;
-        return companionCalls[field] == calls ? companionsWere[field] : ref(chunk, row, offset);
+        int handle = ref(chunk, row, offset);
+        Object previous = externals().get(handle);
+        if (companionCalls[field] != calls) {
+            companionCalls[field] = calls;
+            companionsWere[field] = previous;
+            companionsChanged = true;
+        }
+        if (object == null) {
+            ref(chunk, row, offset, 0);
+            externals().remove(handle);
+        } else if (previous == null) {
+            ref(chunk, row, offset, externals().add(object));
+        } else {
+            externals().replace(handle, object);
+        }
+    }
+
+    /** The companion in a field before the current handler call, which is on this row. */
+    final @Nullable Object companionBefore(MemorySegment chunk, long row, int offset) {
+        int field = offset / Integer.BYTES;
+        return companionCalls[field] == calls ? companionsWere[field] : companion(chunk, row, offset);
+    }
+
+    /** Gives an instance its earlier companions again, by offset of the field. */
+    final void restoreCompanions(MemorySegment chunk, long row, Map<Integer, Object> companions) {
+        for (StateField field : layout.fields()) {
+            if (field.kind() == FieldKind.EXTERNAL) {
+                companion(chunk, row, field.offset(), companions.get(field.offset()));
+            }
+        }
+        // Last, as the loop abandons a companion that a handler has moved to another field.
+        companions.values().forEach(companion -> externals().abandoned().reclaim(companion));
     }
 
     /** Whether a handle in a row refers to a companion; after a restart, none does. */
@@ -433,9 +487,9 @@ public abstract class Tails {
         firstExternal = limit;
     }
 
-    /** Whether {@link #pollAbandoned} has a companion to return. */
+    /** Whether {@link #pollAbandoned} may have a companion to return. */
     public final boolean hasAbandoned() {
-        return externals != null && externals.hasAbandoned();
+        return externals != null && !externals.abandoned().isEmpty();
     }
 
     /**
@@ -443,7 +497,7 @@ public abstract class Tails {
      * between two turns.
      */
     public final @Nullable AutoCloseable pollAbandoned() {
-        return externals().pollAbandoned();
+        return externals().abandoned().poll();
     }
 
     /** Hands over the companions of all instances when the system stops; the caller must close them. */
@@ -453,6 +507,9 @@ public abstract class Tails {
 
     /** Abandons the companions of a dying instance. */
     protected final void abandonExternals(MemorySegment chunk, long row) {
+        if (!kept.isEmpty()) {
+            List.copyOf(kept(chunk, row)).forEach(this::forget); // nothing rolls a dead instance back
+        }
         for (StateField field : layout.growing()) {
             if (field.kind() == FieldKind.EXTERNAL) {
                 externals().remove(ref(chunk, row, field.offset()));

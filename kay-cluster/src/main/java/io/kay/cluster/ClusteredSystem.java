@@ -31,6 +31,7 @@ import io.kay.link.LinkView;
 import io.kay.link.Links;
 import io.kay.message.MessageTypes;
 import io.kay.route.GuestType;
+import io.kay.route.KeySchema;
 import io.kay.store.ChunkStorage;
 
 /**
@@ -125,7 +126,7 @@ public final class ClusteredSystem implements AutoCloseable {
     /** Those of the systems: their tags travel. */
     private static MessageTypes messages(Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes) {
         return new MessageTypes(Stream.concat(types.stream().flatMap(type -> type.handled().stream()),
-                guestTypes.stream().flatMap(type -> type.messages().stream())).toList());
+                guestTypes.stream().flatMap(type -> type.messages().stream())).toList(), KeySchema.entries(types));
     }
 
     private static Links links(ClusterSettings settings, MessageTypes messages, long incarnation,

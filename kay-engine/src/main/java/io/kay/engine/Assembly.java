@@ -39,6 +39,7 @@ import io.kay.persistence.IngressJournal;
 import io.kay.persistence.JournalReplay;
 import io.kay.persistence.Persistence;
 import io.kay.persistence.Snapshots;
+import io.kay.persistence.StoredKeys;
 import io.kay.persistence.StreamsReader;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
@@ -184,14 +185,15 @@ final class Assembly {
                         new Arrivals.Services(routing, ingress, pendingAsks, domainAnswers, questions, pages, callbacks,
                                 execution),
                         expiry, log);
+        SnapshotReader newest = persistence == null ? null : persistence.newest();
+        StoredKeys keys = orReturnMemory(() -> StoredKeys.of(registry, newest, settings.chunkBytes()));
         streams = gate == null || identity == null ? null
-                : orReturnMemory(() -> StreamsReader.resume(gate, identity.incarnation(),
-                        persistence == null ? null : persistence.newest()));
+                : orReturnMemory(() -> StreamsReader.resume(gate, identity.incarnation(), newest, keys));
         guests = settings.guestTypes() == null ? null : guests(settings.guestTypes(), persistence);
         hire();
         scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
         resolver = new PanicResolver(panics, partitions, results, execution);
-        stored = persistence == null ? null : orReturnMemory(() -> restored(persistence));
+        stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, keys));
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
                 timers, callbacks, results, ingress, scans, execution, stored == null ? null : stored.snapshots(),
                 stored == null ? null : stored.journal());
@@ -243,16 +245,16 @@ final class Assembly {
         }
     }
 
-    private Stored restored(Persistence persistence) {
+    private Stored restored(Persistence persistence, StoredKeys keys) {
         SnapshotReader newest = persistence.newest();
         ImageReader reader = newest == null ? null
                 : new ImageReader(routing, partitions, ingress, execution, storage, settings.chunkBytes(), newest,
-                        persistence.settings().discardTypes());
+                        keys, persistence.settings().discardTypes());
         if (reader != null) {
             reader.read();
         }
         IdReservations ids = new IdReservations(registry, persistence.ids(), newest, !persistence.journal().isEmpty());
-        JournalReplay replay = new JournalReplay(registry, ingress, ids, streams, persistence.journal());
+        JournalReplay replay = new JournalReplay(registry, ingress, ids, streams, persistence.journal(), keys);
         IngressJournal journal = journal(persistence);
         boolean complete = false;
         try {

@@ -89,12 +89,15 @@ final class Adoption {
         }
         short sent = Envelope.tag(block, offset);
         short known = theirs.tag(sent);
-        short tag = known != PeerMessages.UNKNOWN && isRefused(block, offset, known) ? PeerMessages.UNKNOWN : known;
+        boolean foreignKey = keys.isForeign(block, offset, offset + payload, theirs);
+        short tag = foreignKey || (known != PeerMessages.UNKNOWN && isRefused(block, offset, known))
+                ? PeerMessages.UNKNOWN
+                : known;
         Envelope.adopt(block, offset, tag, Envelope.recipient(block, offset));
         if (tag != PeerMessages.UNKNOWN) {
             checkPayload(block, offset, offset + payload, offset + length);
         } else if (kind == Envelope.MESSAGE || kind == Envelope.SPAWN) { // nobody reads its payload
-            unknown.add(theirs.name(sent));
+            unknown.add(foreignKey ? theirs.name(sent) + " with another @Key" : theirs.name(sent));
         }
     }
 

@@ -1,11 +1,18 @@
 package io.kay.ingress;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 import io.kay.Id;
 import io.kay.link.MalformedFrameException;
+import io.kay.link.PeerMessages;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
+import io.kay.route.KeySchema;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -15,6 +22,8 @@ final class KeyArrivals {
 
     private final Registry registry;
     private final Ingress ingress;
+    /** By name of the actor type and schema of another build: whether its keys mean the same here. */
+    private final Map<List<String>, Boolean> compared = new HashMap<>();
 
     KeyArrivals(Registry registry, Ingress ingress) {
         this.registry = registry;
@@ -27,6 +36,29 @@ final class KeyArrivals {
             return KeySuffix.isNamedBy(Envelope.recipient(block, offset)) && !Envelope.isFromGuest(block, offset);
         }
         return Envelope.isSpawn(kind) || kind == Envelope.FIND;
+    }
+
+    /**
+     * Whether a message has a key of another build that means something else in this one, or is too long for it.
+     *
+     * @param from where the payload begins
+     */
+    boolean isForeign(Block block, int offset, int from, PeerMessages theirs) {
+        if (theirs.otherKeys().isEmpty() || !isByKey(block, offset, Envelope.kind(block, offset))) {
+            return false;
+        }
+        RegisteredType<?> named = registry.typeOf(Envelope.recipient(block, offset));
+        String schema = named == null ? null : theirs.otherKeys().get(KeySchema.entryName(named.name()));
+        if (named == null || schema == null) {
+            return false;
+        }
+        try {
+            var _ = named.checkKey(block.bytes(), from, offset + Envelope.length(block, offset));
+        } catch (MalformedMessageException _) { // no fault of the link, which would send the frame again and again
+            return true;
+        }
+        return !compared.computeIfAbsent(List.of(named.name(), schema),
+                _ -> KeySchema.parse(schema).meansSame(KeySchema.of(named.definition())));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
@@ -18,9 +19,14 @@ import io.kay.message.QuestionCodec;
  */
 record MessageClass(String name, String form) {
 
-    /** All classes of this build, by tag. */
+    /** All classes of this build, by tag, then its {@linkplain MessageTypes#keys keys}. */
     static List<MessageClass> of(MessageTypes types) {
-        return types.all().stream().map(MessageClass::of).toList();
+        return Stream.concat(types.all().stream().map(MessageClass::of),
+                types.keys().entrySet().stream().map(key -> new MessageClass(key.getKey(), key.getValue()))).toList();
+    }
+
+    private boolean isKey() {
+        return name.startsWith(MessageTypes.KEY_OF);
     }
 
     private static MessageClass of(MessageType type) {
@@ -37,18 +43,23 @@ record MessageClass(String name, String form) {
             tags.put(ours.get(tag), tag);
         }
         short[] translated = new short[theirs.size()];
+        Map<String, String> otherKeys = new HashMap<>();
         for (int tag = 0; tag < translated.length; tag++) {
-            translated[tag] = tags.getOrDefault(theirs.get(tag), PeerMessages.UNKNOWN);
+            MessageClass entry = theirs.get(tag);
+            translated[tag] = entry.isKey() ? PeerMessages.UNKNOWN : tags.getOrDefault(entry, PeerMessages.UNKNOWN);
+            if (entry.isKey() && !tags.containsKey(entry)) {
+                otherKeys.put(entry.name, entry.form);
+            }
         }
-        return PeerMessages.of(translated, theirs.stream().map(MessageClass::name).toList());
+        return PeerMessages.of(translated, theirs.stream().map(MessageClass::name).toList()).withKeys(otherKeys);
     }
 
     /** Names each class that only one of two builds has, or that differs between them. */
     static List<String> differences(List<MessageClass> theirs, List<MessageClass> ours) {
         Map<String, String> forms = new HashMap<>();
-        ours.forEach(type -> forms.put(type.name, type.form));
+        ours.stream().filter(type -> !type.isKey()).forEach(type -> forms.put(type.name, type.form));
         List<String> differences = new ArrayList<>();
-        for (MessageClass type : theirs) {
+        for (MessageClass type : theirs.stream().filter(entry -> !entry.isKey()).toList()) {
             String form = forms.remove(type.name);
             if (form == null) {
                 differences.add(type.name + " (only there)");

@@ -2,6 +2,7 @@ package io.kay.link;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 import io.kay.message.MessageTypes;
 
@@ -17,10 +18,12 @@ public final class PeerMessages {
     private final short[] tags;
     /** Of the classes, by tag of the other build. */
     private final List<String> names;
+    private final Map<String, String> otherKeys;
 
-    private PeerMessages(short[] tags, List<String> names) {
+    private PeerMessages(short[] tags, List<String> names, Map<String, String> otherKeys) {
         this.tags = tags;
         this.names = names;
+        this.otherKeys = otherKeys;
     }
 
     /** The messages of a machine with the same build. */
@@ -29,7 +32,8 @@ public final class PeerMessages {
         for (short tag = 0; tag < tags.length; tag++) {
             tags[tag] = tag;
         }
-        return new PeerMessages(tags, messages.all().stream().map(type -> type.codec().type().getName()).toList());
+        return new PeerMessages(tags, messages.all().stream().map(type -> type.codec().type().getName()).toList(),
+                Map.of());
     }
 
     /**
@@ -39,7 +43,17 @@ public final class PeerMessages {
      * @param names for each of its tags the name of the class
      */
     public static PeerMessages of(short[] tags, List<String> names) {
-        return new PeerMessages(Arrays.copyOf(tags, tags.length), List.copyOf(names));
+        return new PeerMessages(Arrays.copyOf(tags, tags.length), List.copyOf(names), Map.of());
+    }
+
+    /** The same messages, of a build with these {@link #otherKeys}. */
+    PeerMessages withKeys(Map<String, String> keys) {
+        return new PeerMessages(tags, names, Map.copyOf(keys));
+    }
+
+    /** Those {@linkplain MessageTypes#keys keys} of the other build that this one does not have with the same text. */
+    public Map<String, String> otherKeys() {
+        return otherKeys;
     }
 
     /**

@@ -15,10 +15,24 @@ import io.kay.Spawning;
 /** All message classes of one system and their tags, which follow the order of the class names. Immutable. */
 public final class MessageTypes {
 
+    /** Begins the name of a key in a list of message classes. No class has such a name. */
+    public static final String KEY_OF = "key of ";
+
     private final IdentityHashMap<Class<?>, MessageType> byClass = new IdentityHashMap<>();
     private final MessageType[] byTag;
+    private final Map<String, String> keys;
 
     public MessageTypes(Collection<? extends MessageCodec<?>> codecs) {
+        this(codecs, Map.of());
+    }
+
+    /**
+     * The messages of a system whose instances may have keys.
+     *
+     * @param keys see {@link #keys()}
+     */
+    public MessageTypes(Collection<? extends MessageCodec<?>> codecs, Map<String, String> keys) {
+        this.keys = keys;
         Map<Class<?>, MessageCodec<?>> distinct = new LinkedHashMap<>();
         codecs.forEach(codec -> distinct.put(codec.type(), codec));
         List<MessageCodec<?>> sorted = distinct.values()
@@ -34,6 +48,14 @@ public final class MessageTypes {
             byTag[tag] = new MessageType(tag, sorted.get(tag));
             byClass.put(sorted.get(tag).type(), byTag[tag]);
         }
+    }
+
+    /**
+     * The schemas of the keys that may follow a payload, by {@link #KEY_OF} and the name of the actor type. Files and links
+     * list them after the message classes, under tags that no message has.
+     */
+    public Map<String, String> keys() {
+        return keys;
     }
 
     /** Number of message classes; all tags are below it. */

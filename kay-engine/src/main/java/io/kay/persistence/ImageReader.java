@@ -28,6 +28,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeySchema;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
@@ -59,6 +60,7 @@ public final class ImageReader {
     private final int chunkBytes;
     private final SnapshotReader snapshot;
     private final Manifest manifest;
+    private final StoredKeys keys;
     private final Set<String> discarded;
     private final TagTranslation tags;
     private final LaneReader lanes;
@@ -77,19 +79,20 @@ public final class ImageReader {
      * @param discarded actor types that are gone and whose instances are given up, as written in the settings
      */
     public ImageReader(Routing routing, Partitions partitions, Ingress ingress, TimeSource time, ChunkStorage storage,
-            int chunkBytes, SnapshotReader snapshot, Set<String> discarded) {
+            int chunkBytes, SnapshotReader snapshot, StoredKeys keys, Set<String> discarded) {
         this.registry = routing.registry();
         this.partitions = partitions;
         this.ingress = ingress;
         this.chunkBytes = chunkBytes;
         this.snapshot = snapshot;
         this.manifest = snapshot.manifest();
+        this.keys = keys;
         List<String> names = manifest.types().stream().map(Manifest.Type::name).toList();
         this.discarded = discarded.stream()
                 .map(written -> TypeNames.find(written, names))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
-        this.tags = new TagTranslation("snapshot", manifest.messageTypes(), registry.messages());
+        this.tags = new TagTranslation("snapshot", manifest.messageTypes(), keys);
         this.lanes = new LaneReader(routing.blocks(), time, tags, busy);
         this.loader = snapshot.loader(storage);
         registry.types().forEach(type -> types.put(type.number(), type));
@@ -138,20 +141,30 @@ public final class ImageReader {
     /** Reports all layouts without a conversion in one exception, so that the user need not retry for each. */
     private void refuse() {
         List<String> refusals = new ArrayList<>();
+        boolean clustered = snapshot.section(StreamsWriter.STREAMS).isPresent();
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
             boolean used = stores(type).stream().anyMatch(store -> store.image().count() > 0);
             if (now != null && used) {
-                String refusal = new LayoutMigration(type.name(), type.layout(), now.definition().layout()).refusal();
+                LayoutMigration layout = new LayoutMigration(type.name(), type.layout(), now.definition().layout());
+                String ofKey = keyMigration(now, layout).refusal(clustered);
+                String refusal = ofKey.isEmpty() ? layout.refusal() : ofKey;
                 if (!refusal.isEmpty()) {
                     refusals.add(refusal);
                 }
             }
         }
         if (!refusals.isEmpty()) {
-            throw new SnapshotException(
-                    "Snapshot " + manifest.name() + " does not match the actor types: " + String.join("\n", refusals));
+            throw new SnapshotException(mismatch(String.join("\n", refusals)));
         }
+    }
+
+    private String mismatch(String reason) {
+        return "Snapshot " + manifest.name() + " does not match the actor types: " + reason;
+    }
+
+    private KeyMigration keyMigration(RegisteredType<?> type, LayoutMigration layout) {
+        return new KeyMigration(type.name(), keys.of(type), KeySchema.of(type.definition()), layout);
     }
 
     /** What was done with the actor types, line by line. */
@@ -179,17 +192,14 @@ public final class ImageReader {
 
     private void type(Manifest.Type old, RegisteredType<?> type) {
         LayoutMigration migration = new LayoutMigration(type.name(), old.layout(), type.definition().layout());
-        long instances = stores(old).stream().mapToLong(store -> store.image().count()).sum();
-        if (migration.isIdentity() || instances == 0) {
-            report.add(type.name() + ": " + instances + " instances unchanged");
-            for (Manifest.Store store : stores(old)) {
-                partitions.of(type).get(store.partition()).store().restore(store.image(), loader);
-            }
-            panics(old, type, partitions.of(type).stream().map(Partition::store).toList());
-        } else {
-            report.add(type.name() + ": " + instances + " instances converted");
-            migration.changes().forEach(change -> report.add(type.name() + ": " + change));
-            migrate(old, type, migration);
+        KeyMigration key = keyMigration(type, migration);
+        try {
+            instances(old, type, migration, key.isChanged());
+        } catch (SnapshotException e) {
+            throw key.isChanged() ? new SnapshotException(mismatch(key.change() + ". " + e.getMessage()), e) : e;
+        }
+        if (key.isChanged()) {
+            report.add(key.change());
         }
         for (Partition partition : partitions.of(type)) {
             partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
@@ -200,6 +210,23 @@ public final class ImageReader {
         }
         byte[] ids = snapshot.section("ids-" + old.number()).orElseThrow();
         type.reservations().restore(old.freshSlot(), batches(longs(ids)));
+    }
+
+    private void instances(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, boolean rekeyed) {
+        long instances = stores(old).stream().mapToLong(store -> store.image().count()).sum();
+        // A new key is indexed by the conversion, after panics were rolled back: their handlers may have set its field.
+        boolean newKey = rekeyed && type.keyFormat() != null;
+        if ((migration.isIdentity() && !newKey) || instances == 0) {
+            report.add(type.name() + ": " + instances + " instances unchanged");
+            for (Manifest.Store store : stores(old)) {
+                partitions.of(type).get(store.partition()).store().restore(store.image(), loader);
+            }
+            panics(old, type, partitions.of(type).stream().map(Partition::store).toList());
+        } else {
+            report.add(type.name() + ": " + instances + " instances converted");
+            migration.changes().forEach(change -> report.add(type.name() + ": " + change));
+            migrate(old, type, migration);
+        }
     }
 
     /** Restores instances in their old layout and converts them one by one. */

@@ -284,12 +284,7 @@ public final class ImageWriter {
                 .stream()
                 .map(gone -> new Manifest.Numbered(gone.number(), gone.name()))
                 .toList();
-        List<Manifest.MessageEntry> known = registry.messages()
-                .all()
-                .stream()
-                .map(type -> new Manifest.MessageEntry(type.tag(), type.codec().type().getName(),
-                        type.codec().schema()))
-                .toList();
+        List<Manifest.MessageEntry> known = TagTranslation.entries(registry.messages());
         List<Manifest.Store> stores = image.partitions()
                 .stream()
                 .map(partition -> new Manifest.Store(partition.mailbox().type().number(),

@@ -82,10 +82,9 @@ public final class IngressJournal implements AtCut, IngressLog.Journal {
         for (TypeNumbers.Retired gone : all.retired()) {
             names.put(gone.number(), gone.name());
         }
-        List<MessageSchema> messages = all.messages()
-                .all()
+        List<MessageSchema> messages = TagTranslation.entries(all.messages())
                 .stream()
-                .map(type -> new MessageSchema(type.codec().type().getName(), type.codec().schema()))
+                .map(entry -> new MessageSchema(entry.className(), entry.schema()))
                 .toList();
         return new JournalTables(all.domain(), names, messages);
     }

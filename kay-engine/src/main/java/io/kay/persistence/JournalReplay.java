@@ -81,16 +81,18 @@ public final class JournalReplay implements AutoCloseable {
      * has {@linkplain #run run}.
      *
      * @param streams learn what other domains need not send again; null without a cluster
+     * @param keys those of the snapshot
      * @throws SnapshotException if this build cannot read or handle a message
      */
     public JournalReplay(Registry registry, Ingress ingress, IdReservations ids, @Nullable DomainStreams streams,
-            JournalContents contents) {
+            JournalContents contents, StoredKeys keys) {
         this.registry = registry;
         this.ingress = ingress;
         this.contents = contents;
         for (JournalTables tables : contents.tables()) {
             requireMachine(tables);
-            tags.put(tables, new TagTranslation("journal", entries(tables), registry.messages()));
+            List<Manifest.MessageEntry> entries = entries(tables);
+            tags.put(tables, new TagTranslation("journal", entries, keys.ofJournal(entries)));
         }
         if (!contents.isEmpty()) {
             ids.exclude(born());
@@ -200,7 +202,7 @@ public final class JournalReplay implements AutoCloseable {
     private Map<RegisteredType<?>, Set<Long>> born() {
         Map<RegisteredType<?>, Set<Long>> born = new HashMap<>();
         forEach((tables, _, block, offset) -> {
-            MessageType type = tags(tables).of(Envelope.tag(block, offset));
+            MessageType type = tags(tables).checked(block, offset);
             long id = Envelope.recipient(block, offset);
             requireHandler(id, type);
             Mailbox mailbox = Id.slot(id) == Id.ALL_SLOTS ? null : registry.mailboxOf(id);

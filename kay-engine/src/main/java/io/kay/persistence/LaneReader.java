@@ -48,7 +48,7 @@ final class LaneReader {
             busy.add(partition);
         });
         for (int at = 0; at < letters.length; at += Envelope.length(from, at)) {
-            MessageType type = tags.of(Envelope.tag(from, at));
+            MessageType type = tags.checked(from, at);
             requireHandler(partition, type);
             copy(from, at, type, filler);
         }

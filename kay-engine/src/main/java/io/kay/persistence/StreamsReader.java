@@ -38,10 +38,10 @@ public final class StreamsReader {
     private final Map<String, String> answersBefore = new HashMap<>();
     private final Map<String, String> answersNow;
 
-    private StreamsReader(DomainGate gate, SnapshotReader snapshot) {
+    private StreamsReader(DomainGate gate, SnapshotReader snapshot, StoredKeys keys) {
         this.gate = gate;
         this.snapshot = snapshot;
-        this.tags = new TagTranslation("snapshot", snapshot.manifest().messageTypes(), gate.messages());
+        this.tags = new TagTranslation("snapshot", snapshot.manifest().messageTypes(), keys);
         this.answersNow = StreamsWriter.answers(gate.messages());
     }
 
@@ -50,15 +50,17 @@ public final class StreamsReader {
      *
      * @param incarnation of the domain from now on
      * @param newest the snapshot from which it is restored, null if it begins
+     * @param keys those of that snapshot
      * @throws SnapshotException if they contain messages that can no longer be read, or if the incarnation is too low
      */
-    public static DomainStreams resume(DomainGate gate, int incarnation, @Nullable SnapshotReader newest) {
+    public static DomainStreams resume(DomainGate gate, int incarnation, @Nullable SnapshotReader newest,
+            StoredKeys keys) {
         byte[] section = newest == null ? null : newest.section(StreamsWriter.STREAMS).orElse(null);
         if (newest == null || section == null) { // a system without a cluster writes none
             return new DomainStreams(gate, incarnation);
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(section))) {
-            return new DomainStreams(gate, incarnation, new StreamsReader(gate, newest).read(in, incarnation));
+            return new DomainStreams(gate, incarnation, new StreamsReader(gate, newest, keys).read(in, incarnation));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -136,7 +138,7 @@ public final class StreamsReader {
                 || block.getByte(outcome) == Envelope.INTERRUPTED)) {
             return; // says nothing about a class
         }
-        MessageType type = tags.of(Envelope.tag(block, at));
+        MessageType type = tags.checked(block, at);
         Envelope.adopt(block, at, type.tag(), Envelope.recipient(block, at));
         String question = type.codec().type().getName();
         if (answers && block.getByte(outcome) == Envelope.ANSWERED

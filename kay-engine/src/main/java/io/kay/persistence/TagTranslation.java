@@ -1,5 +1,6 @@
 package io.kay.persistence;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
@@ -17,6 +19,7 @@ import io.kay.snapshot.Manifest;
 final class TagTranslation {
 
     private final String where;
+    private final StoredKeyCheck keys;
     private final Map<Short, Manifest.MessageEntry> entries = new HashMap<>();
     private final Map<String, MessageType> byName = new HashMap<>();
     /** What was found already, by tag: a journal has many messages. */
@@ -27,11 +30,34 @@ final class TagTranslation {
      *
      * @param where its name in error messages
      */
-    TagTranslation(String where, List<Manifest.MessageEntry> written, MessageTypes messages) {
+    TagTranslation(String where, List<Manifest.MessageEntry> written, StoredKeys keys) {
         this.where = where;
+        this.keys = new StoredKeyCheck(where, keys);
         written.forEach(entry -> entries.put(entry.tag(), entry));
         this.known = new MessageType[1 + written.stream().mapToInt(Manifest.MessageEntry::tag).max().orElse(-1)];
-        messages.all().forEach(type -> byName.put(type.codec().type().getName(), type));
+        keys.registry().messages().all().forEach(type -> byName.put(type.codec().type().getName(), type));
+    }
+
+    /** The entries for a file that this build writes: its message classes, then its keys. */
+    static List<Manifest.MessageEntry> entries(MessageTypes messages) {
+        List<Manifest.MessageEntry> entries = new ArrayList<>();
+        for (MessageType type : messages.all()) {
+            entries.add(new Manifest.MessageEntry(type.tag(), type.codec().type().getName(), type.codec().schema()));
+        }
+        messages.keys()
+                .forEach((key, schema) -> entries.add(new Manifest.MessageEntry((short) entries.size(), key, schema)));
+        return entries;
+    }
+
+    /**
+     * The type of the message at an offset.
+     *
+     * @throws SnapshotException if it can no longer be read, or if its key has changed its meaning
+     */
+    MessageType checked(Block block, int offset) {
+        MessageType type = of(Envelope.tag(block, offset));
+        keys.check(block, offset, type);
+        return type;
     }
 
     /**
@@ -72,9 +98,9 @@ final class TagTranslation {
      * A message of the file. If its class refuses the bytes, the recipient is the first to find out.
      *
      * @param letter its envelope and payload
-     * @throws SnapshotException as {@link #of}
+     * @throws SnapshotException as {@link #checked}
      */
     EncodedMessage message(byte[] letter) {
-        return EncodedMessage.in(letter, of(Envelope.tag(EncodedMessage.open(letter), 0)));
+        return EncodedMessage.in(letter, checked(EncodedMessage.open(letter), 0));
     }
 }

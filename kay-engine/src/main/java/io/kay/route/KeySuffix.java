@@ -77,6 +77,12 @@ public final class KeySuffix {
         return end - HASH - length;
     }
 
+    /** Whether the bytes between two offsets end with a suffix, whatever its key means. */
+    public static boolean isAt(MemorySegment bytes, int from, int end) {
+        int length = end - from < HASH ? -1 : length(bytes, end);
+        return length >= 0 && length <= end - from - HASH && KeyFormat.hash(key(bytes, end)) == hash(bytes, end);
+    }
+
     /** Whether a recipient stands for whichever instance has the key behind the payload. */
     public static boolean isNamedBy(long recipient) {
         return Id.version(recipient) == 0 && Id.slot(recipient) != Id.ALL_SLOTS;

@@ -83,7 +83,7 @@ public final class Registry {
         this.homes = new KeyHomes(domain);
         List<ActorTypeDefinition<?>> sorted = distinctNames(definitions);
         messages = new MessageTypes(Stream.concat(sorted.stream().flatMap(type -> type.handled().stream()),
-                guestTypes.stream().flatMap(type -> type.messages().stream())).toList());
+                guestTypes.stream().flatMap(type -> type.messages().stream())).toList(), KeySchema.entries(sorted));
         finder = MessageFinder.of(messages);
         spawned = new RegisteredType<?>[messages.size()];
         int[] counts = sorted.stream()

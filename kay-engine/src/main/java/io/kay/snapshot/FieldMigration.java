@@ -74,7 +74,7 @@ final class FieldMigration {
                 : field.kind().toString();
     }
 
-    private static boolean isConvertible(StateField from, StateField to) {
+    static boolean isConvertible(StateField from, StateField to) {
         if (from.kind() == FieldKind.TEXT && to.kind() == FieldKind.TEXT) {
             return from.size() <= to.size();
         }

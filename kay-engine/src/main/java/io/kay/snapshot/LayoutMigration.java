@@ -58,12 +58,41 @@ public final class LayoutMigration {
         return List.copyOf(changes);
     }
 
+    /** {@return for each field that is not new, by its current name, its name in the snapshot} */
+    public Map<String, String> sources() {
+        Map<String, String> sources = new LinkedHashMap<>();
+        rows.pairs().forEach((field, before) -> sources.put(field.name(), before.name()));
+        return sources;
+    }
+
+    /**
+     * {@return whether a field is new, or its stored value can be converted}
+     *
+     * @param name its current name
+     */
+    public boolean converts(String name) {
+        return rows.pairs()
+                .entrySet()
+                .stream()
+                .filter(pair -> pair.getKey().name().equals(name))
+                .allMatch(pair -> FieldMigration.isConvertible(pair.getValue(), pair.getKey()));
+    }
+
     /** {@return what cannot be converted, with both layouts and the remedy; empty if everything can} */
     public String refusal() {
+        return refusal("Rename the field, so that the old one is dropped and the new one starts as zero, or keep its"
+                + " type");
+    }
+
+    /**
+     * {@return the same as {@link #refusal()}, with another remedy}
+     *
+     * @param remedy what to do
+     */
+    public String refusal(String remedy) {
         return problems.isEmpty() ? ""
                 : type + ": " + String.join("; ", problems) + ". In the snapshot:\n" + ManifestWriter.layout(old)
-                        + "Now:\n" + ManifestWriter.layout(now) + "Rename the field, so that the old one is"
-                        + " dropped and the new one starts as zero, or keep its type";
+                        + "Now:\n" + ManifestWriter.layout(now) + remedy;
     }
 
     /**

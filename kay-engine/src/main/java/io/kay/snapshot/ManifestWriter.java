@@ -34,7 +34,7 @@ import io.kay.store.TailImage;
  * element road ID 0 8 0 -                  as field, for a record in a list or map
  * trait 2 Payer                            number, name
  * retired 3 Loan                           as trait, for a type or trait that no longer exists
- * message 4 Account$Pay (amount%0020long)  tag, class, components; %0020 is a blank
+ * message 4 Account$Pay (amount%0020long)  tag, class, components; %0020 is a blank. Keys follow in the same form
  * store 1 0 40 1                           type, partition, instances, first companion handle never used
  * rows 6                                   a row's number shifted right by this is its chunk's number
  * part rows-1-0-0 2048 1920 1841 a4f25a8e  name, capacity, bytes used, offset or "own" for a file of its own, checksum

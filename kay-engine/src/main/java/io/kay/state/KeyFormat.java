@@ -9,6 +9,8 @@ import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.LimitExceededException;
+
 /**
  * The keys of one actor type as bytes. They do not depend on how a row stores the key, so they stay the same when the
  * layout changes. Two keys are equal if their bytes are. Immutable; any thread, except where a row is involved.
@@ -40,20 +42,25 @@ public final class KeyFormat {
      */
     public KeyFormat(String type, String key, StateLayout layout) {
         this.type = type;
-        this.fields = layout.fields()
-                .stream()
-                .filter(field -> field.name().equals(key) || field.name().startsWith(key + "."))
-                .toList();
+        this.fields = fields(layout, key);
         this.only = fields.size() == 1 ? fields.getFirst() : null;
         this.layout = layout;
         this.lastByte = layout.distance(fields.getLast().offset() + fields.getLast().size() - 1);
+    }
+
+    /** The fields that hold the value of a getter. */
+    public static List<StateField> fields(StateLayout layout, String getter) {
+        return layout.fields()
+                .stream()
+                .filter(field -> field.name().equals(getter) || field.name().startsWith(getter + "."))
+                .toList();
     }
 
     /**
      * The bytes of a key.
      *
      * @param parts the values it consists of, in the order of the fields
-     * @throws IllegalArgumentException if it is too long
+     * @throws LimitExceededException if it is too long
      */
     public byte[] encode(Object[] parts) {
         byte[][] encoded = new byte[parts.length][];
@@ -67,7 +74,7 @@ public final class KeyFormat {
         }
         byte[] key = joined(encoded);
         if (key.length > MAX_BYTES) {
-            throw new IllegalArgumentException("A key of " + type + " would take " + key.length + " bytes; at most "
+            throw new LimitExceededException("A key of " + type + " would take " + key.length + " bytes; at most "
                     + MAX_BYTES + " are possible");
         }
         return key;
@@ -76,7 +83,7 @@ public final class KeyFormat {
     private void requireRoom(StateField field, Object part) {
         int most = (field.size() - FieldKind.TEXT.size()) / Character.BYTES;
         if (field.kind() == FieldKind.TEXT && part instanceof String text && text.length() > most) {
-            throw new IllegalArgumentException(type + "." + field.name() + ": a key of " + text.length()
+            throw new LimitExceededException(type + "." + field.name() + ": a key of " + text.length()
                     + " chars, but @MaxLength declares " + most + "; raise it or use shorter keys");
         }
     }

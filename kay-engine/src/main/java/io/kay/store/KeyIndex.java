@@ -1,5 +1,7 @@
 package io.kay.store;
 
+import java.util.function.IntUnaryOperator;
+
 import io.kay.state.RowAccess;
 
 /**
@@ -270,6 +272,20 @@ final class KeyIndex {
     /** How many places a search goes from one place to a position. */
     private static int distance(int place, long position) {
         return Math.floorMod((int) (position & PLACES) - place, PLACES);
+    }
+
+    /** Whether each entry has the hash that a function gives for its row. */
+    boolean hasOnly(IntUnaryOperator hashOfRow, int rows) {
+        for (int segment = 0; segment < count; segment++) {
+            for (int place = 1; place <= PLACES; place++) {
+                long position = head(segment) | place;
+                long entry = get(position);
+                if (entry != 0 && (row(position) >= rows || (int) entry != hashOfRow.applyAsInt(row(position)))) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Removes all entries and gives back the memory. */

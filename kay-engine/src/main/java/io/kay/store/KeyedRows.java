@@ -87,7 +87,7 @@ public final class KeyedRows {
     public void put(int row, byte[] key, long hash) {
         format.write(key, store.chunk(row), store.offset(row), store.tails());
         if (!index.contains(inPartition(hash), row) && !index.add(inPartition(hash), row)) {
-            throw new RefusedException("Too many keys have nearly the same hash as " + format.show(key));
+            throw new RefusedException("Too many keys have nearly the same hash as that of this " + format.type());
         }
     }
 
@@ -129,6 +129,13 @@ public final class KeyedRows {
         return index.saveNext();
     }
 
+    /** Whether the index was made from the keys that a format finds in the rows. Reads all of them if so. */
+    public boolean isIndexOf(KeyFormat candidate) {
+        return index.hasOnly(
+                row -> inPartition(KeyFormat.hash(candidate.read(store.chunk(row), store.offset(row), store.tails()))),
+                store.count());
+    }
+
     /** Takes over the index of a snapshot, or makes one if the type had no key then. */
     void restore(@Nullable KeyIndexImage image, ChunkLoader loader) {
         if (image == null) {
@@ -150,18 +157,18 @@ public final class KeyedRows {
             int other = find(MemorySegment.ofArray(key), 0, key.length, hash);
             if (other != InstanceStore.NONE) {
                 throw new SnapshotException(format.type() + " " + new Id<>(store.id(other)) + " and "
-                        + new Id<>(store.id(row)) + " both have the key " + format.show(key)
+                        + new Id<>(store.id(row)) + " have the same key"
                         + ". Start the version that wrote the snapshot again and remove one of them, then upgrade");
             }
             if ((hash & partitions - 1) != (Id.slot(store.id(row)) & partitions - 1)) {
-                throw new SnapshotException(format.type() + " " + new Id<>(store.id(row)) + " with the key "
-                        + format.show(key)
-                        + " cannot be found by it, because it was born without the key or with one of another type."
+                throw new SnapshotException(format.type() + " " + new Id<>(store.id(row))
+                        + " has a key but cannot be found by it, because it was born without the key or with another"
+                        + " one, and lives in another partition than its key."
                         + " Keep the key as it was, or declare a new actor type and move the instances there");
             }
             if (!index.add(inPartition(hash), row)) {
                 throw new SnapshotException("Too many keys of " + format.type() + " have nearly the same hash as "
-                        + format.show(key) + "; they were chosen to do harm. Remove these instances");
+                        + new Id<>(store.id(row)) + "; they were chosen to do harm. Remove these instances");
             }
         }
     }

@@ -77,7 +77,7 @@ class KeyMigrationTest {
         }
 
         assertThatThrownBy(() -> start(Named.class, 1)).isInstanceOf(SnapshotException.class)
-                .hasMessageContaining("Meter " + one + " and " + other + " both have the key A");
+                .hasMessageContaining("Meter " + one + " and " + other + " have the same key");
     }
 
     @Test

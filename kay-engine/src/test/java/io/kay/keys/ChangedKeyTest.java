@@ -1,0 +1,226 @@
+package io.kay.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.kay.Id;
+import io.kay.JournalSettings;
+import io.kay.JournalSync;
+import io.kay.KeyAddress;
+import io.kay.SnapshotException;
+import io.kay.SnapshotSettings;
+import io.kay.UnknownMessageException;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.inbox.BlockPool;
+import io.kay.keys.Seats.Equivalent;
+import io.kay.keys.Seats.First;
+import io.kay.keys.Seats.Hall;
+import io.kay.keys.Seats.Keyless;
+import io.kay.keys.Seats.Moved;
+import io.kay.keys.Seats.Place;
+import io.kay.keys.Seats.Pokable;
+import io.kay.keys.Seats.Reordered;
+import io.kay.link.DomainIdentity;
+import io.kay.link.LinkSettings;
+import io.kay.link.Links;
+import io.kay.link.Location;
+import io.kay.link.Machine;
+import io.kay.link.Topology;
+import io.kay.store.ChunkStorage;
+
+/** A version in which the bytes of a key mean something else rebuilds the index or refuses, like its dry run. */
+class ChangedKeyTest {
+
+    private static final int SEATS = 40;
+    private static final String WAS = "was (place.hall text, place.row number, place.number number) and is now ";
+
+    @TempDir private Path directory;
+
+    private ActorSystemBuilder builder(Class<?> version, int partitions) {
+        return new ActorSystemBuilder().workers(1)
+                .partitions(partitions)
+                .actorType(version)
+                .snapshots(SnapshotSettings.in(directory).onShutdown(false))
+                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
+    }
+
+    private static Place place(int number) {
+        return new Place(Hall.EAST, 1, number);
+    }
+
+    private static Object spot(int number) {
+        return new Equivalent.Spot(Equivalent.Wing.EAST, 1, number);
+    }
+
+    private static List<Long> spawn(Engine system) {
+        return IntStream.range(0, SEATS)
+                .mapToObj(i -> system.findOrSpawn(new First.Birth(place(i))).join().bits())
+                .toList();
+    }
+
+    private static List<Long> store(ActorSystemBuilder builder) {
+        try (Engine system = builder.start()) {
+            List<Long> ids = spawn(system);
+            system.snapshot().join();
+            return ids;
+        }
+    }
+
+    private List<Long> find(Class<?> version, int partitions, IntFunction<Object> key) {
+        try (Engine system = builder(version, partitions).start()) {
+            return IntStream.range(0, SEATS)
+                    .mapToObj(i -> system.find(new KeyAddress<>(version, key.apply(i))).join().orElseThrow().bits())
+                    .toList();
+        }
+    }
+
+    private static void assertRefused(ActorSystemBuilder builder, String... texts) {
+        Throwable ofDryRun = catchThrowable(builder::dryRun);
+
+        assertThat(ofDryRun).isInstanceOf(SnapshotException.class).hasMessageContainingAll(texts);
+        assertThatThrownBy(builder::start).hasToString(String.valueOf(ofDryRun));
+    }
+
+    @Test
+    void aSinglePartitionIsIndexedByItsNewKey() {
+        List<Long> ids = store(builder(First.class, 1));
+
+        assertThat(builder(Moved.class, 1).dryRun()).containsExactly("Seat: 40 instances converted",
+                "Seat: the key " + WAS + "(code text)");
+        assertThat(find(Moved.class, 1, i -> "code " + i)).isEqualTo(ids);
+        assertThat(find(Reordered.class, 1, i -> new Reordered.Turned(Hall.EAST, i, 1))).isEqualTo(ids);
+        assertThat(builder(Keyless.class, 1).dryRun()).contains("Seat: the key " + WAS + "none");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Moved.class, Reordered.class})
+    void severalPartitionsRefuseANewKeyAndStayAsTheyWere(Class<?> version) {
+        List<Long> ids = store(builder(First.class, 4));
+
+        assertRefused(builder(version, 4), WAS, "Keep the key as it was");
+
+        assertThat(find(First.class, 4, ChangedKeyTest::place)).isEqualTo(ids);
+    }
+
+    @Test
+    void aDomainOfAClusterRefusesANewKey() {
+        store(builder(First.class, 1).domain(new DomainIdentity(0, 1, 1, Map.of())));
+
+        assertRefused(builder(Moved.class, 1).domain(new DomainIdentity(0, 2, 2, Map.of())), WAS, "In a cluster");
+    }
+
+    @Test
+    void theAdviceFitsTheChange() {
+        store(builder(First.class, 1));
+
+        assertRefused(builder(Seats.Renamed.class, 1), "annotate spot with @Formerly(\"place\")");
+        assertRefused(builder(Seats.PartRenamed.class, 1), "annotate line with @Formerly(\"row\")");
+        assertRefused(builder(Seats.Retyped.class, 1), "place.row was INT", "A key cannot change its type");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"journal", "snapshot"})
+    void aStoredMessageByKeyNeedsAKeyThatMeansTheSame(String file) {
+        List<Long> ids = store(builder(First.class, 1));
+        try (Engine system = builder(First.class, 1).start()) {
+            if (file.equals("snapshot")) {
+                system.send(new Id<Pokable>(ids.getFirst()), new Pokable.Jam());
+            }
+            system.send(new KeyAddress<>(First.class, place(2)), new Pokable.Poke());
+            if (file.equals("snapshot")) {
+                system.snapshot().join();
+            }
+        }
+
+        for (Class<?> version : List.of(Moved.class, Reordered.class, Keyless.class)) {
+            assertRefused(builder(version, 1), "The " + file + " contains unread messages", "Poke by key", WAS);
+        }
+        assertThat(builder(Equivalent.class, 1).dryRun()).noneMatch(line -> line.contains("the key"));
+    }
+
+    @Test
+    void newNamesWiderNumbersAndReorderedConstantsKeepTheKey() {
+        List<Long> ids = store(builder(First.class, 4));
+
+        assertThat(find(Equivalent.class, 4, ChangedKeyTest::spot)).isEqualTo(ids);
+    }
+
+    @Test
+    void birthsInAJournalWithoutASnapshotRefuseMorePartitions() {
+        List<Long> ids;
+        try (Engine system = builder(First.class, 2).start()) {
+            ids = spawn(system);
+        }
+
+        assertRefused(builder(First.class, 4), "fewer than its 4 partitions", "kay.partitions");
+
+        assertThat(find(First.class, 2, ChangedKeyTest::place)).isEqualTo(ids);
+    }
+
+    @Test
+    void aMachineWithAnotherKeyReachesNoInstanceByIt() throws IOException {
+        // Row 2, number 1, whose bytes are those of row 1, number 2 on the other machine.
+        assertThatThrownBy(pokeFrom(Reordered.class, new Reordered.Turned(Hall.EAST, 1, 2))::join)
+                .hasCauseInstanceOf(UnknownMessageException.class);
+        assertThatThrownBy(pokeFrom(Moved.class, "code 2")::join).hasCauseInstanceOf(UnknownMessageException.class);
+        assertThat(pokeFrom(Equivalent.class, spot(2))).isCompletedWithValue(true);
+    }
+
+    /** Asks over a link; the machine with the first version has all keys. */
+    private static <A extends Pokable> CompletableFuture<Boolean> pokeFrom(Class<A> version, Object key)
+            throws IOException {
+        try (ChunkStorage memory = new ChunkStorage();
+                Engine home = domain(0, First.class);
+                Engine away = domain(1, version);
+                Links homeLinks = links(home, memory);
+                Links awayLinks = links(away, memory)) {
+            Topology topology = new Topology(1,
+                    List.of(new Machine("m0", 0, homeLinks.address()), new Machine("m1", 1, awayLinks.address())),
+                    Map.of(0, new Location("m0", 1, 1), 1, new Location("m1", 1, 1)));
+            homeLinks.update(topology);
+            awayLinks.update(topology);
+            homeLinks.add(home.streams());
+            awayLinks.add(away.streams());
+            home.findOrSpawn(new First.Birth(place(2))).join();
+            CompletableFuture<Boolean> answer = away.ask(new KeyAddress<>(version, key), new Pokable.Poke());
+            answer.exceptionally(_ -> false).join();
+            return answer;
+        }
+    }
+
+    private static Engine domain(int number, Class<?> version) {
+        Engine engine = new ActorSystemBuilder().workers(1)
+                .askTimeout(Duration.ofMinutes(1))
+                .domain(new DomainIdentity(number, 1, 4, Map.of()))
+                .actorType(version)
+                .start();
+        engine.gate().add(1 - number);
+        engine.gate().shareKeys(List.of(List.of(0)));
+        return engine;
+    }
+
+    private static Links links(Engine engine, ChunkStorage memory) throws IOException {
+        return new Links(new LinkSettings("test", "m" + engine.domain(), engine.domain(),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), engine.gate().messages(),
+                new BlockPool(memory, 1 << 14), Optional.empty()));
+    }
+}

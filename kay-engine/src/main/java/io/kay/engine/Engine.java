@@ -60,6 +60,7 @@ public class Engine implements ActorSystem {
     private final Assembly parts;
     private final MessageFinder finder;
     private final Ingress ingress;
+    private final MessageLimits limits;
     private final Shutdown shutdown;
     private final List<Actors<?>> actors;
 
@@ -67,6 +68,7 @@ public class Engine implements ActorSystem {
         this.parts = parts;
         this.finder = parts.registry.finder();
         this.ingress = parts.ingress;
+        this.limits = new MessageLimits(parts.registry, ingress, parts.settings.maxMessageBytes());
         this.shutdown = new Shutdown(parts, this::awaitStarted);
         this.actors = parts.registry.types().stream().<Actors<?>>map(this::actorsOf).toList();
         if (restored().isEmpty()) {
@@ -86,6 +88,7 @@ public class Engine implements ActorSystem {
         this.parts = original.parts;
         this.finder = original.finder;
         this.ingress = original.ingress;
+        this.limits = original.limits;
         this.shutdown = original.shutdown;
         this.actors = original.actors;
     }
@@ -151,6 +154,7 @@ public class Engine implements ActorSystem {
     @Override
     public <A> void send(Id<A> to, Message<? super A> message) {
         MessageType type = finder.find(message.getClass()); // see Outbox.find
+        limits.check(type, message);
         if (type.runsUserCode()) {
             ingress.sendEncoded(to.bits(), type, ingress.encoded(type, message));
         } else if (ingress.isKept()) {
@@ -187,7 +191,9 @@ public class Engine implements ActorSystem {
     }
 
     private <A> void add(SendBatch batch, Id<A> to, Message<? super A> message) {
-        if (!batch.add(to.bits(), finder.find(message.getClass()), message)) {
+        MessageType type = finder.find(message.getClass());
+        limits.check(type, message);
+        if (!batch.add(to.bits(), type, message)) {
             send(to, message);
         }
     }
@@ -200,6 +206,7 @@ public class Engine implements ActorSystem {
     @Override
     public <A> Id<A> spawn(Spawning<A> spawning) {
         MessageType type = parts.registry.messages().of(spawning);
+        limits.check(type, spawning);
         EncodedMessage encoded = type.runsUserCode() ? ingress.encoded(type, spawning) : null;
         ingress.backpressure().awaitRoom(parts.registry.spawned(type), type);
         return new Id<>(
@@ -208,16 +215,18 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A> CompletableFuture<Id<A>> trySpawn(Spawning<A> spawning) {
-        return parts.asks.spawn(spawning, Envelope.TRY_SPAWN);
+        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN);
     }
 
     @Override
     public <A> void send(KeyAddress<A> to, Message<? super A> message) {
-        ingress.sendByKey(parts.registry.recipient(to), message);
+        ingress.sendByKey(parts.registry.recipient(to), limits.checked(message));
     }
 
     @Override
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
+        limits.check(finder.find(birth.getClass()), birth);
+        limits.check(finder.find(message.getClass()), message);
         ingress.sendAfterBirth(birth, message);
     }
 
@@ -232,12 +241,12 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A> CompletableFuture<Id<A>> findOrSpawn(KeyedSpawning<A> spawning) {
-        return parts.asks.spawn(spawning, Envelope.FIND_OR_SPAWN);
+        return parts.asks.spawn(limits.checked(spawning), Envelope.FIND_OR_SPAWN);
     }
 
     @Override
     public <A> CompletableFuture<Id<A>> trySpawn(KeyedSpawning<A> spawning) {
-        return parts.asks.spawn(spawning, Envelope.TRY_SPAWN);
+        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN);
     }
 
     @Override
@@ -257,49 +266,49 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A, R> CompletableFuture<R> ask(Id<A> to, Question<? super A, R> question) {
-        return parts.asks.ask(to, question, parts.settings.askTimeout());
+        return parts.asks.ask(to, limits.checked(question), parts.settings.askTimeout());
     }
 
     @Override
     public <A, R> CompletableFuture<R> ask(Id<A> to, Question<? super A, R> question, Duration timeout) {
-        return parts.asks.ask(to, question, timeout);
+        return parts.asks.ask(to, limits.checked(question), timeout);
     }
 
     @Override
     public <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question) {
-        return parts.asks.ask(to, question, parts.settings.askTimeout());
+        return parts.asks.ask(to, limits.checked(question), parts.settings.askTimeout());
     }
 
     @Override
     public <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
-        return parts.asks.ask(to, question, timeout);
+        return parts.asks.ask(to, limits.checked(question), timeout);
     }
 
     @Override
     public <A, R, X> CompletableFuture<X> collect(Id<A> to, Question<? super A, R> question,
             Collector<? super R, ?, X> collector) {
-        return parts.asks.collect(to, question, collector);
+        return parts.asks.collect(to, limits.checked(question), collector);
     }
 
     @Override
     public <A, R> CompletableFuture<AnswerPage<R>> askNext(Id<A> to, Question<? super A, R> question, long cursor,
             int limit) {
-        return parts.asks.askNext(to, question, cursor, limit);
+        return parts.asks.askNext(to, limits.checked(question), cursor, limit);
     }
 
     @Override
     public <A> Timer sendAfter(Duration delay, Id<A> to, Message<? super A> message) {
-        return parts.timers.once(delay, to.bits(), message, Runnable::run);
+        return parts.timers.once(delay, to.bits(), limits.checked(message), Runnable::run);
     }
 
     @Override
     public <A> Timer sendEvery(Duration period, Id<A> to, Message<? super A> message) {
-        return parts.timers.repeated(period, Missed.LEFT_OUT, to.bits(), message, Runnable::run);
+        return parts.timers.repeated(period, Missed.LEFT_OUT, to.bits(), limits.checked(message), Runnable::run);
     }
 
     @Override
     public <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message) {
-        return parts.timers.repeated(period, Missed.CAUGHT_UP, to.bits(), message, Runnable::run);
+        return parts.timers.repeated(period, Missed.CAUGHT_UP, to.bits(), limits.checked(message), Runnable::run);
     }
 
     // Inspection
@@ -327,6 +336,11 @@ public class Engine implements ActorSystem {
     /** The parts of this system. */
     Assembly parts() {
         return parts;
+    }
+
+    /** {@return the most bytes that a message from outside may take} */
+    public int maxMessageBytes() {
+        return parts.settings.maxMessageBytes();
     }
 
     /** {@return the name of this system} */

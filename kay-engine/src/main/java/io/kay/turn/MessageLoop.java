@@ -375,11 +375,14 @@ final class MessageLoop {
         return true;
     }
 
-    /** Whether the handler of the question at an offset refused to answer. If so, ends its call and tells who asked. */
+    /** Whether the handler refused the message at an offset. If so, ends its call and tells who asked. */
     private boolean refusesAnswer(Throwable thrown, long recipient, Block block, int offset) {
         MessageType handled = messages.of(Envelope.tag(block, offset));
-        RefusedException refusal = recorder.refused(thrown, recipient, handled);
-        if (refusal != null && Envelope.kind(block, offset) == Envelope.QUESTION) {
+        boolean asked = Envelope.kind(block, offset) == Envelope.QUESTION;
+        RefusedException refusal = ExceededLimits.isCause(handled, thrown)
+                ? recorder.limits().refuse(thrown, recipient, EncodedMessage.at(handled, block, offset), asked)
+                : recorder.refused(thrown, recipient, handled);
+        if (refusal != null && asked) {
             answers.refused(handled, Envelope.asker(block, offset), Envelope.number(block, offset), refusal);
         }
         return refusal != null;
@@ -388,7 +391,9 @@ final class MessageLoop {
     private void panic(Throwable thrown, InboxReader from, Block block, int offset) {
         byte kind = Envelope.kind(block, offset);
         short tag = Envelope.tag(block, offset);
-        RefusedException refusal = Births.refusal(thrown, kind);
+        RefusedException refusal = Envelope.isSpawn(kind) && ExceededLimits.isCause(messages.of(tag), thrown)
+                ? ExceededLimits.refusal(thrown)
+                : Births.refusal(thrown, kind);
         if (refusal != null) {
             births.refused(refusal, block, offset);
             return;

@@ -28,12 +28,18 @@ public final class PanicRecorder {
     private final Panics panics;
     private final AskExpiry expiry;
     private final BlockPool blocks;
+    private final ExceededLimits limits;
 
-    PanicRecorder(TurnState turn, Panics panics, AskExpiry expiry, BlockPool blocks) {
+    PanicRecorder(TurnState turn, Panics panics, AskExpiry expiry, BlockPool blocks, ExceededLimits limits) {
         this.turn = turn;
         this.panics = panics;
         this.expiry = expiry;
         this.blocks = blocks;
+        this.limits = limits;
+    }
+
+    ExceededLimits limits() {
+        return limits;
     }
 
     /**
@@ -56,6 +62,10 @@ public final class PanicRecorder {
      * way, the other instances may have handled it.
      */
     public KayException failed(Throwable thrown, long instance, EncodedMessage handled) {
+        if (ExceededLimits.isCause(handled.type(), thrown)) {
+            boolean asked = handled.type().codec().kind() == MessageCodec.Kind.QUESTION;
+            return KayException.inDoubt(limits.refuse(thrown, instance, handled, asked));
+        }
         RefusedException refusal = refused(thrown, instance, handled.type());
         return refusal == null ? panic(thrown, instance, handled, PanicEvidence.Kind.MESSAGE)
                 : KayException.inDoubt(refusal);

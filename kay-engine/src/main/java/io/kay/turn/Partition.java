@@ -73,7 +73,8 @@ public final class Partition implements Asker {
         this.replies = new PendingReplies(this, mailbox, services.diagnoses(), services.firstAsk());
         this.gate = new IngressGate(mailbox, routing.registry().pending(), services.outboxes());
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
-        this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks);
+        this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
+                new ExceededLimits(turn, services));
         this.passes = new Passes(turn, panics, blocks, time, execution);
         this.loop = new MessageLoop(turn, passes, waitlist, replies, services);
     }

@@ -6,6 +6,7 @@ import static io.kay.engine.Tills.OTHER;
 import static io.kay.engine.Tills.PAY;
 import static io.kay.engine.Tills.failure;
 import static io.kay.engine.Tills.get;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;

@@ -8,6 +8,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
+import io.kay.dispatch.TextLimit;
 import io.kay.message.Block;
 import io.kay.state.ElementCodec;
 import io.kay.state.FieldKind;
@@ -55,6 +56,12 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
     @Override
     public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
         return new BasketDispatcher(new Row(), tails);
+    }
+
+    @Override
+    public List<TextLimit<?>> textLimits() {
+        return List.of(new TextLimit<Basket.Put>(Basket.Put.class, "Put.item.name", 8,
+                message -> message.item() == null ? null : message.item().name()));
     }
 
     /**

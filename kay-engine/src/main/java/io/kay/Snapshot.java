@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param time when it was taken
  * @param instances number of instances in it
  * @param messages number of unhandled messages in it
- * @param bytes size of all its files
+ * @param bytes size of its data, without the manifest
  * @param written bytes written for it; the rest has not changed since the previous snapshot. It is 0 for a snapshot
  *     that this process has not taken
  * @param pause how long no handler ran; zero for a snapshot that this process has not taken

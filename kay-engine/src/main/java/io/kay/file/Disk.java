@@ -1,6 +1,7 @@
 package io.kay.file;
 
 import java.io.EOFException;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -21,7 +22,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * All calls that snapshots and journals make to the file system. Only the owner can read the files it creates, from the
@@ -39,6 +45,13 @@ public class Disk {
         CREATE, OPEN, READ, WRITE, FORCE, MAP, MOVE, LINK, DELETE, CREATE_DIRECTORY, LIST, ATTRIBUTES, SYNC_DIRECTORY
     }
 
+    /** The free space of a file system that does not report it. */
+    public static final long UNKNOWN_SPACE = Long.MAX_VALUE;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Disk.class);
+
+    /** EINVAL, ENOTSUP and ENOSYS. The JDK gives only the text of an error. */
+    private static final Pattern UNSUPPORTED = Pattern.compile("Invalid argument|[Nn]ot supported|not implemented");
     private static final FileAttribute<?>[] NO_ATTRIBUTES = {};
     /**
      * Bytes passed to or from a file at a time. The JDK copies those of the heap through memory outside it, and a thread keeps
@@ -46,6 +59,9 @@ public class Disk {
      * of memory, and on a virtual machine that took twice as long.
      */
     public static final int PIECE = 64 << 10;
+
+    private final AtomicBoolean loggedCopying = new AtomicBoolean();
+    private final AtomicBoolean loggedUnsynced = new AtomicBoolean();
 
     /** Work that must not be cut short by an interrupt. */
     @FunctionalInterface
@@ -174,23 +190,32 @@ public class Disk {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /**
-     * Gives a file a second name.
-     *
-     * @throws UnsupportedOperationException if the file system does not support links
-     */
+    /** Gives a file a second name. */
     public void link(Path file, Path existing) throws IOException {
         before(Call.LINK);
         Files.createLink(file, existing);
     }
 
-    /** Copies a file. */
+    /** Links a file, or else copies it. Returns whether it was linked; a copy has yet to be forced to disk. */
+    public boolean linkOrCopy(Path file, Path existing) throws IOException {
+        try {
+            link(file, existing);
+            return true;
+        } catch (IOException | UnsupportedOperationException e) { // each file system refuses with another error
+            copy(existing, file);
+            if (!loggedCopying.getAndSet(true)) {
+                LOG.info("Snapshots copy the unchanged chunks that cannot be linked: {}", FileProblems.of(e));
+            }
+            return false;
+        }
+    }
+
+    /** Copies a file. Not by {@code transferTo}, whose system calls some file systems refuse. */
     public void copy(Path from, Path to) throws IOException {
         try (FileChannel source = open(from, StandardOpenOption.READ); FileChannel target = create(to)) {
-            before(Call.WRITE);
-            long size = source.size();
-            for (long at = 0; at < size;) {
-                at += source.transferTo(at, size - at, target);
+            ByteBuffer piece = ByteBuffer.allocate(PIECE);
+            while (source.read(piece.clear()) >= 0) {
+                write(target, piece.flip());
             }
         }
     }
@@ -200,12 +225,25 @@ public class Disk {
         Files.deleteIfExists(file);
     }
 
-    /** Removes a directory and everything in it. */
+    /** Removes all files that can be removed, and then throws the first failure. */
+    public void deleteAll(List<Path> files) throws IOException {
+        IOException first = null;
+        for (Path file : files) {
+            try {
+                deleteIfExists(file);
+            } catch (IOException e) {
+                first = first == null ? e : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+    }
+
+    /** Removes a directory and everything in it, as {@link #deleteAll} does. */
     public void deleteTree(Path tree) throws IOException {
         try (Stream<Path> entries = Files.walk(tree)) {
-            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
-                deleteIfExists(entry);
-            }
+            deleteAll(entries.sorted(Comparator.reverseOrder()).toList());
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -239,10 +277,12 @@ public class Disk {
         return Files.readAttributes(file, BasicFileAttributes.class);
     }
 
-    /** Bytes that can still be written in a directory. */
+    /** Bytes that can still be written in a directory, or {@link #UNKNOWN_SPACE}. */
     public long usableBytes(Path directory) throws IOException {
         before(Call.ATTRIBUTES);
-        return Files.getFileStore(directory).getUsableSpace();
+        File file = directory.toFile(); // a FileStore needs the mount table, which a chroot may lack
+        long usable = file.getUsableSpace();
+        return usable == 0 && file.getTotalSpace() == 0 ? UNKNOWN_SPACE : usable;
     }
 
     /** Returns once the names in a directory are on disk. Does nothing where that is not supported, as on Windows. */
@@ -251,6 +291,15 @@ public class Disk {
         if (hasPermissions(directory.getFileSystem())) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);
+            } catch (IOException e) {
+                if (!UNSUPPORTED.matcher(String.valueOf(e.getMessage())).find()) {
+                    throw e;
+                }
+                if (!loggedUnsynced.getAndSet(true)) {
+                    LOG.warn("The file system of {} cannot sync directories: {}. Unless it stores names at once, a"
+                            + " crash of the machine may lose new files; then use another kay.snapshot.directory",
+                            directory, e.getMessage());
+                }
             }
         }
     }

@@ -34,7 +34,7 @@ public final class Rollback {
                 }
             }
             if (Files.exists(directory.path().resolve(ASIDE))) {
-                disk.deleteTree(directory.path().resolve(ASIDE));
+                directory.tryRemove(directory.path().resolve(ASIDE));
             }
         } catch (IOException e) {
             throw unwritable(directory, e);
@@ -58,7 +58,10 @@ public final class Rollback {
         Path aside = directory.path().resolve(ASIDE);
         try {
             disk.createDirectories(aside);
-            Path folder = aside.resolve(Integer.toString(disk.list(aside).size() + 1)); // names repeat after a rollback
+            Path folder = aside.resolve("1"); // one for each rollback, as names repeat
+            for (int next = 2; Files.exists(folder); next++) {
+                folder = aside.resolve(Integer.toString(next));
+            }
             disk.createDirectories(folder);
             for (Path entry : disk.list(directory.path())) {
                 if (SnapshotDirectory.number(entry) > number || SnapshotDirectory.journalNumber(entry).isPresent()) {

@@ -11,9 +11,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Snapshot;
 import io.kay.SnapshotException;
 
 /**
@@ -28,6 +34,8 @@ public final class SnapshotDirectory implements AutoCloseable {
     /** An empty file in a snapshot that must stay, however old it is. */
     static final String PINNED = "pinned";
 
+    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
+
     private static final String SPARE = "spare";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
@@ -39,6 +47,8 @@ public final class SnapshotDirectory implements AutoCloseable {
     private final Disk disk;
     private final Path path;
     private final DirectoryLock lock;
+    /** Entries whose removal has failed, so that the log names each once. */
+    private final Set<Path> unremoved = ConcurrentHashMap.newKeySet();
 
     private SnapshotDirectory(Disk disk, Path path, DirectoryLock lock) {
         this.disk = disk;
@@ -72,8 +82,8 @@ public final class SnapshotDirectory implements AutoCloseable {
             opened = true;
             return directory;
         } catch (IOException e) {
-            throw new SnapshotException("An unfinished snapshot in the snapshot directory " + path.toAbsolutePath()
-                    + " cannot be removed: " + FileProblems.of(e), e);
+            throw new SnapshotException("The snapshot directory " + path.toAbsolutePath() + " cannot be read: "
+                    + FileProblems.of(e), e);
         } finally {
             if (!opened) {
                 lock.close();
@@ -87,7 +97,7 @@ public final class SnapshotDirectory implements AutoCloseable {
                 Path whole = whole(entry);
                 if (number(whole) > 0 || journalNumber(whole).isPresent() || whole.endsWith(IdFile.NAME)
                         || whole.endsWith(SPARE)) {
-                    disk.deleteTree(entry);
+                    tryRemove(entry);
                 }
             }
         }
@@ -118,7 +128,7 @@ public final class SnapshotDirectory implements AutoCloseable {
     }
 
     /**
-     * Detects that the lock file was removed or replaced, and locks again if no other system uses the directory.
+     * Checks that no other system got in. Locks again if the lock file was removed or replaced.
      *
      * @throws SnapshotException if another system may be using it now: nothing may be written any more
      */
@@ -228,16 +238,38 @@ public final class SnapshotDirectory implements AutoCloseable {
         disk.syncDirectory(path);
     }
 
-    /** Removes all but the newest snapshots. The snapshot of this name always stays, and so do pinned ones. */
+    /**
+     * Removes all but the newest snapshots, and what earlier removals left. The snapshot of this name always stays, and
+     * so do pinned ones. No snapshot may be under way.
+     */
     public void keep(int count, String name) throws IOException {
+        for (Path entry : disk.list(path)) {
+            if (number(entry) == 0 && number(whole(entry)) > 0) {
+                tryRemove(entry);
+            }
+        }
         List<Path> all = snapshots();
         for (Path old : all.subList(0, Math.max(0, all.size() - count))) {
             if (!old.getFileName().toString().equals(name) && !Files.exists(old.resolve(PINNED))) {
-                // Renamed first, so that it is no longer complete: a process that dies here leaves nothing that looks
-                // complete.
-                Path half = path.resolve(old.getFileName() + HALF);
-                disk.move(old, half);
-                disk.deleteTree(half);
+                tryRemove(old);
+            }
+        }
+    }
+
+    /** Removes as much of an entry as possible. Windows and NFS hold on to files that are mapped or open. */
+    void tryRemove(Path entry) {
+        try {
+            Path doomed = entry;
+            if (number(entry) > 0) { // renamed first: half a snapshot must not look complete
+                doomed = path.resolve(entry.getFileName() + HALF);
+                disk.move(entry, doomed);
+            }
+            disk.deleteTree(doomed);
+            unremoved.remove(whole(entry));
+        } catch (IOException e) {
+            if (unremoved.add(whole(entry))) {
+                LOG.warn("{} cannot be removed yet: {}. It takes room until a later attempt succeeds",
+                        entry.toAbsolutePath(), FileProblems.of(e));
             }
         }
     }

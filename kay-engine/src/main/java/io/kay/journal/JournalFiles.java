@@ -220,11 +220,9 @@ final class JournalFiles {
 
     /** Removes the files with numbers below a limit. */
     static void removeBelow(Disk disk, Path directory, long number) throws IOException {
-        for (Path file : list(disk, directory)) {
-            if (SnapshotDirectory.journalNumber(file).getAsLong() < number && !Files.isDirectory(file)) {
-                disk.deleteIfExists(file);
-            }
-        }
+        disk.deleteAll(list(disk, directory).stream()
+                .filter(file -> SnapshotDirectory.journalNumber(file).getAsLong() < number && !Files.isDirectory(file))
+                .toList());
     }
 
     /** The journal files in a directory, by number. */

@@ -204,24 +204,23 @@ public final class SnapshotReader {
     }
 
     /**
-     * Loads chunks into a storage: full chunks are mapped, the others are read.
+     * Loads chunks into a storage: full chunks are mapped if possible, the others are read.
      *
      * @param storage where chunks are allocated
      * @return a loader
      */
     public ChunkLoader loader(ChunkStorage storage) {
-        return part -> {
-            if (part.isFull()) {
-                return map(part, storage);
-            }
-            try (FileChannel file = open(SnapshotWriter.COMMON)) {
-                MemorySegment chunk = storage.allocate(part.capacity());
-                Disk.read(file, chunk.asSlice(0, part.used()).asByteBuffer(), saved(part).offset());
-                return chunk;
-            } catch (IOException e) {
-                throw damaged(path, part.name(), FileProblems.of(e), e);
-            }
-        };
+        return part -> part.isFull() ? map(part, storage) : read(part, SnapshotWriter.COMMON, storage);
+    }
+
+    private MemorySegment read(ChunkPart part, String fileName, ChunkStorage storage) {
+        try (FileChannel file = open(fileName)) {
+            MemorySegment chunk = storage.allocate(part.capacity());
+            Disk.read(file, chunk.asSlice(0, part.used()).asByteBuffer(), saved(part).offset());
+            return chunk;
+        } catch (IOException e) {
+            throw damaged(path, part.name(), FileProblems.of(e), e);
+        }
     }
 
     private MemorySegment map(ChunkPart part, ChunkStorage storage) {
@@ -230,8 +229,8 @@ public final class SnapshotReader {
                 StandardOpenOption.WRITE)) {
             disk.before(Disk.Call.MAP);
             return storage.map(file, part.capacity());
-        } catch (IOException e) {
-            throw damaged(path, part.name(), FileProblems.of(e), e);
+        } catch (IOException _) { // a read-only file, or a file system without mappings, is no damage
+            return read(part, part.name(), storage);
         }
     }
 

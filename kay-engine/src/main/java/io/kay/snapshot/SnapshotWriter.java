@@ -91,14 +91,15 @@ public final class SnapshotWriter {
     /** How much can still be written: a full disk is the usual problem. */
     private String room() {
         try {
-            return "; " + disk.usableBytes(directory.path()) + " bytes are free";
+            long usable = disk.usableBytes(directory.path());
+            return usable == Disk.UNKNOWN_SPACE ? "" : "; " + usable + " bytes are free";
         } catch (IOException e) {
             LOG.debug("Nor can the free space be read", e);
             return "";
         }
     }
 
-    /** {@return bytes written so far} */
+    /** {@return bytes written so far, without the manifest} */
     public long written() {
         return written;
     }
@@ -158,11 +159,9 @@ public final class SnapshotWriter {
         Path file = half.resolve(part.name());
         Path source = directory.complete(saved.snapshot()).resolve(part.name());
         try {
-            try {
-                disk.link(file, source);
+            if (disk.linkOrCopy(file, source)) {
                 linked += part.used();
-            } catch (UnsupportedOperationException e) { // not every file system supports links
-                disk.copy(source, file);
+            } else {
                 files.add(file);
                 written += part.used();
             }
@@ -213,7 +212,6 @@ public final class SnapshotWriter {
         try {
             chunkFiles.await((part, crc) -> saved(part, 0, crc));
             byte[] text = ManifestWriter.write(manifest);
-            written += text.length;
             common.close();
             try (FileChannel own = disk.create(file)) {
                 disk.write(own, ByteBuffer.wrap(text));
@@ -264,7 +262,7 @@ public final class SnapshotWriter {
         } catch (IOException e) {
             LOG.warn(
                     "The unfinished snapshot {} cannot be removed from {}: {}. It does no harm and is removed at the"
-                            + " next start",
+                            + " next snapshot or start",
                     name, directory.path().toAbsolutePath(), FileProblems.of(e), e);
         }
     }

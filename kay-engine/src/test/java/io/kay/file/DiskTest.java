@@ -1,15 +1,19 @@
 package io.kay.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.EOFException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Random;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DiskTest {
@@ -45,6 +49,23 @@ class DiskTest {
             assertThat(piece.remaining()).isPositive().isLessThanOrEqualTo(Disk.PIECE);
             piece.position(piece.limit());
         });
+    }
+
+    /** Like some FUSE and SMB mounts, /proc reports no size. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileSystemWithoutASizeIsNotFull() throws Exception {
+        assertThat(Disk.REAL.usableBytes(Path.of("/proc"))).isEqualTo(Disk.UNKNOWN_SPACE);
+        assertThat(Disk.REAL.usableBytes(directory)).isStrictlyBetween(0L, Disk.UNKNOWN_SPACE);
+    }
+
+    /** Like some FUSE and SMB mounts, /proc answers with EINVAL. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileSystemNeedNotSyncDirectories() {
+        assertThatCode(() -> Disk.REAL.syncDirectory(Path.of("/proc"))).doesNotThrowAnyException();
+        assertThatThrownBy(() -> Disk.REAL.syncDirectory(directory.resolve("none")))
+                .isInstanceOf(NoSuchFileException.class);
     }
 
     @Test

@@ -1,15 +1,14 @@
 package io.kay.file;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,15 +20,18 @@ import io.kay.DirectoryInUseException;
 import io.kay.SnapshotException;
 
 /**
- * The lock file of a snapshot directory. If it is removed or replaced, a second system can get in, although the first
- * still holds its lock on a file without a name. Therefore {@link #look} checks periodically. Any thread.
+ * The lock file of a snapshot directory. Any thread.
+ *
+ * <p>The lock of the operating system is not enough. The file may be removed or replaced, POSIX drops the lock when the
+ * process closes any descriptor of the file, and a file server drops it when a lease ends. So the file also names its
+ * {@link LockOwner}. A second system stays out if it can see that the owner has the file open. Otherwise it becomes the
+ * owner before it reads any state, and the first finds that at its next {@link #look}.
  */
 final class DirectoryLock implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLock.class);
 
     private static final String LOCK = "lock";
-    private static final int LONGEST_PID = 20;
 
     /**
      * Keys of the files locked in this process. Operating systems lock by process: opening and closing such a file a
@@ -51,15 +53,17 @@ final class DirectoryLock implements AutoCloseable {
     /**
      * A locked file.
      *
+     * @param file is read without its channel, which an interrupted thread would close
+     * @param previous the owner that it named when it was locked
      * @param key identifies it regardless of its name; null where files have no key and cannot be removed while open
      */
-    private record Held(FileChannel channel, FileLock lock, @Nullable Object key) {
+    private record Held(RandomAccessFile file, FileLock lock, Optional<LockOwner> previous, @Nullable Object key) {
 
         void close() {
             if (key != null) {
                 LOCKED_HERE.remove(key);
             }
-            FileProblems.close(channel);
+            FileProblems.close(file);
         }
     }
 
@@ -83,10 +87,11 @@ final class DirectoryLock implements AutoCloseable {
                         + " is used by another running system" + owner(disk, directory)
                         + "; stop that one, or set another kay.snapshot.directory");
             }
+            claim(disk, held);
             return new DirectoryLock(disk, directory, held);
         } catch (IOException e) {
             throw new SnapshotException("The snapshot directory " + directory.toAbsolutePath() + " cannot be locked: "
-                    + FileProblems.of(e), e);
+                    + FileProblems.of(e) + ". It must be writable, on a file system with file locks", e);
         }
     }
 
@@ -111,16 +116,19 @@ final class DirectoryLock implements AutoCloseable {
         if (before != null && LOCKED_HERE.contains(before)) {
             return null;
         }
-        FileChannel channel = disk.openOrCreate(file);
+        disk.openOrCreate(file).close(); // with its permissions
+        RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw");
         boolean locked = false;
         try {
-            FileLock lock = channel.tryLock();
+            FileLock lock = opened.getChannel().tryLock();
             if (lock == null) {
                 return null;
             }
-            channel.truncate(0);
-            disk.write(channel, StandardCharsets.US_ASCII.encode(Long.toString(ProcessHandle.current().pid())));
-            Held held = new Held(channel, lock, key(disk, file));
+            Optional<LockOwner> previous = LockOwner.read(opened);
+            if (previous.isPresent() && previous.get().hasOpen(file)) {
+                return null;
+            }
+            Held held = new Held(opened, lock, previous, key(disk, file));
             if (held.key != null) {
                 LOCKED_HERE.add(held.key);
             }
@@ -131,8 +139,19 @@ final class DirectoryLock implements AutoCloseable {
             return null;
         } finally {
             if (!locked) {
-                FileProblems.close(channel);
+                FileProblems.close(opened);
             }
+        }
+    }
+
+    /** Names this process as the owner, or releases the lock. */
+    private static void claim(Disk disk, Held held) throws IOException {
+        try {
+            disk.before(Disk.Call.WRITE);
+            LockOwner.THIS_PROCESS.write(held.file);
+        } catch (IOException e) {
+            held.close();
+            throw e;
         }
     }
 
@@ -153,9 +172,9 @@ final class DirectoryLock implements AutoCloseable {
             if (key != null && LOCKED_HERE.contains(key)) {
                 return ", process " + ProcessHandle.current().pid();
             }
-            byte[] pid = disk.readAll(file);
-            return pid.length == 0 || pid.length > LONGEST_PID ? ""
-                    : ", process " + StandardCharsets.US_ASCII.decode(ByteBuffer.wrap(pid));
+            try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "r")) {
+                return LockOwner.read(opened).map(owner -> ", process " + owner.pid()).orElse("");
+            }
         } catch (IOException e) {
             LOG.debug("The owner of the lock cannot be read", e);
             return "";
@@ -168,7 +187,7 @@ final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Detects that the lock file was removed or replaced, and locks again if no other system got in.
+     * Checks that no other system got in. Locks again if the lock file was removed or replaced.
      *
      * @throws SnapshotException if another system may have got in
      */
@@ -177,6 +196,7 @@ final class DirectoryLock implements AutoCloseable {
             throw new SnapshotException(lost);
         }
         if (held.key == null || isThere()) {
+            requireOwner();
             return;
         }
         try {
@@ -185,6 +205,24 @@ final class DirectoryLock implements AutoCloseable {
             throw new SnapshotException("The lock in " + directory.toAbsolutePath() + " cannot be acquired again: "
                     + FileProblems.of(e), e);
         }
+    }
+
+    private void requireOwner() {
+        Optional<LockOwner> owner;
+        try {
+            owner = LockOwner.read(held.file);
+        } catch (IOException e) { // that is how NFS reports a lost lock
+            throw new SnapshotException("The lock in " + directory.toAbsolutePath() + " cannot be read and may be"
+                    + " lost: " + FileProblems.of(e) + ". Restart the system if this lasts", e);
+        }
+        if (owner.isPresent() && owner.get().isForeign()) {
+            throw lost("The lock on " + directory.resolve(LOCK).toAbsolutePath() + " was lost, as happens when the"
+                    + " application opens that file or a file server drops it" + takenBy(owner.get()));
+        }
+    }
+
+    private static String takenBy(LockOwner owner) {
+        return ", and another system, process " + owner.pid() + ", has taken the directory since";
     }
 
     /** If the disk cannot tell, that is no sign of removal. */
@@ -215,6 +253,11 @@ final class DirectoryLock implements AutoCloseable {
             again.close();
             throw lost(what + ", and another system has written snapshot " + found + " since");
         }
+        if (again.previous.isPresent() && again.previous.get().isForeign()) { // it may have written a journal
+            again.close();
+            throw lost(what + takenBy(again.previous.get()));
+        }
+        claim(disk, again);
         held.close();
         held = again;
         if (!vanished) {

@@ -168,9 +168,13 @@ final class JournalFile implements AutoCloseable {
      * Checks that the memory of a record is still backed by the file. If the file was truncated, nothing is behind the
      * mapping, and native code that touches it kills the process.
      *
-     * @throws IOException if the memory is not backed by the file
+     * @throws IOException if the memory is not backed by the file, or another system has written there
      */
     private void probe(int length) throws IOException {
+        if (bytes.get(JAVA_INT, end) != 0) { // a system that takes over writes the number of its first file here
+            requireIntact();
+            throw new IOException(path + " was continued by another system; stop the one that should not run");
+        }
         long last = end + (long) JournalFormat.recordBytes(length) - Integer.BYTES;
         INT.setOpaque(bytes, last, PROBE); // opaque, so that it really is read again; no other thread reads it
         int found = (int) INT.getOpaque(bytes, last);

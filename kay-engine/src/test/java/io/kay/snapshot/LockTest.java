@@ -14,7 +14,11 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
 import io.kay.JournalException;
@@ -27,6 +31,8 @@ import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
 
@@ -162,15 +168,95 @@ class LockTest {
                     .hasMessageContaining("is used by another running system, process "
                             + ProcessHandle.current().pid() + ";");
 
-            Process other = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-cp",
-                    System.getProperty("java.class.path"), OtherProcess.class.getName(), directory.toString())
-                    .redirectErrorStream(true)
-                    .start();
+            Process other = launch(OtherProcess.class);
 
             String said = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(other.waitFor()).as(said).isEqualTo(OtherProcess.REFUSED);
             assertThat(said).contains("is used by another running system, process " + ProcessHandle.current().pid());
             first.snapshot().join();
+        }
+    }
+
+    private Process launch(Class<?> main) throws IOException {
+        return new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-cp",
+                System.getProperty("java.class.path"), main.getName(), directory.toString()).redirectErrorStream(true)
+                .start();
+    }
+
+    private void assertExit(Class<?> main, int status) throws Exception {
+        Process other = launch(main);
+        String said = other.inputReader().readAllAsString();
+        assertThat(other.waitFor()).as(said).isEqualTo(status);
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    @EnabledOnOs(OS.LINUX)
+    void aBackupFromInsideLetsNoOtherProcessInUntilTheSystemStops() throws Exception {
+        try (Engine first = Bank.start(directory)) {
+            Files.copy(lock(), directory.resolve("backup"));
+
+            assertExit(OtherProcess.class, OtherProcess.REFUSED);
+            first.snapshot().join();
+        }
+        assertExit(OtherProcess.class, 0);
+    }
+
+    @ParameterizedTest
+    @FromTier(Tier.CI)
+    @EnumSource(names = {"ALWAYS", "OFF"})
+    void afterATakeoverTheFirstSystemAcknowledgesNothingAndDamagesNothing(JournalSync sync) throws Exception {
+        Id<Account> ann;
+        try (Engine first = journaling().journal(JournalSettings.of(sync)).start()) {
+            ann = first.spawn(new Open("Ann", 1));
+            await().until(() -> Files.exists(directory.resolve("journal-3")));
+            Files.writeString(lock(), ""); // drops the lock and hides its owner, as from another container
+            assertExit(Payer.class, 0);
+
+            assertThatThrownBy(() -> first.send(ann, new Pay(99))).isInstanceOf(JournalException.class);
+            assertThatThrownBy(() -> first.snapshot().join()).hasMessageContaining("has taken the directory since");
+        }
+        try (Engine third = journaling().start()) {
+            assertThat(payments(third, ann)).containsExactly(1L, 2L);
+        }
+    }
+
+    @Test
+    void aReplacedLockThatNamesAnotherOwnerIsNotTakenAgainEvenIfThePidIsTheSame() throws IOException {
+        try (Engine first = Bank.start(directory)) {
+            Files.delete(lock());
+            Files.writeString(lock(), ProcessHandle.current().pid() + " 0123");
+
+            assertThatThrownBy(() -> first.snapshot().join()).hasMessageContaining("has taken the directory since");
+        }
+    }
+
+    @Test
+    void aSystemDoesNotWriteOverTheJournalOfItsSuccessorBeforeItKnowsOfIt() throws IOException {
+        Silent disk = new Silent();
+        ActorSystemBuilder builder = journaling();
+        DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
+        try (Engine first = builder.start()) {
+            Id<Account> ann = first.spawn(new Open("Ann", 1));
+            await().until(() -> Files.exists(directory.resolve("journal-3")));
+            disk.silent = true;
+            Files.delete(lock());
+            try (Engine _ = journaling().start()) {
+                assertThatThrownBy(() -> first.send(ann, new Pay(99)))
+                        .hasMessageContaining("was continued by another system");
+            }
+        }
+    }
+
+    /** Pays to all accounts, and leaves only a journal. */
+    static final class Payer {
+
+        public static void main(String[] args) {
+            try (Engine system = Bank.builder(Path.of(args[0]), new Account.Teller())
+                    .journal(JournalSettings.of(JournalSync.ALWAYS))
+                    .start()) {
+                system.send(system.all(Account.class), new Pay(2));
+            }
         }
     }
 

@@ -1,25 +1,23 @@
 package io.kay.engine;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
-import javax.management.JMException;
-import javax.management.ObjectName;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.file.FileProblems;
 import io.kay.message.MessageCodec;
 
 /**
@@ -31,13 +29,12 @@ import io.kay.message.MessageCodec;
  * gets is then an object, too.
  *
  * <p>A running JVM accepts compiler directives from itself, so no flag is needed. They are hints: on other JVMs, or where
- * users have their own directives, everything works without them.
+ * users have their own directives, everything works without them, and the log says so.
  */
 final class InliningDirectives {
 
     private static final Logger LOG = LoggerFactory.getLogger(InliningDirectives.class);
 
-    private static final String COMMANDS = "com.sun.management:type=DiagnosticCommand";
     private static final String GENERATED = "*" + ActorTypeDefinition.SUFFIX + "$";
     /** Methods of the engine. As text, since this class is to depend on none of theirs; a test knows them. */
     static final List<String> METHODS = List.of("io/kay/world/TurnWorld.send", "io/kay/world/TurnWorld.spawn",
@@ -63,13 +60,11 @@ final class InliningDirectives {
 
     private static final List<String> INLINED = List.of(GENERATED + "Row.*", "*__Codec.write",
             "io/kay/route/MessageFinderMade*.find");
-    /** Occurs once for each directive in the JVM's listing, which includes one of its own. */
-    private static final String EACH_DIRECTIVE = "Directive:";
 
     /** Names of the actor types that were requested. Directives apply to the whole JVM. Guarded by the class. */
     private static final Set<String> REQUESTED = new HashSet<>();
-    /** The last request, which tells whether this class manages the JVM's directives. Guarded by the class. */
-    private static @Nullable CompletableFuture<Boolean> last;
+    /** The last request, which passes on the result of {@link #addForAll}. Guarded by the class. */
+    private static @Nullable CompletableFuture<Optional<CompileCommands>> last;
 
     private InliningDirectives() {}
 
@@ -78,57 +73,67 @@ final class InliningDirectives {
      * completes when they are in force or refused, never exceptionally. Any thread.
      */
     static synchronized CompletableFuture<?> request(Collection<ActorTypeDefinition<?>> types) {
-        if (ModuleLayer.boot().findModule("java.management").isEmpty()) {
-            return CompletableFuture.completedFuture(null);
-        }
         List<ActorTypeDefinition<?>> fresh = new ArrayList<>();
         for (ActorTypeDefinition<?> type : types) {
             if (REQUESTED.add(type.getClass().getName())) {
                 fresh.add(type);
             }
         }
-        CompletableFuture<Boolean> before = last;
+        CompletableFuture<Optional<CompileCommands>> before = last;
         if (before != null && fresh.isEmpty()) {
             return before;
         }
-        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        CompletableFuture<Optional<CompileCommands>> done = new CompletableFuture<>();
         Thread.ofPlatform().name("kay-inlining").daemon().start(() -> {
-            boolean managed = false;
+            Optional<CompileCommands> commands = Optional.empty();
             try {
-                managed = before == null ? addForAll() : before.join();
-                if (managed && !fresh.isEmpty()) {
-                    add(forLoopsOf(fresh));
+                commands = before == null ? addForAll() : before.join();
+                if (commands.isPresent() && !fresh.isEmpty()) {
+                    add(forLoopsOf(fresh, commands.get()));
                 }
-            } catch (JMException | IOException | RuntimeException | LinkageError e) {
-                LOG.debug("The JVM decides how to inline the code of actor types", e);
+            } catch (IOException | RuntimeException e) { // no warning: a suite of tests uses up the JVM's directives
+                LOG.info("The JVM decides whether to inline the handlers of new actor types: {}", e.getMessage());
             } finally {
-                done.complete(managed);
+                done.complete(commands);
             }
         });
         last = done;
         return done;
     }
 
-    /** Adds the directive for all methods, unless the JVM has any. Returns whether it did. */
-    private static boolean addForAll() throws JMException, IOException {
-        if (!ManagementFactory.getPlatformMBeanServer().isRegistered(new ObjectName(COMMANDS))) {
-            LOG.debug("This JVM does not accept compiler directives");
-            return false;
+    /** Adds the directive for all methods. Returns the user's commands that it repeats; empty if it was not added. */
+    private static Optional<CompileCommands> addForAll() {
+        if (ModuleLayer.boot().findModule("jdk.management").isEmpty()) {
+            warn("the runtime lacks the module jdk.management");
+            return Optional.empty();
         }
-        String known = command("compilerDirectivesPrint", new Object[0], new String[0]);
-        if (known.indexOf(EACH_DIRECTIVE) != known.lastIndexOf(EACH_DIRECTIVE)) {
-            LOG.debug("This JVM already has compiler directives; they are not changed");
-            return false;
+        try {
+            if (HotSpot.hasDirectives()) {
+                LOG.info("This JVM has compiler directives, so kay adds none. For fast broadcasts, they should include"
+                        + " the one in docs/performance.md");
+                return Optional.empty();
+            }
+            CompileCommands commands = CompileCommands.parse(HotSpot.compileCommands());
+            add(directive(List.of("*.*"), List.of(), commands));
+            return Optional.of(commands);
+        } catch (IOException | RuntimeException e) {
+            warn(FileProblems.of(e));
+        } catch (LinkageError e) {
+            warn(e.toString());
         }
-        add(directive(List.of("*.*"), List.of()));
-        return true;
+        return Optional.empty();
+    }
+
+    private static void warn(String reason) {
+        LOG.warn("Broadcasts may take twice as long, as kay cannot add its compiler directive: {}. Change that, or"
+                + " start the JVM with the directive in docs/performance.md", reason);
     }
 
     /**
      * The directive for the generated loops of these types. A handler is a method whose signature begins with its message.
      * The JVM uses only the newest directive that matches a method, so this one repeats the one for all.
      */
-    private static String forLoopsOf(List<ActorTypeDefinition<?>> types) {
+    private static String forLoopsOf(List<ActorTypeDefinition<?>> types, CompileCommands commands) {
         List<String> loops = new ArrayList<>();
         Set<String> handlers = new LinkedHashSet<>();
         for (ActorTypeDefinition<?> type : types) {
@@ -138,46 +143,34 @@ final class InliningDirectives {
                 handlers.add("*.*(" + message.type().descriptorString());
             }
         }
-        return directive(loops, List.copyOf(handlers));
+        return directive(loops, List.copyOf(handlers), commands);
     }
 
-    /** Only C2 is told of handlers. Where C1 was told as well, the loop that C2 made later took 1.4 times as long. */
-    private static String directive(List<String> compiled, List<String> handlers) {
-        return "[{match: [" + quoted("", compiled) + "], c1: " + inlining(List.of()) + ", c2: " + inlining(handlers)
-                + "}]";
+    /**
+     * Only C2 is told of handlers. Where C1 was told as well, the loop that C2 made later took 1.4 times as long.
+     *
+     * <p>Of several patterns for a called method, the first counts. So the user's come first, in the order in which
+     * each compiler consults commands.
+     */
+    private static String directive(List<String> compiled, List<String> handlers, CompileCommands commands) {
+        String forced = quoted("+", commands.forced());
+        String forbidden = quoted("-", commands.forbidden());
+        String own = joined(quoted("-", APART), quoted("-", GENERATED_APART), quoted("+", METHODS),
+                quoted("+", INLINED));
+        return "[{match: [" + quoted("", compiled) + "], c1: {inline: [" + joined(forbidden, forced, own)
+                + "]}, c2: {inline: [" + joined(forced, forbidden, own, quoted("+", handlers)) + "]}}]";
     }
 
-    /** Of several patterns for a called method, the first counts. */
-    private static String inlining(List<String> handlers) {
-        return "{inline: [" + quoted("-", APART, GENERATED_APART) + ", " + quoted("+", METHODS, INLINED, handlers)
-                + "]}";
+    private static String quoted(String sign, List<String> patterns) {
+        return patterns.stream().map(pattern -> "\"" + sign + pattern + "\"").collect(Collectors.joining(", "));
     }
 
-    @SafeVarargs
-    private static String quoted(String sign, List<String>... lists) {
-        StringJoiner quoted = new StringJoiner(", ");
-        for (List<String> patterns : lists) {
-            for (String pattern : patterns) {
-                quoted.add("\"" + sign + pattern + "\"");
-            }
-        }
-        return quoted.toString();
+    private static String joined(String... lists) {
+        return Stream.of(lists).filter(list -> !list.isEmpty()).collect(Collectors.joining(", "));
     }
 
-    private static void add(String directive) throws JMException, IOException {
-        Path file = Files.createTempFile("kay-inlining", ".json");
-        try {
-            Files.writeString(file, directive);
-            LOG.debug("{}", command("compilerDirectivesAdd", new Object[] {new String[] {file.toString()}},
-                    new String[] {String[].class.getName()}));
-        } finally {
-            Files.delete(file);
-        }
-    }
-
-    private static String command(String name, Object[] arguments, String[] signature) throws JMException {
-        return String.valueOf(
-                ManagementFactory.getPlatformMBeanServer()
-                        .invoke(new ObjectName(COMMANDS), name, arguments, signature));
+    private static void add(String directive) throws IOException {
+        HotSpot.addDirective(directive);
+        LOG.debug("Compiler directive added: {}", directive);
     }
 }

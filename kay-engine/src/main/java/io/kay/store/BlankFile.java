@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,10 +39,11 @@ final class BlankFile {
     /** Volatile: reopened, under the lock of this object, by the thread that finds it closed; read without the lock. */
     private volatile @Nullable FileChannel zeros;
     private final Path directory;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     /** A file that is open, and so takes room, until the process ends. */
     BlankFile() {
-        this(Path.of(System.getProperty("java.io.tmpdir")));
+        this(TemporaryDirectories.all().getFirst());
     }
 
     /** A file in a directory that may be full or not writable. */
@@ -56,7 +58,7 @@ final class BlankFile {
             return FileChannel.open(Files.createTempFile(directory, "kay", ".blank"), StandardOpenOption.READ,
                     StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
         } catch (IOException e) {
-            LOG.debug("Chunks come from malloc, as there is no temporary file", e);
+            warn(e);
             return null;
         }
     }
@@ -97,9 +99,17 @@ final class BlankFile {
         } catch (ClosedChannelException e) { // closed by a thread that was interrupted while using it
             reopen(file);
         } catch (IOException e) {
-            LOG.debug("{} bytes come from malloc", bytes, e);
+            warn(e);
         }
         return null;
+    }
+
+    private void warn(IOException e) {
+        if (!warned.getAndSet(true)) {
+            LOG.warn("No temporary file in {} can be mapped: {}. Memory comes from malloc, which can slow broadcasts"
+                    + " down. Set java.io.tmpdir to a writable directory with {} MB of room", directory, e,
+                    MAX_BYTES >> 20);
+        }
     }
 
     private synchronized void extend(FileChannel file, long bytes) throws IOException {

@@ -27,6 +27,9 @@ public final class ChunkStorage implements AutoCloseable {
     static final int ALIGNMENT = 64;
     private static final long LARGE_BYTES = 1 << 20;
 
+    /** With a lower limit, nothing can be allocated. */
+    public static final long MIN_LIMIT = LARGE_BYTES;
+
     /** Default size of a full chunk, in bytes. */
     public static final int CHUNK_BYTES = 4 << 20;
 
@@ -52,6 +55,8 @@ public final class ChunkStorage implements AutoCloseable {
     private final AtomicLong reservedBytes = new AtomicLong();
     /** Volatile: written by the thread that takes snapshots, read when a chunk is released. */
     private volatile long reserve = RESERVE_BYTES;
+    /** Volatile: written by the thread that is refused, read by any thread. */
+    private volatile long refusedTotal;
     private final ConcurrentMap<Long, Queue<MemorySegment>> freeBySize = new ConcurrentHashMap<>();
 
     public ChunkStorage() {
@@ -76,7 +81,7 @@ public final class ChunkStorage implements AutoCloseable {
      *     an {@link OutOfMemoryError}, as the operating system does when it has no more memory
      * @param limit gives the bytes that it may take from the operating system, at each time that it takes some. In a
      *     container the operating system refuses nothing: it kills the process that takes too much. Chunks of a
-     *     snapshot are mapped all the same, so a restart needs no more than the process before it had
+     *     snapshot are mapped all the same; whoever restores it checks their sum
      */
     public ChunkStorage(int chunkBytes, LongConsumer asked, LongSupplier limit) {
         this.chunkBytes = chunkBytes;
@@ -85,8 +90,23 @@ public final class ChunkStorage implements AutoCloseable {
     }
 
     /** Maximum size of a full chunk, in bytes. */
-    int chunkBytes() {
+    public int chunkBytes() {
         return chunkBytes;
+    }
+
+    /** The bytes that it may take now. */
+    public long limit() {
+        return limit.getAsLong();
+    }
+
+    /** The limit under which instances may take a number of bytes. */
+    public static long limitFor(long instanceBytes) {
+        return instanceBytes + instanceBytes / (SPARE_PART - 1);
+    }
+
+    /** The bytes that would be taken with the last allocation that the limit refused; 0 if it has refused none. */
+    public long refusedTotal() {
+        return refusedTotal;
     }
 
     /**
@@ -164,12 +184,13 @@ public final class ChunkStorage implements AutoCloseable {
 
     /** Refuses what exceeds the limit. Two threads at once may exceed it by a chunk. */
     private void requireRoom(long bytes, boolean sparing) {
-        long all = limit.getAsLong();
+        long all = limit();
         long usable = sparing ? all - all / SPARE_PART : all;
         if (allocatedBytes.get() + bytes > usable) {
             shrinkReserve(0); // of chunks of other sizes
             long taken = allocatedBytes.get();
             if (taken + bytes > usable) {
+                refusedTotal = taken + bytes;
                 throw new OutOfMemoryError("No room for " + bytes + " more bytes outside the heap: " + taken + " of "
                         + all + " are taken" + (sparing ? ", and instances leave a quarter to messages and snapshots"
                                 : "")

@@ -18,6 +18,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
 import io.kay.link.DomainIdentity;
+import io.kay.store.TemporaryDirectories;
 
 /**
  * Saves and resumes a small domain, once in a process. Otherwise the JVM would load and link that code during the first move,
@@ -62,7 +63,7 @@ public final class MoveRehearsal {
     /** Returns whether it succeeded. */
     static boolean run() {
         try {
-            Path directory = Files.createTempDirectory("kay-rehearsal");
+            Path directory = Files.createTempDirectory(TemporaryDirectories.all().getFirst(), "kay-rehearsal");
             try {
                 LOG.info("Rehearsing a move with a small domain, so that the first real one is short");
                 try (Engine before = start(SnapshotSettings.in(directory))) {

@@ -128,7 +128,9 @@ public interface ActorSystem extends AutoCloseable {
     <A> void send(KeyedSpawning<A> birth, Message<? super A> message);
 
     /**
-     * Finds the instance with a key, also while the actor type is paused.
+     * Finds the instance with a key, in order with the messages of this thread, and after those that other threads have
+     * sent through this system. It does not wait for messages that a panic holds up, unless they wait for a paused actor
+     * type on another machine.
      *
      * @param <A> an actor type
      * @param key the key of an instance
@@ -141,7 +143,7 @@ public interface ActorSystem extends AutoCloseable {
      * Finds the instance that has the key of a spawning. If none has it, one is spawned. All who ask for a key at the same
      * time get the same id.
      *
-     * <p>What this thread sends by the key afterwards arrives after the birth. The future fails as that of
+     * <p>What this thread sends by the key afterwards arrives after the birth, unless it is essential. The future fails as that of
      * {@link #trySpawn(Spawning)} does.
      *
      * @param <A> an actor type

@@ -25,6 +25,7 @@ import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Panic;
+import io.kay.PanickedException;
 import io.kay.Question;
 import io.kay.ResumeAction;
 import io.kay.Snapshot;
@@ -44,6 +45,7 @@ import io.kay.message.MessageType;
 import io.kay.persistence.JournalReplay;
 import io.kay.persistence.Snapshots;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeyedRecipient;
 import io.kay.route.MessageFinder;
 import io.kay.route.RegisteredType;
 import io.kay.timer.Timers.Missed;
@@ -232,11 +234,17 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key) {
-        return parts.registry.isHere(parts.registry.recipient(key).to())
-                ? parts.inspection.find(key)
-                        .thenCompose(found -> found.isPresent() ? CompletableFuture.completedFuture(found)
-                                : parts.asks.findElsewhere(key))
-                : parts.asks.findElsewhere(key);
+        KeyedRecipient recipient = parts.registry.recipient(key);
+        return parts.asks.<A>find(recipient)
+                .exceptionallyCompose(failure -> failure.getCause() instanceof PanickedException
+                        ? findWhilePaused(key, recipient)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private <A> CompletableFuture<Optional<Id<A>>> findWhilePaused(KeyAddress<A> key, KeyedRecipient recipient) {
+        return parts.inspection.find(key)
+                .thenCompose(found -> found.isPresent() ? CompletableFuture.completedFuture(found)
+                        : parts.asks.findElsewhere(recipient));
     }
 
     @Override

@@ -231,7 +231,8 @@ public final class Arrivals {
             services.routing().unrouted().unknown(id, adoption.nextUnknown());
         } else {
             Mailbox owner = Objects.requireNonNull(registry.mailboxOf(id));
-            run.add(block, offset, registry.lane(owner, messages.of(tag)));
+            boolean finds = Envelope.kind(block, offset) == Envelope.FIND;
+            run.add(block, offset, finds ? owner.lane() : registry.lane(owner, messages.of(tag)));
         }
     }
 

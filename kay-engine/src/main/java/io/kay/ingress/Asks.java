@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.ActorSystemStoppedException;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.KeyAddress;
@@ -19,6 +20,7 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
+import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.world.Questions;
@@ -85,17 +87,35 @@ public final class Asks {
         return born.keyFormat() == null ? ingress.writeKept(writing) : ingress.writeKeyed(to, type, writing);
     }
 
+    /**
+     * The instance with a key, once what external threads have sent to it so far is handled. Fails with a
+     * {@link io.kay.PanickedException} if its type is paused in this domain.
+     */
+    public <A> CompletableFuture<Optional<Id<A>>> find(KeyedRecipient key) {
+        Mailbox owner = registry.mailboxOf(key.to());
+        if (owner == null) {
+            return findElsewhere(key);
+        }
+        try {
+            return found(ingress.writeAfterAll(owner, outbox -> questions.findHere(outbox, owner, key)));
+        } catch (ActorSystemStoppedException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
     /** The instance with a key in the domains after this one that may have it. */
-    public <A> CompletableFuture<Optional<Id<A>>> findElsewhere(KeyAddress<A> address) {
-        KeyedRecipient key = registry.recipient(address);
+    public <A> CompletableFuture<Optional<Id<A>>> findElsewhere(KeyedRecipient key) {
         RegisteredType<?> type = Objects.requireNonNull(registry.typeAnywhere(key.to()));
         long to = registry.isHere(key.to()) ? type.keyedAfter(key) : key.to();
         if (to == Id.none().bits()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        EncodedMessage question = EncodedMessage.checked(type.birth(), key.suffix());
-        ingress.backpressure().awaitRoom(to, question.type());
-        return ingress.write(outbox -> questions.find(outbox, to, question)).thenApply(answer -> {
+        ingress.backpressure().awaitRoom(to, type.birth());
+        return found(ingress.write(outbox -> questions.findAway(outbox, to, key)));
+    }
+
+    private static <A> CompletableFuture<Optional<Id<A>>> found(CompletableFuture<Object> asked) {
+        return asked.thenApply(answer -> {
             @SuppressWarnings("unchecked") // all instances with a key of this type are of this type
             Id<A> found = (Id<A>) answer;
             return found.isNone() ? Optional.empty() : Optional.of(found);

@@ -210,6 +210,15 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
         return write(holding ? forReplay() : outbox(), Phase.STOPPED, writing);
     }
 
+    /**
+     * Writes behind what all external threads have sent to a partition: successive requests of one client run on
+     * different threads. Allowed until the workers have ended.
+     */
+    <T> T writeAfterAll(Mailbox to, Function<IngressOutbox, T> writing) {
+        publish(to, (1L << outboxes.length) - 1, true);
+        return write(Phase.STOPPED, writing);
+    }
+
     /** Writes a message of the journal. It does not wait for the others. */
     public <T> T replay(Function<IngressOutbox, T> writing) {
         return write(forReplay(), Phase.STOPPING, writing);
@@ -318,7 +327,7 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
             return following;
         });
         writeKeyed(to.to(), type, outbox -> {
-            outbox.send(to.to(), encoded);
+            outbox.send(to.afterBirth(type).to(), encoded);
             return outbox;
         });
     }

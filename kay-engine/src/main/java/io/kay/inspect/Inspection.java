@@ -1,6 +1,5 @@
 package io.kay.inspect;
 
-import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +31,6 @@ import io.kay.reply.Results;
 import io.kay.route.Counters;
 import io.kay.route.DeadLetters;
 import io.kay.route.ExternalSender;
-import io.kay.route.KeySuffix;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
@@ -224,7 +222,7 @@ public final class Inspection {
     }
 
     /**
-     * The instance with a key, also if its birth is still under way.
+     * The instance with a key, also if its birth is still under way. It overtakes queued messages.
      *
      * @param <A> the actor type
      * @param address the key of the instance
@@ -233,17 +231,8 @@ public final class Inspection {
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> address) {
         KeyedRecipient key = registry.recipient(address);
         Partition partition = Objects.requireNonNull(partitions.of(key.to()));
-        return lookAt(partition, address, owner -> row(owner, key) != InstanceStore.NONE, owner -> {
-            int row = row(owner, key);
-            return row == InstanceStore.NONE ? Optional.empty() : Optional.of(new Id<A>(owner.store().id(row)));
-        });
-    }
-
-    private static int row(Partition owner, KeyedRecipient key) {
-        MemorySegment suffix = MemorySegment.ofArray(key.suffix());
-        long end = suffix.byteSize();
-        return Objects.requireNonNull(owner.store().keys())
-                .find(suffix, 0, KeySuffix.length(suffix, end), KeySuffix.hash(suffix, end));
+        return lookAt(partition, "the " + partition.type().name() + " with a key", owner -> !owner.find(key).isNone(),
+                owner -> Optional.of(owner.<A>find(key)).filter(id -> !id.isNone()));
     }
 
     /** Looks at an instance, after its birth if that is still under way. */

@@ -1,7 +1,13 @@
 package io.kay.route;
 
+import io.kay.Id;
+import io.kay.message.MessageType;
+
 /** Whichever instance has a key, as messages name it. Immutable; any thread. */
 public final class KeyedRecipient {
+
+    /** A bit of the slot that no hash sets. As part of the recipient it passes through journals, snapshots and links. */
+    private static final long AFTER_BIRTH = Id.bits(0, 0, 1 << 26, 0);
 
     private final long to;
     private final byte[] suffix;
@@ -14,6 +20,16 @@ public final class KeyedRecipient {
     /** The recipient in envelopes. */
     public long to() {
         return to;
+    }
+
+    /** The recipient of a message that is sent together with a birth. An essential one must not overtake that. */
+    public KeyedRecipient afterBirth(MessageType message) {
+        return message.essential() ? new KeyedRecipient(to | AFTER_BIRTH, suffix) : this;
+    }
+
+    /** A recipient by key without the mark of {@link #afterBirth}. */
+    public static long unmarked(long recipient) {
+        return recipient & ~AFTER_BIRTH;
     }
 
     /** The key, to be put behind the payload; see {@link io.kay.route.KeySuffix}. Not copied, never changed. */

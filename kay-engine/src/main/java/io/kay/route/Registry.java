@@ -284,6 +284,15 @@ public final class Registry {
         return place == OtherDomains.UNKNOWN ? lanes : laneTo(place, type.essential());
     }
 
+    /**
+     * The lane for user messages to a recipient in another domain; {@link #lanes()} if that has ended. A
+     * {@link Envelope#FIND} takes it even if it has the tag of an essential birth.
+     */
+    public int userLaneAway(long to) {
+        int place = others.placeOf(to);
+        return place == OtherDomains.UNKNOWN ? lanes : laneTo(place, false);
+    }
+
     /** The lane on which an asker expects the answer; {@link #lanes()} if its domain has ended. */
     public int laneOf(int asker, boolean essential) {
         if (!Envelope.isAway(asker)) {

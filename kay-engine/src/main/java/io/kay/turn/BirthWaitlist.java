@@ -84,6 +84,11 @@ public final class BirthWaitlist {
         }
     }
 
+    /** Whether messages wait for the birth of a recipient. */
+    boolean contains(long recipient) {
+        return of(recipient) != null;
+    }
+
     private GracePeriodMessages collected() {
         if (collected == null) {
             collected = new GracePeriodMessages(blocks);

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.Id;
+import io.kay.PanickedException;
+import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.guard.Text;
@@ -13,6 +16,7 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
+import io.kay.panic.Panics;
 import io.kay.route.DeadLetters;
 import io.kay.route.KeySuffix;
 import io.kay.state.RowImage;
@@ -35,6 +39,7 @@ final class Births {
     private final KeyForwarder forwarder;
     private final MessageTypes messages;
     private final DeadLetters deadLetters;
+    private final Panics panics;
     private final ReportLimit limit;
 
     Births(TurnState turn, BirthWaitlist waitlist, Answers answers, KeyForwarder forwarder,
@@ -47,6 +52,7 @@ final class Births {
         this.forwarder = forwarder;
         this.messages = services.routing().registry().messages();
         this.deadLetters = services.deadLetters();
+        this.panics = services.panics();
         this.limit = new ReportLimit(services.time());
     }
 
@@ -64,6 +70,8 @@ final class Births {
             deadLetters.dead(turn.type().name(), id, null, type(block, offset), block,
                     offset + Envelope.size(kind));
             return InstanceStore.NONE;
+        } else if (keys != null && defer(keys, block, offset)) {
+            return InstanceStore.NONE;
         } else if (keys != null && (isTaken(keys, block, offset) || forwarder.pass(block, offset))) {
             store.decline(id);
             return InstanceStore.NONE;
@@ -79,10 +87,38 @@ final class Births {
                 turn.world());
         turn.counters().handled++;
         waitlist.born(id);
+        if (keys != null) {
+            waitlist.born(turn.type().keyedIn(Id.domain(id), hash(block, offset)));
+        }
         if (Envelope.isAwaitedSpawn(kind)) {
             answers.instance(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset), id);
         }
         return row;
+    }
+
+    /**
+     * Has a birth wait behind the messages of a paused instance that has its key: they may end that instance. If there are
+     * none, an asker learns at once who has the key.
+     */
+    private boolean defer(KeyedRows known, Block block, int offset) {
+        if (turn.paused().isEmpty() || type(block, offset).essential()) {
+            return false;
+        }
+        int row = NamedRecipients.owner(known, block, offset);
+        PanickedException paused = row == InstanceStore.NONE ? null : turn.paused().reason(store.id(row));
+        if (paused == null) {
+            return false;
+        }
+        long owner = store.id(row);
+        if (Envelope.isAwaitedSpawn(Envelope.kind(block, offset)) && !turn.paused().isBeingResumed(owner, panics)) {
+            if (turn.deferred().count(owner) == 0) {
+                return false;
+            }
+            answers.panicked(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset), false,
+                    new QueuedBehindPanicException(paused.panic()));
+        }
+        turn.deferred().add(owner, block, offset);
+        return true;
     }
 
     /** Whether an instance has the key already. If so, tells the asker. */

@@ -41,11 +41,18 @@ final class KeyForwarder {
             outbox.send(to, message);
         } else {
             boolean awaited = kind != Envelope.SPAWN;
-            outbox.ask(kind, registry.lane(to, message.type()), to, message,
+            int lane = kind == Envelope.FIND ? registry.userLaneAway(to) : registry.lane(to, message.type());
+            outbox.ask(kind, lane, to, message,
                     awaited ? Envelope.number(block, offset) : PendingAsks.NOBODY,
                     awaited ? Envelope.asker(block, offset) : Envelope.ASKED_FROM_OUTSIDE);
         }
         return true;
+    }
+
+    /** Whether an instance with the key of the message at an offset would be born in this domain. */
+    boolean isLast(Block block, int offset) {
+        long hash = KeySuffix.hash(block.bytes(), offset + Envelope.length(block, offset));
+        return registry.homes().next(hash) == KeyHomes.NONE;
     }
 
     /** As {@link #pass}, for a message whose recipient may also be named by an id. */

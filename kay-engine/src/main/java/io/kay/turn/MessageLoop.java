@@ -18,6 +18,7 @@ import io.kay.reply.PendingReplies;
 import io.kay.route.Counters;
 import io.kay.route.DeadLetters;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeyedRecipient;
 import io.kay.route.Operation;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
@@ -357,22 +358,34 @@ final class MessageLoop {
     }
 
     /**
-     * Whether a question to many instances must wait because some of them are being resumed. Their deferred messages
+     * Whether a find or a question to many must wait because instances are being resumed. Their deferred messages
      * come first: the resume is a task, and puts them before the question.
      */
     private boolean awaitsResume(InboxReader from, Block block, int offset) {
-        return !from.essential && Envelope.kind(block, offset) == Envelope.OPERATION
+        byte kind = Envelope.kind(block, offset);
+        return !from.essential && (kind == Envelope.OPERATION || kind == Envelope.FIND)
                 && turn.paused().isAnyBeingResumed(panics);
     }
 
     /** Puts a message on the waitlist if its recipient may still be born. */
     private boolean awaitBirth(InboxReader from, Block block, int offset) {
         long recipient = Envelope.recipient(block, offset);
-        if (Envelope.hopeless(block, offset) || !store.unborn(recipient)) {
+        if (Envelope.hopeless(block, offset) || !(store.unborn(recipient) || mayPrecedeBirth(from, block, offset))) {
             return false;
         }
-        waitlist.add(from, recipient, block, offset);
+        waitlist.add(from, named.isByKey(block, offset) ? KeyedRecipient.unmarked(recipient) : recipient, block, offset);
         return true;
+    }
+
+    /**
+     * Whether an essential message by key has overtaken the birth that it was sent with, or follows one that has. A
+     * question is answered during a panic, so it does not wait for a birth that is paused.
+     */
+    private boolean mayPrecedeBirth(InboxReader from, Block block, int offset) {
+        long recipient = Envelope.recipient(block, offset);
+        return from.essential && named.isByKey(block, offset) && forwarder.isLast(block, offset)
+                && (KeyedRecipient.unmarked(recipient) != recipient || waitlist.contains(recipient))
+                && !(turn.isPaused() && Envelope.kind(block, offset) == Envelope.QUESTION);
     }
 
     /** Whether the handler refused the message at an offset. If so, ends its call and tells who asked. */

@@ -51,6 +51,11 @@ final class NamedRecipients {
         return known == null ? InstanceStore.NONE : owner(known, block, offset);
     }
 
+    /** Whether a key names the recipient of the message at an offset. */
+    boolean isByKey(Block block, int offset) {
+        return keysFor(block, offset) != null;
+    }
+
     /** Where to look for the recipient of a message; null if an id names it. */
     private @Nullable KeyedRows keysFor(Block block, int offset) {
         // A guest sends only to ids. What it wrote behind the payload may be made to harm.

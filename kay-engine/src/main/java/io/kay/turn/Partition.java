@@ -1,7 +1,9 @@
 package io.kay.turn;
 
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 import io.kay.Id;
@@ -19,6 +21,8 @@ import io.kay.reply.Asker;
 import io.kay.reply.PendingReplies;
 import io.kay.route.Counters;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
+import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
@@ -303,6 +307,15 @@ public final class Partition implements Asker {
     public QueuedMessages queued() {
         gate.fetch(false);
         return new QueuedMessages(turn, waitlist, routing.registry().messages(), time);
+    }
+
+    /** The id of the instance with a key, or that of none. */
+    public <A> Id<A> find(KeyedRecipient key) {
+        MemorySegment suffix = MemorySegment.ofArray(key.suffix());
+        long end = suffix.byteSize();
+        int row = Objects.requireNonNull(store.keys())
+                .find(suffix, 0, KeySuffix.length(suffix, end), KeySuffix.hash(suffix, end));
+        return row == InstanceStore.NONE ? Id.none() : new Id<>(store.id(row));
     }
 
     /** The image of an instance, empty if it is not alive. */

@@ -3,6 +3,7 @@ package io.kay.world;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +32,7 @@ import io.kay.reply.PendingAsks;
 import io.kay.reply.Results;
 import io.kay.route.EncodedMessage;
 import io.kay.route.ExternalSender;
+import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
 import io.kay.route.Outbox;
 import io.kay.route.RegisteredType;
@@ -193,11 +195,27 @@ public final class Questions {
         return (CompletableFuture<Id<A>>) (CompletableFuture<?>) birth;
     }
 
+    /**
+     * Asks this domain for the instance with a key. The answer is its id, or that of none. Fails with a
+     * {@link PanickedException} if the actor type is paused before the question has its turn.
+     */
+    public CompletableFuture<Object> findHere(Outbox outbox, Mailbox owner, KeyedRecipient key) {
+        CompletableFuture<Object> result = results.of("the " + owner.type().name() + " with a key", List.of(owner));
+        PanickedException paused = panics.reasonNowOrLater(key.to(), result, result::completeExceptionally);
+        if (paused == null) {
+            outbox.operation(owner, false, new FindOperation(this, partitions.of(owner), key, result));
+        } else {
+            result.completeExceptionally(paused);
+        }
+        return result;
+    }
+
     /** Asks another domain for the instance with a key. The answer is its id, or that of none. */
-    public CompletableFuture<Object> find(Outbox outbox, long recipient, EncodedMessage key) {
-        AskFuture ask = asks.add(recipient, key.type(), time.nanoTime(), timeout);
-        outbox.ask(Envelope.FIND, registry.lane(recipient, key.type()), recipient, key, ask.number(),
-                Envelope.ASKED_FROM_OUTSIDE);
+    public CompletableFuture<Object> findAway(Outbox outbox, long recipient, KeyedRecipient key) {
+        MessageType birth = Objects.requireNonNull(registry.typeAnywhere(recipient)).birth();
+        AskFuture ask = asks.add(recipient, birth, time.nanoTime(), timeout);
+        outbox.ask(Envelope.FIND, registry.userLaneAway(recipient), recipient,
+                EncodedMessage.checked(birth, key.suffix()), ask.number(), Envelope.ASKED_FROM_OUTSIDE);
         expiry.begin();
         return ask;
     }

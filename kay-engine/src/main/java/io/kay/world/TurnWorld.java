@@ -117,9 +117,10 @@ public final class TurnWorld implements World {
     @Override
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
         here();
-        EncodedMessage encoded = services.questions.spawning(birth);
-        outbox.spawn(encoded);
-        send(services.registry.spawned(encoded.type()).keyOf(birth), message);
+        MessageType type = outbox.find(birth);
+        KeyedRecipient key = services.registry.spawned(type).keyOf(birth);
+        outbox.spawn(EncodedMessage.keyed(outbox.shelf(), type, birth, key.suffix()));
+        send(key.afterBirth(outbox.find(message)), message);
     }
 
     @Override

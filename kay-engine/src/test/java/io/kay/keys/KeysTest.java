@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,7 +29,6 @@ import io.kay.engine.Engine;
 import io.kay.keys.Device.Install;
 import io.kay.keys.Device.Reading;
 import io.kay.keys.Device.Sum;
-import io.kay.link.DomainIdentity;
 
 class KeysTest {
 
@@ -96,7 +95,7 @@ class KeysTest {
         system.send(first, new Device.Introduce("SN-2", 1));
         system.send(first, new Device.Introduce("SN-3", 7));
 
-        await().untilAsserted(() -> {
+        await().ignoreException(CompletionException.class).untilAsserted(() -> {
             assertThat(system.ask(devices.key("SN-2"), new Sum()).join()).isEqualTo(21);
             assertThat(system.ask(devices.key("SN-3"), new Sum()).join()).isEqualTo(7);
         });

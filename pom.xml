@@ -67,6 +67,7 @@
 
         <spring-boot.version>4.1.2</spring-boot.version>
         <archunit.version>1.5.0</archunit.version>
+        <commons-compress.version>1.28.0</commons-compress.version>
         <error-prone.version>2.52.0</error-prone.version>
         <japicmp.version>0.27.0</japicmp.version>
         <javapoet.version>0.22.0</javapoet.version>
@@ -227,6 +228,11 @@
                 <groupId>org.jspecify</groupId>
                 <artifactId>jspecify</artifactId>
                 <version>${jspecify.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.commons</groupId>
+                <artifactId>commons-compress</artifactId>
+                <version>${commons-compress.version}</version>
             </dependency>
             <!-- The one that osmpbf asks for has the JVM warn of its use of Unsafe. -->
             <dependency>

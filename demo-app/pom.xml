@@ -38,6 +38,10 @@
             <artifactId>kay-browser</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-compress</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.openstreetmap.pbf</groupId>
             <artifactId>osmpbf</artifactId>
         </dependency>

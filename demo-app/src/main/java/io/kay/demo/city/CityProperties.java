@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * The city's settings.
  *
- * @param map OpenStreetMap file: .osm, .osm.gz or .osm.pbf. Leave it empty for a generated city.
+ * @param map OpenStreetMap file: .osm, .osm.gz, .osm.bz2, .osm.pbf or .zip. Leave it empty for a generated city.
  * @param cars Number of cars at the start.
  * @param buses Number of buses at the start.
  * @param maxUsers Maximum number of cars and buses together.

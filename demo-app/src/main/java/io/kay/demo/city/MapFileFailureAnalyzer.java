@@ -12,8 +12,8 @@ class MapFileFailureAnalyzer extends AbstractFailureAnalyzer<MapFileException> {
     protected FailureAnalysis analyze(Throwable rootFailure, MapFileException cause) {
         return new FailureAnalysis(
                 "The map file " + cause.file() + ", set by city.map, " + cause.problem() + ".",
-                "Set city.map to the path of a complete OpenStreetMap file: XML (.osm, .osm.gz) or PBF (.osm.pbf). "
-                        + "Remove city.map to get a generated city.",
+                "Set city.map to the path of a complete OpenStreetMap file: XML (.osm) or PBF (.osm.pbf), plain or "
+                        + "packed by gzip, bzip2 or zip. Remove city.map to get a generated city.",
                 cause);
     }
 }

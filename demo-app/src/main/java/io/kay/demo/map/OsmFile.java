@@ -1,23 +1,22 @@
 package io.kay.demo.map;
 
 import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
 
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** An OpenStreetMap file: XML, compressed by gzip or not, or PBF. What it is, its first bytes say and not its name. */
+/** An OpenStreetMap file: XML or PBF, plain or packed by gzip, bzip2 or zip. Its first bytes say which. */
 final class OsmFile {
 
     private static final int BUFFER = 1 << 16;
-    private static final int GZIP_MAGIC = 0x1f8b;
-    /** How a PBF file begins: the length of a header in four bytes, then that header's field 1, which says its type. */
-    private static final byte[] PBF_TYPE = "\n\tOSMHeader".getBytes(StandardCharsets.US_ASCII);
 
     private final Path file;
 
@@ -41,23 +40,84 @@ final class OsmFile {
      * @throws MapFileException if it cannot be read
      */
     OsmData data() {
-        try (InputStream in = open()) {
-            byte[] beginning = in.readNBytes(Integer.BYTES + PBF_TYPE.length);
-            boolean pbf = beginning.length > Integer.BYTES && Arrays.equals(PBF_TYPE,
-                    Arrays.copyOfRange(beginning, Integer.BYTES, beginning.length));
-            return pbf ? new OsmPbf(this) : new OsmXml(this);
+        try (BufferedInputStream in = open()) {
+            OsmFormat format = OsmFormat.of(in);
+            return switch (format) {
+                case XML -> new OsmXml(this);
+                case PBF -> new OsmPbf(this);
+                case GZIP, BZIP2, ZIP -> throw failure("is packed twice; unpack it first");
+                case XZ, ZSTANDARD, SEVEN_ZIP, RAR, TAR ->
+                    throw failure("is packed by " + format.label() + "; unpack it first");
+                case JSON -> throw failure("is JSON; export it as OpenStreetMap XML, in Overpass with [out:xml]");
+                case O5M, OPL -> throw failure("is " + format.label() + "; convert it: osmium cat FILE -o map.osm.pbf");
+                case SHAPEFILE, SQLITE -> throw failure("is " + format.label() + "; download the area as .osm.pbf");
+            };
         } catch (IOException e) {
-            throw failure("cannot be read: " + e.getMessage(), e);
+            throw unreadable(e);
         }
     }
 
-    /** The bytes of the file, after decompression if it is compressed as a whole. */
-    InputStream open() throws IOException {
-        InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER);
-        in.mark(2);
-        int magic = in.read() << 8 | in.read();
-        in.reset();
-        return magic == GZIP_MAGIC ? new GZIPInputStream(in, BUFFER) : in;
+    /** The bytes of the map, unpacked. */
+    BufferedInputStream open() throws IOException {
+        BufferedInputStream in = buffered(isZip() ? unzipped() : Files.newInputStream(file));
+        try {
+            return switch (OsmFormat.of(in)) {
+                case GZIP -> buffered(new GZIPInputStream(in, BUFFER));
+                case BZIP2 -> buffered(new BZip2CompressorInputStream(in, true)); // pbzip2 writes several streams
+                default -> in;
+            };
+        } catch (IOException e) {
+            in.close();
+            throw e;
+        }
+    }
+
+    private static BufferedInputStream buffered(InputStream in) {
+        return new BufferedInputStream(in, BUFFER);
+    }
+
+    private boolean isZip() throws IOException {
+        try (BufferedInputStream in = buffered(Files.newInputStream(file))) {
+            return OsmFormat.of(in) == OsmFormat.ZIP;
+        }
+    }
+
+    private InputStream unzipped() throws IOException {
+        ZipFile archive = archive();
+        try {
+            return new FilterInputStream(OsmZip.map(archive, this)) {
+
+                @Override
+                public void close() throws IOException {
+                    try (archive) {
+                        super.close();
+                    }
+                }
+            };
+        } catch (IOException | RuntimeException e) {
+            archive.close();
+            throw e;
+        }
+    }
+
+    private ZipFile archive() {
+        try {
+            return ZipFile.builder().setPath(file).get();
+        } catch (IOException e) {
+            throw failure("is not an OpenStreetMap XML file but a zip archive that is truncated or damaged", e);
+        }
+    }
+
+    /** The decoder of bzip2 does not tell a truncated file from a damaged one by the type of its exception. */
+    MapFileException unreadable(IOException cause) {
+        return failure(cause instanceof EOFException ? "is truncated"
+                : "cannot be read, and may be truncated or damaged: " + cause.getMessage(), cause);
+    }
+
+    /** Two copies of a way or a node differ, and neither is newer. */
+    MapFileException contradiction(String element, long id) {
+        return failure("has " + element + " " + id + " twice, with different content and no newer version; "
+                + "export the whole area at once");
     }
 
     /** Something wrong with the file. */

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
@@ -14,8 +15,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import crosby.binary.Fileformat.Blob;
 import crosby.binary.Fileformat.BlobHeader;
+import crosby.binary.Osmformat.DenseInfo;
 import crosby.binary.Osmformat.DenseNodes;
 import crosby.binary.Osmformat.HeaderBlock;
+import crosby.binary.Osmformat.Info;
 import crosby.binary.Osmformat.Node;
 import crosby.binary.Osmformat.PrimitiveBlock;
 import crosby.binary.Osmformat.PrimitiveGroup;
@@ -32,7 +35,9 @@ final class OsmPbf implements OsmData {
     private static final int MAX_HEADER_BYTES = 64 << 10;
     private static final int MAX_BLOCK_BYTES = 32 << 20;
     private static final Set<String> FEATURES = Set.of("OsmSchema-V0.6", "DenseNodes");
-    private static final double DEGREES = 1e-9;
+    private static final double BILLION = 1e9;
+    /** What osmium writes into a way for a node outside the extract. */
+    private static final long NO_LOCATION = Integer.MAX_VALUE;
 
     private final OsmFile file;
 
@@ -48,24 +53,45 @@ final class OsmPbf implements OsmData {
     }
 
     @Override
-    public void ways(Ways ways) {
-        read(block -> {
+    public void read(Consumer<OsmWay> ways, Consumer<OsmNode> nodes) {
+        readBlocks(block -> {
             for (PrimitiveGroup group : block.getPrimitivegroupList()) {
                 for (Way way : group.getWaysList()) {
-                    ways.way(points(way), tags(way, block));
+                    ways.accept(way(way, block, nodes));
                 }
+                for (Node node : group.getNodesList()) {
+                    nodes.accept(node(revision(node.getId(), node.getInfo()), node.getLat(), node.getLon(), block));
+                }
+                locate(group.getDense(), block, nodes);
             }
         });
     }
 
-    private static long[] points(Way way) {
-        long[] points = new long[way.getRefsCount()];
-        long point = 0;
-        for (int i = 0; i < points.length; i++) {
-            point += way.getRefs(i);
-            points[i] = point;
+    private static Revision revision(long id, Info info) {
+        return new Revision(id, Math.max(0, info.getVersion()), info.hasVisible() && !info.getVisible());
+    }
+
+    /** With the feature {@code LocationsOnWays} a way has the positions of its nodes, which may be left out. */
+    private OsmWay way(Way way, PrimitiveBlock block, Consumer<OsmNode> nodes) {
+        long[] ids = sums(way.getRefsList());
+        long[] latitudes = sums(way.getLatList());
+        long[] longitudes = sums(way.getLonList());
+        for (int i = 0; i < latitudes.length; i++) {
+            if (latitudes[i] != NO_LOCATION) {
+                nodes.accept(node(new Revision(ids[i], 0, false), latitudes[i], longitudes[i], block));
+            }
         }
-        return points;
+        return new OsmWay(revision(way.getId(), way.getInfo()), ids, tags(way, block));
+    }
+
+    private static long[] sums(List<Long> deltas) {
+        long[] sums = new long[deltas.size()];
+        long sum = 0;
+        for (int i = 0; i < sums.length; i++) {
+            sum += deltas.get(i);
+            sums[i] = sum;
+        }
+        return sums;
     }
 
     private static Map<String, String> tags(Way way, PrimitiveBlock block) {
@@ -80,45 +106,36 @@ final class OsmPbf implements OsmData {
         return block.getStringtable().getS(index).toStringUtf8();
     }
 
-    @Override
-    public void points(Points points) {
-        read(block -> {
-            for (PrimitiveGroup group : block.getPrimitivegroupList()) {
-                for (Node node : group.getNodesList()) {
-                    locate(node.getId(), node.getLat(), node.getLon(), block, points);
-                }
-                locate(group.getDense(), block, points);
-            }
-        });
-    }
-
-    private void locate(DenseNodes nodes, PrimitiveBlock block, Points points) {
-        long id = 0;
-        long latitude = 0;
-        long longitude = 0;
-        for (int i = 0; i < nodes.getIdCount(); i++) {
-            id += nodes.getId(i);
-            latitude += nodes.getLat(i);
-            longitude += nodes.getLon(i);
-            locate(id, latitude, longitude, block, points);
+    private void locate(DenseNodes dense, PrimitiveBlock block, Consumer<OsmNode> nodes) {
+        long[] ids = sums(dense.getIdList());
+        long[] latitudes = sums(dense.getLatList());
+        long[] longitudes = sums(dense.getLonList());
+        DenseInfo info = dense.getDenseinfo();
+        for (int i = 0; i < ids.length; i++) {
+            int version = i < info.getVersionCount() ? Math.max(0, info.getVersion(i)) : 0;
+            boolean deleted = i < info.getVisibleCount() && !info.getVisible(i);
+            nodes.accept(node(new Revision(ids[i], version, deleted), latitudes[i], longitudes[i], block));
         }
     }
 
-    private void locate(long id, long latitude, long longitude, PrimitiveBlock block, Points points) {
+    private OsmNode node(Revision revision, long latitude, long longitude, PrimitiveBlock block) {
+        if (revision.deleted()) {
+            return new OsmNode(revision, Double.NaN, Double.NaN);
+        }
         double size = block.getGranularity();
-        points.point(id, degrees(block.getLatOffset() + size * latitude, 90, id),
-                degrees(block.getLonOffset() + size * longitude, 180, id));
+        return new OsmNode(revision, degrees(block.getLatOffset() + size * latitude, 90, revision.id()),
+                degrees(block.getLonOffset() + size * longitude, 180, revision.id()));
     }
 
     private double degrees(double billionths, int max, long id) {
-        double degrees = billionths * DEGREES;
+        double degrees = billionths / BILLION;
         if (Math.abs(degrees) <= max) {
             return degrees;
         }
         throw file.failure("has a point, " + id + ", whose position is not an angle within ±" + max);
     }
 
-    private void read(Blocks blocks) {
+    private void readBlocks(Blocks blocks) {
         long position = 0;
         try (DataInputStream in = new DataInputStream(file.open())) {
             while (true) {
@@ -133,7 +150,7 @@ final class OsmPbf implements OsmData {
         } catch (InvalidProtocolBufferException | DataFormatException | IndexOutOfBoundsException e) {
             throw file.failure("is a damaged PBF file: the block at byte " + position + " is invalid", e);
         } catch (IOException e) {
-            throw file.failure("cannot be read: " + e.getMessage(), e);
+            throw file.unreadable(e);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.kay.demo.map;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the tags of an OpenStreetMap way say about driving on it.
@@ -14,7 +16,10 @@ import java.util.regex.Pattern;
  */
 record OsmTags(Map<String, String> values) {
 
-    private static final Set<String> CLOSED = Set.of("no", "private");
+    /** The keys that say whether cars may drive, the most specific first. */
+    private static final List<String> ACCESS = List.of("motorcar", "motor_vehicle", "vehicle", "access");
+    private static final Set<String> CLOSED =
+            Set.of("no", "private", "agricultural", "forestry", "delivery", "emergency", "military", "bus", "psv");
     private static final Pattern SPEED = Pattern.compile("(\\d{1,3})(?:\\.\\d+)?\\s*(km/h|kmh|kph|mph)?");
     private static final double KILOMETRES_PER_MILE = 1.609344;
     private static final double KILOMETRES_PER_HOUR = 1 / 3.6;
@@ -33,9 +38,17 @@ record OsmTags(Map<String, String> values) {
 
     /** What kind of road it is; empty if cars may not drive there. */
     Optional<RoadClass> roadClass() {
-        boolean closed = CLOSED.contains(get("access")) || CLOSED.contains(get("motor_vehicle"))
-                || CLOSED.contains(get("vehicle")) || get("area").equals("yes");
-        return closed ? Optional.empty() : RoadClass.ofHighway(get("highway"));
+        return RoadClass.ofHighway(get("highway")).filter(_ -> openToCars() && !get("area").equals("yes"));
+    }
+
+    private boolean openToCars() {
+        for (String key : ACCESS) {
+            String value = get(key);
+            if (!value.isBlank() && !value.equals("unknown")) {
+                return !Stream.of(value.split(";")).map(String::strip).allMatch(CLOSED::contains);
+            }
+        }
+        return true;
     }
 
     Direction direction() {

@@ -30,6 +30,7 @@ final class PbfBuilder {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private boolean compressed = true;
     private boolean dense = true;
+    private long lastWay;
 
     /** Whether what is added from now on is compressed, and points lie densely. */
     PbfBuilder style(boolean compressed, boolean dense) {
@@ -43,13 +44,13 @@ final class PbfBuilder {
                 HeaderBlock.newBuilder().addAllRequiredFeatures(List.of(features)).build().toByteString());
     }
 
-    /** All that another file says, in one block. */
+    /** All that another file says, in one block. Its ways get new ids. */
     PbfBuilder all(OsmData data) {
         Strings strings = new Strings();
         PrimitiveGroup.Builder ways = PrimitiveGroup.newBuilder();
-        data.ways((points, tags) -> ways.addWays(way(points, tags, strings)));
         List<Node> nodes = new ArrayList<>();
-        data.points((id, latitude, longitude) -> nodes.add(node(id, latitude, longitude)));
+        data.read(way -> ways.addWays(way(way.nodes(), way.tags(), strings)),
+                node -> nodes.add(node(node.revision().id(), node.latitude(), node.longitude())));
         PrimitiveGroup.Builder points = PrimitiveGroup.newBuilder();
         if (dense) {
             points.setDense(dense(nodes));
@@ -117,8 +118,8 @@ final class PbfBuilder {
         return dense.build();
     }
 
-    private static Way way(long[] points, Map<String, String> tags, Strings strings) {
-        Way.Builder way = Way.newBuilder().setId(7);
+    private Way way(long[] points, Map<String, String> tags, Strings strings) {
+        Way.Builder way = Way.newBuilder().setId(++lastWay);
         long last = 0;
         for (long point : points) {
             way.addRefs(point - last);

@@ -104,6 +104,11 @@
                 </dependency>
                 <dependency>
                     <groupId>org.springframework.boot</groupId>
+                    <artifactId>spring-boot-starter-kafka</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.springframework.boot</groupId>
                     <artifactId>spring-boot-starter-test</artifactId>
                     <scope>test</scope>
                 </dependency>
@@ -119,8 +124,19 @@
                 </dependency>
                 <dependency>
                     <groupId>org.springframework.kafka</groupId>
-                    <artifactId>spring-kafka</artifactId>
+                    <artifactId>spring-kafka-test</artifactId>
                     <scope>test</scope>
+                    <!-- The broker needs neither RocksDB's 70 MB nor a second logging system. -->
+                    <exclusions>
+                        <exclusion>
+                            <groupId>org.apache.kafka</groupId>
+                            <artifactId>kafka-streams-test-utils</artifactId>
+                        </exclusion>
+                        <exclusion>
+                            <groupId>org.apache.logging.log4j</groupId>
+                            <artifactId>log4j-core</artifactId>
+                        </exclusion>
+                    </exclusions>
                 </dependency>
                 <dependency>
                     <groupId>org.teavm</groupId>

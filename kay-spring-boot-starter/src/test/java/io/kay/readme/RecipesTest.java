@@ -14,6 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -21,6 +25,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.tomcat.websocket.server.WsSci;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,9 +36,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.tomcat.reactive.TomcatReactiveWebServerFactory;
+import org.springframework.boot.web.server.WebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.PreparedStatementCreator;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
@@ -41,6 +51,11 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.web.reactive.handler.SimpleUrlHandlerMapping;
+import org.springframework.web.reactive.socket.WebSocketHandler;
+import org.springframework.web.reactive.socket.client.StandardWebSocketClient;
+import org.springframework.web.reactive.socket.server.support.HandshakeWebSocketService;
+import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
@@ -65,6 +80,8 @@ class RecipesTest {
                 public void close(Duration timeout) {} // the template closes it after each record
             };
 
+    private static final AtomicBoolean losesAnswers = new AtomicBoolean();
+
     @TempDir static Path folder;
 
     private static URLClassLoader classes;
@@ -82,7 +99,18 @@ class RecipesTest {
 
         @Bean
         JdbcClient database(DataSource source) {
-            return JdbcClient.create(source);
+            return JdbcClient.create(new JdbcTemplate(source) {
+
+                @Override
+                public int update(PreparedStatementCreator statement) {
+                    boolean lost = losesAnswers.get();
+                    int rows = super.update(statement);
+                    if (lost) {
+                        throw new QueryTimeoutException("written, but not confirmed");
+                    }
+                    return rows;
+                }
+            });
         }
 
         @Bean
@@ -107,7 +135,8 @@ class RecipesTest {
         Thread.currentThread().setContextClassLoader(classes);
         try {
             context = SpringApplication.run(new Class<?>[] {type("Recipes"), Surroundings.class},
-                    new String[] {"--server.port=0", "--server.shutdown=immediate"});
+                    new String[] {"--server.port=0", "--server.shutdown=immediate",
+                            "--spring.kafka.listener.auto-startup=false"});
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
@@ -173,6 +202,45 @@ class RecipesTest {
     }
 
     @Test
+    @Timeout(60)
+    void aSocketGetsChangedReadingsUntilItsClientLeaves() throws Exception {
+        Id<Object> sensor = spawn("Sensor");
+        WebSocketHandler recipe = (WebSocketHandler) context.getBean("readings", SimpleUrlHandlerMapping.class)
+                .getUrlMap()
+                .get("/readings");
+        CountDownLatch ended = new CountDownLatch(1);
+        WebServer server = serve(session -> recipe.handle(session).doFinally(_ -> ended.countDown()));
+        List<String> readings = new CopyOnWriteArrayList<>();
+        try {
+            new StandardWebSocketClient()
+                    .execute(URI.create("ws://localhost:" + server.getPort() + "/readings?" + sensor),
+                            session -> session.receive()
+                                    .doOnNext(message -> readings.add(message.getPayloadAsText()))
+                                    .doOnNext(_ -> send(sensor, "Sensor$Measured", 20.5))
+                                    .take(2)
+                                    .then())
+                    .block();
+            ended.await();
+        } finally {
+            server.stop();
+            server.destroy();
+        }
+
+        assertThat(readings).containsExactly("0.0", "20.5");
+    }
+
+    /** A server with WebFlux, since that of the application has Spring MVC. */
+    private static WebServer serve(WebSocketHandler handler) {
+        TomcatReactiveWebServerFactory tomcat = new TomcatReactiveWebServerFactory(0);
+        tomcat.addContextCustomizers(root -> root.addServletContainerInitializer(new WsSci(), null));
+        WebServer server = tomcat.getWebServer(WebHttpHandlerBuilder
+                .webHandler(exchange -> new HandshakeWebSocketService().handleRequest(exchange, handler))
+                .build());
+        server.start();
+        return server;
+    }
+
+    @Test
     void recordsOfKafkaArrive() throws Exception {
         Id<Object> one = spawn("Sensor");
         Id<Object> other = spawn("Sensor");
@@ -207,18 +275,30 @@ class RecipesTest {
         patiently().until(() -> output.getAll().contains("bad SQL grammar [update meter "));
 
         database.sql("create table meter (id varchar primary key, total bigint)").update();
-        database.sql("insert into meter values (?, 0)").param(meter.toString()).update();
         send(meter, "Meter$Add", 3L);
 
-        patiently().until(() -> database.sql("select total from meter").query(Long.class).single() == 5);
+        Callable<List<Long>> totals = () -> database.sql("select total from meter").query(Long.class).list();
+        patiently().until(totals, List.of(5L)::equals);
+
+        losesAnswers.set(true);
+        try {
+            send(meter, "Meter$Add", 1L);
+            patiently().until(totals, List.of(6L)::equals);
+            send(meter, "Meter$Add", -1L);
+            patiently().until(totals, List.of(5L)::equals);
+        } finally {
+            losesAnswers.set(false);
+        }
     }
 
     @Test
-    void whatATransactionWroteIsSentOnce() throws Exception {
+    void whatATransactionWroteIsSentOnceAndABadRowIsSetAside() throws Exception {
         JdbcClient database = context.getBean(JdbcClient.class);
         database.sql("create table correction (sensor varchar, reason varchar)").update();
         database.sql("create table outbox (number bigint generated always as identity, sensor varchar, celsius double)")
                 .update();
+        database.sql("create table outbox_rejected (sensor varchar, celsius double)").update();
+        database.sql("insert into outbox (sensor, celsius) values ('attic', 1), (null, 2)").update();
         Object corrections = context.getBean(type("Corrections"));
         Id<Object> sensor = spawn("Sensor");
 
@@ -228,5 +308,7 @@ class RecipesTest {
 
         assertThat(reading(sensor)).isEqualTo("Reading[celsius=4.5]");
         assertThat(database.sql("select count(*) from outbox").query(Long.class).single()).isZero();
+        assertThat(database.sql("select celsius from outbox_rejected").query(Double.class).list())
+                .containsExactly(1.0, 2.0);
     }
 }

@@ -27,9 +27,12 @@ spring:
   datasource.hikari.data-source-properties:
     reWriteBatchedInserts: true
     socketTimeout: 30 # seconds
-  rabbitmq.listener.simple:
-    consumer-batch-enabled: true
-    batch-size: 1000
+  rabbitmq:
+    publisher-confirm-type: correlated
+    publisher-returns: true
+    listener.simple:
+      consumer-batch-enabled: true
+      batch-size: 1000
   sql.init.mode: always
 
 telemetry.read-model: true

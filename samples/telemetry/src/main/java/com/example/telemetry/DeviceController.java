@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.web.bind.annotation.*;
 import reactor.core.publisher.*;
 
@@ -17,7 +20,12 @@ class DeviceController {
     /** Paths with other serial numbers are not found. */
     private static final String SERIAL = "{serial:" + Device.SERIAL + "}";
 
-    record Celsius(double celsius) {}
+    record Celsius(double celsius) {
+
+        Celsius {
+            Temperatures.check(celsius);
+        }
+    }
 
     private final ActorSystem system;
     private final Actors<Device> devices;
@@ -64,6 +72,11 @@ class DeviceController {
     @GetMapping("/sites/{name}")
     CompletableFuture<Site.Overview> site(@PathVariable("name") KeyAddress<Site> site) {
         return system.ask(site, new Site.Read());
+    }
+
+    @ExceptionHandler
+    ProblemDetail unreadable(HttpMessageNotReadableException e) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, "The body must be JSON; " + Temperatures.RULE);
     }
 
     /** A listener that is too slow misses the oldest alerts. */

@@ -2,10 +2,15 @@ package com.example.telemetry;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import org.springframework.amqp.AmqpException;
 import org.springframework.amqp.core.Message;
+import org.springframework.amqp.core.MessageDeliveryMode;
+import org.springframework.amqp.core.MessageProperties;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
+import org.springframework.amqp.rabbit.connection.CorrelationData;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -27,6 +32,7 @@ class Readings {
             if (!serial.matches(Device.SERIAL)) {
                 throw new IllegalArgumentException("Not a serial number: " + serial);
             }
+            Temperatures.check(celsius);
         }
     }
 
@@ -53,8 +59,21 @@ class Readings {
         try {
             return Stream.of(Objects.requireNonNull(json.readValue(message.getBody(), Measured.class)));
         } catch (RuntimeException e) {
-            broker.send(REJECTED, message);
+            setAside(message);
             return Stream.empty();
+        }
+    }
+
+    /** Returns when the broker has stored the copy, since it drops the original with the batch. */
+    private void setAside(Message message) {
+        MessageProperties properties = message.getMessageProperties();
+        properties.setDeliveryMode(MessageDeliveryMode.PERSISTENT); // a received message has none
+        properties.setExpiration(null);
+        properties.getHeaders().remove("CC"); // the broker would route the copy there too
+        CorrelationData copy = new CorrelationData();
+        broker.send("", REJECTED, message, copy);
+        if (!copy.getFuture().orTimeout(30, TimeUnit.SECONDS).join().ack() || copy.getReturned() != null) {
+            throw new AmqpException("The queue " + REJECTED + " took no message; see that it exists and has room");
         }
     }
 }

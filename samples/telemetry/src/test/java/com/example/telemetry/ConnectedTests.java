@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.MessageBuilder;
+import org.springframework.amqp.core.MessageDeliveryMode;
+import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.core.QueueInformation;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -46,6 +49,7 @@ class ConnectedTests {
     @Autowired private AmqpAdmin queues;
     @Autowired private JdbcTemplate database;
     @Autowired private ReadModel readModel;
+    @Autowired private Readings readings;
 
     private static void eventually(ThrowingRunnable assertion) {
         await().atMost(Duration.ofMinutes(4)).untilAsserted(assertion);
@@ -81,6 +85,10 @@ class ConnectedTests {
     void whatCannotBeReadHoldsUpNobody() {
         List<Message> unreadable = List.of(message(""), message("null"), message("{\"serial\": \"LIMA-1\"}"),
                 message("{\"serial\": \"a-name-that-is-longer-than-any-key\", \"celsius\": 20}"),
+                message("{\"serial\": \"LIMA-3\", \"celsius\": \"NaN\"}"),
+                message("{\"serial\": \"LIMA-4\", \"celsius\": 1e999}"),
+                MessageBuilder.withBody(new byte[0]).setExpiration("600000").build(),
+                MessageBuilder.withBody(new byte[0]).setHeader("CC", List.of(Readings.QUEUE)).build(),
                 MessageBuilder.withBody(new byte[] {1, 2, 3}).setContentType("no type").build());
         unreadable.forEach(message -> broker.send(Readings.QUEUE, message));
         publish("LIMA-2", 20);
@@ -89,6 +97,30 @@ class ConnectedTests {
                 new ReadModel.Hot("LIMA-2", 20, false)));
         eventually(() -> assertThat(waiting(Readings.REJECTED)).isEqualTo(unreadable.size()));
         assertThat(waiting(Readings.QUEUE)).isZero();
+        for (Message original : unreadable) {
+            Message copy = broker.receive(Readings.REJECTED);
+            assertThat(copy.getBody()).isEqualTo(original.getBody());
+            assertThat(copy.getMessageProperties().getReceivedDeliveryMode()).isEqualTo(MessageDeliveryMode.PERSISTENT);
+            assertThat(copy.getMessageProperties().getExpiration()).isNull();
+        }
+    }
+
+    @Test
+    void aBatchFailsUntilTheBrokerHasWhatWasRejected() {
+        ThrowingCallable receiving = () -> readings.receive(List.of(message("no reading")));
+        try {
+            queues.deleteQueue(Readings.REJECTED);
+            assertThatThrownBy(receiving).hasMessageContaining("took no message");
+
+            queues.declareQueue(QueueBuilder.durable(Readings.REJECTED)
+                    .maxLength(0L)
+                    .overflow(QueueBuilder.Overflow.rejectPublish)
+                    .build());
+            assertThatThrownBy(receiving).hasMessageContaining("took no message");
+        } finally {
+            queues.deleteQueue(Readings.REJECTED);
+            queues.declareQueue(QueueBuilder.durable(Readings.REJECTED).build());
+        }
     }
 
     @Test

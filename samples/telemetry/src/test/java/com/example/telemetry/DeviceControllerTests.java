@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,8 +15,11 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 /** The paths of the application, as a client sees them. Each test has devices of its own. */
@@ -61,6 +64,22 @@ class DeviceControllerTests {
         post("LIMA-1", 31).json("{\"alert\": true}");
         post("LIMA-1", 29).json("{\"alert\": true}");
         post("LIMA-1", 28).json("{\"alert\": false}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"NaN\"", "NaN", "\"Infinity\"", "\"-INF\"", "1e999", "1e308", "-273.16", "null", "\"\""})
+    void whatIsNoTemperatureIsRefused(String celsius) {
+        Stream.of(client.post().uri("/devices/BERLIN-1/readings"), client.put().uri("/devices/BERLIN-1"),
+                client.put().uri("/limit"))
+                .forEach(request -> request.contentType(MediaType.APPLICATION_JSON)
+                        .body("{\"celsius\": " + celsius + "}")
+                        .exchange()
+                        .expectStatus()
+                        .isBadRequest()
+                        .expectBody(String.class)
+                        .value(body -> assertThat(body).contains("celsius must be a number from -273.15 to 1000000")));
+
+        client.get().uri("/devices/BERLIN-1").exchange().expectStatus().isNotFound();
     }
 
     @Test

@@ -10,9 +10,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.KeyedSpawning;
+import io.kay.annotation.MaxLength;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.message.BlockCheck;
 import io.kay.message.Decimals;
 import io.kay.state.KeyFormat;
 
@@ -27,32 +29,53 @@ final class MessageCheck {
      * @throws InvalidMessageException if there is one
      */
     static void requireValues(Object message) {
-        require("", message);
+        require("", message, 0);
     }
 
-    private static void require(String path, @Nullable Object value) {
+    /** The depth is the number of records around the value. */
+    private static void require(String path, @Nullable Object value, int depth) {
         switch (value) {
             case null -> throw new InvalidMessageException(path + " is missing");
-            case Record group -> {
-                for (RecordComponent component : group.getClass().getRecordComponents()) {
-                    Method accessor = component.getAccessor();
-                    if (accessor.trySetAccessible()) { // a module may open its records to Jackson only
-                        require(part(path, component.getName()), valueOf(accessor, group));
-                    }
-                }
-            }
-            case Optional<?> optional -> optional.ifPresent(content -> require(path, content));
-            case Collection<?> items -> requireAll(path, items.toArray());
-            case Object[] items -> requireAll(path, items);
-            case Map<?, ?> entries -> entries.forEach((key, entry) -> require(part(path, key.toString()), entry));
+            case Record group -> requireComponents(path, group, depth + 1);
+            case Optional<?> optional -> optional.ifPresent(content -> require(path, content, depth));
+            case Collection<?> items -> requireAll(path, items.toArray(), depth);
+            case Object[] items -> requireAll(path, items, depth);
+            case Map<?, ?> entries -> entries.values().forEach(entry -> require(entry(path), entry, depth));
             case BigDecimal number -> requireDigits(path, number);
             default -> { /* all others can be sent */ }
         }
     }
 
-    private static void requireAll(String path, @Nullable Object[] items) {
+    private static void requireComponents(String path, Record group, int depth) {
+        if (depth > BlockCheck.MAX_DEPTH) { // another machine would close its link
+            throw new InvalidMessageException("Records are nested more than " + BlockCheck.MAX_DEPTH + " levels deep");
+        }
+        for (RecordComponent component : group.getClass().getRecordComponents()) {
+            Method accessor = component.getAccessor();
+            if (accessor.trySetAccessible()) { // a module may open its records to Jackson only
+                String part = part(path, component.getName());
+                Object value = valueOf(accessor, group);
+                require(part, value, depth);
+                MaxLength limit = component.getAnnotation(MaxLength.class);
+                if (limit != null) {
+                    requireLength(part, value, limit.value());
+                }
+            }
+        }
+    }
+
+    private static void requireLength(String path, @Nullable Object value, int maxLength) {
+        if (value instanceof Optional<?> optional) {
+            requireLength(path, optional.orElse(null), maxLength);
+        } else if (value instanceof String text && text.length() > maxLength) {
+            throw new InvalidMessageException(path + " is too long: it has " + text.length() + " characters; at most "
+                    + maxLength + " are allowed");
+        }
+    }
+
+    private static void requireAll(String path, @Nullable Object[] items, int depth) {
         for (int i = 0; i < items.length; i++) {
-            require(item(path, i), items[i]);
+            require(item(path, i), items[i], depth);
         }
     }
 
@@ -94,6 +117,11 @@ final class MessageCheck {
     /** The path to a component of what another path leads to. */
     static String part(String path, String name) {
         return path.isEmpty() ? name : path + "." + name;
+    }
+
+    /** The path to a value of a map. It leaves out the key, which is the client's and must stay out of logs. */
+    static String entry(String path) {
+        return path + "[*]";
     }
 
     /** The path to an element of what another path leads to. */

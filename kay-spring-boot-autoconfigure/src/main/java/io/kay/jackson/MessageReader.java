@@ -1,7 +1,11 @@
 package io.kay.jackson;
 
+import java.util.Map;
+
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
@@ -61,6 +65,12 @@ final class MessageReader extends DelegatingDeserializer {
             return message;
         } catch (InvalidMessageException e) {
             throw context.instantiationException(type.getRawClass(), e);
+        } catch (InputCoercionException e) {
+            throw context.instantiationException(type.getRawClass(),
+                    new InvalidMessageException(path(e) + " is out of range"));
+        } catch (StreamConstraintsException _) {
+            throw context.instantiationException(type.getRawClass(),
+                    new InvalidMessageException("The JSON is nested too deeply, or a name or value in it is too long"));
         } catch (MismatchedInputException e) {
             if (e.getPath().isEmpty() || e instanceof PropertyBindingException) {
                 throw e;
@@ -71,11 +81,15 @@ final class MessageReader extends DelegatingDeserializer {
     }
 
     /** Where the mismatch is. */
-    private static String path(MismatchedInputException mismatch) {
+    private static String path(JacksonException mismatch) {
         String path = "";
         for (JacksonException.Reference step : mismatch.getPath()) {
             String name = step.getPropertyName();
-            path = name == null ? MessageCheck.item(path, step.getIndex()) : MessageCheck.part(path, name);
+            if (name == null) {
+                path = MessageCheck.item(path, step.getIndex());
+            } else {
+                path = step.from() instanceof Map ? MessageCheck.entry(path) : MessageCheck.part(path, name);
+            }
         }
         return path;
     }

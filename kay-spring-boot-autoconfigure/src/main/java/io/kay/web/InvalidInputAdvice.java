@@ -1,17 +1,21 @@
 package io.kay.web;
 
 import org.springframework.core.Ordered;
+import org.springframework.core.io.buffer.DataBufferLimitException;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.server.ContentTooLargeException;
 
 import io.kay.InvalidIdException;
 import io.kay.jackson.InvalidMessageException;
 
 /**
- * Reports why an id in a request, or a message in its body, was refused, in MVC and WebFlux. Without it, the status is also 400,
- * but the response gives no reason.
+ * Reports why an address in a request, its body, or a message in that was refused, in MVC and WebFlux. Without it, the
+ * response gives no reason.
  */
 @ControllerAdvice
 public final class InvalidInputAdvice implements Ordered {
@@ -44,6 +48,29 @@ public final class InvalidInputAdvice implements Ordered {
             throw thrown;
         }
         return ResponseEntity.of(Problems.invalid(refusal)).build();
+    }
+
+    /** Handles a body beyond the limit in MVC, whatever the reader has wrapped the exception in. */
+    @ExceptionHandler
+    ResponseEntity<ProblemDetail> handle(BodyTooLargeException refusal) {
+        return ResponseEntity.of(refusal.getBody()).build();
+    }
+
+    /**
+     * Handles a body beyond the limit of WebFlux.
+     *
+     * @param thrown the exception, which has the refusal among its causes
+     * @throws Exception {@code thrown}, if it is not about the body of this request; others handle it
+     */
+    @ExceptionHandler(DataBufferLimitException.class)
+    ResponseEntity<ProblemDetail> handle(Exception thrown, HttpMethod method) throws Exception {
+        // Functional endpoints throw it bare. A WebClient wraps its own in a WebClientResponseException.
+        boolean bare = thrown instanceof DataBufferLimitException && !method.equals(HttpMethod.GET);
+        if (!bare && !(thrown instanceof ContentTooLargeException)) {
+            throw thrown;
+        }
+        return ResponseEntity.of(ProblemDetail.forStatusAndDetail(HttpStatus.CONTENT_TOO_LARGE,
+                "The body is too large: it exceeds spring.http.codecs.max-in-memory-size.")).build();
     }
 
     /**

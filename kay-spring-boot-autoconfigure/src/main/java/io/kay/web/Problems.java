@@ -9,6 +9,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.validation.BindingResult;
+import org.springframework.validation.ObjectError;
 import org.springframework.web.server.ServerWebInputException;
 
 import io.kay.ActorSystemStoppedException;
@@ -21,6 +23,7 @@ import io.kay.InvalidIdException;
 import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.KeyTakenException;
+import io.kay.LimitExceededException;
 import io.kay.MessageTooLargeException;
 import io.kay.NoSuchInstanceException;
 import io.kay.PanickedException;
@@ -43,10 +46,33 @@ final class Problems {
     /** The problem for an exception of kay, also if a future has wrapped it; null for all other exceptions. */
     static @Nullable ProblemDetail of(Throwable thrown) {
         return switch (unwrapped(thrown)) {
-            case KayException ours -> of(ours);
+            case KayException ours -> withEffect(of(ours), ours.mayTakeEffect());
             case InvalidIdException refusal -> invalid(refusal);
+            case LimitExceededException refusal -> invalid(refusal);
+            case BindingResult binding -> refusedAddress(binding);
             default -> null;
         };
+    }
+
+    /** The problem for the first id or key in a model attribute that was refused; null if none was. */
+    private static @Nullable ProblemDetail refusedAddress(BindingResult binding) {
+        for (ObjectError error : binding.getAllErrors()) {
+            if (error.contains(TypeMismatchException.class)
+                    && error.unwrap(TypeMismatchException.class).getRootCause() instanceof InvalidIdException refusal) {
+                return invalid(refusal);
+            }
+        }
+        return null;
+    }
+
+    /** The exception, or null if its text quotes the request. */
+    static @Nullable Throwable loggable(Throwable thrown) {
+        return thrown instanceof BindingResult ? null : thrown;
+    }
+
+    private static ProblemDetail withEffect(ProblemDetail problem, boolean mayTakeEffect) {
+        problem.setProperty("mayTakeEffect", mayTakeEffect);
+        return problem;
     }
 
     private static Throwable unwrapped(Throwable thrown) {
@@ -61,9 +87,13 @@ final class Problems {
         return switch (thrown) {
             case NoSuchInstanceException _ -> problem(HttpStatus.NOT_FOUND, "There is no such instance.");
             case KeyTakenException _ -> problem(HttpStatus.CONFLICT, "There already is an instance with this key.");
+            case RefusedException refusal when refusal.getCause() instanceof LimitExceededException exceeded ->
+                invalid(exceeded);
             case RefusedException refusal ->
                 problem(HttpStatus.UNPROCESSABLE_CONTENT, refusal.getMessage());
             case AskTimeoutException _ -> problem(HttpStatus.GATEWAY_TIMEOUT, "The answer did not arrive in time.");
+            case InboxFullException full when full.mayTakeEffect() -> // clients repeat what got 429
+                problem(HttpStatus.SERVICE_UNAVAILABLE, "Too many messages are pending. Only a part was accepted.");
             case InboxFullException _ ->
                 problem(HttpStatus.TOO_MANY_REQUESTS, "Too many messages are pending. Try again later.");
             case MessageTooLargeException _ ->
@@ -82,7 +112,7 @@ final class Problems {
             case DomainLostException _ -> problem(HttpStatus.SERVICE_UNAVAILABLE,
                     "The machine that was asked has failed. The request may have been handled.");
             case UnknownMessageException _ -> problem(HttpStatus.SERVICE_UNAVAILABLE,
-                    "Another machine runs another version of the application. Try again later.");
+                    "Another machine runs another version of the application.");
         };
     }
 

@@ -52,7 +52,9 @@ class MessageReaderTests {
             "{\"text\": \"b\",  | null, {\"text\": \"b\", | labels[0] is missing",
             "\"size\": 1        | \"size\": null        | labels[0].size is missing or has a value of the wrong kind",
             "\"size\": 1        | \"size\": \"big\"     | labels[0].size is missing or has a value of the wrong kind",
-            "{\"row\": 1,       | null, \"d\": {\"row\": 1, | places.c is missing",
+            "{\"row\": 1,       | null, \"d\": {\"row\": 1, | places[*] is missing",
+            "\"row\": 1         | \"row\": \"x\"        | places[*].row is missing or has a value of the wrong kind",
+            "\"size\": 1        | \"size\": 3000000000  | labels[0].size is out of range",
             "\"weight\": 1.5    | \"weight\": 1e99999   | weight has 1 digits"})
     void whatCannotBeSentIsRefused(String part, String instead, String refusal) {
         String json = COMPLETE.replace(part, instead);

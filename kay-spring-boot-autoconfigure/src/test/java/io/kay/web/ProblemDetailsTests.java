@@ -85,6 +85,8 @@ class ProblemDetailsTests {
 
         assertProblem(response, status);
         assertThat(response.headers().firstValue("Retry-After").isPresent()).isEqualTo(status == 429);
+        assertThat(response.body())
+                .contains("\"mayTakeEffect\":" + response.uri().getPath().matches(".*/(late|lost)"));
     }
 
     private static void assertProblem(HttpResponse<String> response, int status) {

@@ -91,6 +91,7 @@ final class ActorSystemFactory {
                 .domain(properties.domain())
                 .turnMessages(properties.turnMessages())
                 .blockBytes((int) properties.blockSize().toBytes())
+                .maxMessageBytes((int) properties.maxMessageSize().toBytes())
                 .inboxLimit(properties.inbox().limit().toBytes())
                 .inboxWait(properties.inbox().maxWait())
                 .askTimeout(properties.ask().timeout())

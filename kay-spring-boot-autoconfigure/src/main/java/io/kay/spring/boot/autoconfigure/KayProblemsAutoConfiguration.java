@@ -1,5 +1,7 @@
 package io.kay.spring.boot.autoconfigure;
 
+import java.util.List;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -12,9 +14,13 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.codec.ServerCodecConfigurer;
+import org.springframework.validation.BindException;
 import org.springframework.web.reactive.DispatcherHandler;
 import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
+import org.springframework.web.servlet.mvc.support.DefaultHandlerExceptionResolver;
 
 import io.kay.web.InvalidInputAdvice;
 import io.kay.web.WebFluxProblemHandler;
@@ -56,6 +62,23 @@ public final class KayProblemsAutoConfiguration {
         @ConditionalOnMissingBean
         WebMvcProblemResolver kayProblemResolver(ObjectProvider<RequestMappingHandlerAdapter> adapter) {
             return new WebMvcProblemResolver(() -> adapter.getObject().getMessageConverters());
+        }
+
+        /** Spring's default resolver answers a refused address in a model attribute without a reason, and logs it. */
+        @Bean
+        WebMvcConfigurer kayBindingProblemsConfigurer(ObjectProvider<WebMvcProblemResolver> problems) {
+            return new WebMvcConfigurer() {
+
+                @Override
+                public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
+                    int beforeDefault = (int) resolvers.stream()
+                            .takeWhile(resolver -> !(resolver instanceof DefaultHandlerExceptionResolver))
+                            .count();
+                    resolvers.add(beforeDefault, (request, response, handler, thrown) -> thrown instanceof BindException
+                            ? problems.getObject().resolveException(request, response, handler, thrown)
+                            : null);
+                }
+            };
         }
     }
 

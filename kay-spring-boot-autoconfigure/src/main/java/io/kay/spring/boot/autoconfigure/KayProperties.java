@@ -45,6 +45,9 @@ import io.kay.engine.ActorSystemBuilder;
  * @param snapshot State that survives the end of the process.
  * @param journal External messages since the last snapshot.
  * @param machine Number of this system in the ids it creates, 0 to 16382. Above 8191 it excludes pages and a cluster.
+ * @param maxMessageSize Maximum encoded size of a message from an external sender, 1KB to 64MB.
+ * @param maxBodySize Maximum size of a request body that Spring MVC reads into the heap, 1KB or more. Defaults to 1/32 of
+ *     the maximum heap for bodies with messages or addresses, and to 1/4 for others.
  */
 @ConfigurationProperties("kay")
 public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0") int domain,
@@ -54,13 +57,15 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         @DefaultValue Ask ask, @DefaultValue("1s") Duration slowHandler, @DefaultValue Panic panic,
         @DefaultValue Shutdown shutdown,
         @DefaultValue Snapshot snapshot, @DefaultValue Journal journal,
-        @DefaultValue("0") int machine) implements Validator {
+        @DefaultValue("0") int machine, @DefaultValue("64MB") DataSize maxMessageSize,
+        @Nullable DataSize maxBodySize) implements Validator {
 
     static final int MAX_DOMAIN = 8191;
     private static final int MAX_MACHINE = 16_382;
     private static final int MAX_TURN_MESSAGES = 1 << 20;
     private static final DataSize KILOBYTE = DataSize.ofKilobytes(1);
     private static final DataSize MEGABYTE = DataSize.ofMegabytes(1);
+    private static final DataSize LARGEST_MESSAGE = DataSize.ofMegabytes(64);
     private static final Duration YEAR = Duration.ofDays(365);
 
     /** The constructor that Spring binds. */
@@ -68,7 +73,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     public KayProperties {}
 
     /**
-     * Properties without {@code kay.machine}.
+     * Properties without {@code kay.machine}, and with the default sizes of messages and bodies.
      *
      * @param name as {@link #name()}
      * @param domain as {@link #domain()}
@@ -91,7 +96,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
             Inbox inbox, Ask ask, Duration slowHandler, Panic panic, Shutdown shutdown, Snapshot snapshot,
             Journal journal) {
         this(name, domain, packages, workers, partitions, turnMessages, blockSize, memoryLimit, inbox, ask, slowHandler,
-                panic, shutdown, snapshot, journal, 0);
+                panic, shutdown, snapshot, journal, 0, LARGEST_MESSAGE, null);
     }
 
     /**
@@ -129,6 +134,11 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
                 "must be 1 to " + MAX_TURN_MESSAGES);
         ranges.check("block-size", blockSize.compareTo(KILOBYTE) >= 0 && blockSize.compareTo(MEGABYTE) <= 0,
                 "must be 1KB to 1MB");
+        ranges.check("max-message-size",
+                maxMessageSize.compareTo(KILOBYTE) >= 0 && maxMessageSize.compareTo(LARGEST_MESSAGE) <= 0,
+                "must be 1KB to 64MB");
+        ranges.check("max-body-size", maxBodySize == null || maxBodySize.compareTo(KILOBYTE) >= 0,
+                "must be 1KB or more");
         ranges.check("memory-limit", memoryLimit == null || memoryLimit.compareTo(MEGABYTE) >= 0,
                 "must be 1MB or more");
         ranges.check("inbox.limit", inbox.limit.compareTo(KILOBYTE) >= 0, "must be 1KB or more");

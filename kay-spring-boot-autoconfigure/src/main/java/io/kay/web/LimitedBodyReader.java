@@ -1,0 +1,64 @@
+package io.kay.web;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.http.HttpInputMessage;
+import org.springframework.http.HttpOutputMessage;
+import org.springframework.http.MediaType;
+import org.springframework.http.converter.GenericHttpMessageConverter;
+import org.springframework.http.converter.HttpMessageConverter;
+import org.springframework.http.converter.SmartHttpMessageConverter;
+
+/** Reads a body with the first converter that can, within a limit. Functional endpoints have no advice for bodies. */
+record LimitedBodyReader(BodyLimit limit, List<HttpMessageConverter<?>> converters)
+        implements SmartHttpMessageConverter<Object> {
+
+    @Override
+    public boolean canRead(ResolvableType type, @Nullable MediaType mediaType) {
+        return reader(type, mediaType).isPresent();
+    }
+
+    private Optional<HttpMessageConverter<?>> reader(ResolvableType type, @Nullable MediaType mediaType) {
+        return converters.stream().filter(converter -> switch (converter) {
+            case GenericHttpMessageConverter<?> generic -> generic.canRead(type.getType(), type.toClass(), mediaType);
+            case SmartHttpMessageConverter<?> smart -> smart.canRead(type, mediaType);
+            default -> converter.canRead(type.toClass(), mediaType);
+        }).findFirst();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the converter has said that it reads the class
+    public Object read(ResolvableType type, HttpInputMessage request, @Nullable Map<String, Object> hints)
+            throws IOException {
+        MediaType mediaType =
+                Objects.requireNonNullElse(request.getHeaders().getContentType(), MediaType.APPLICATION_OCTET_STREAM);
+        HttpInputMessage body = limit.apply(request, type.getType());
+        return switch (reader(type, mediaType).orElseThrow()) {
+            case GenericHttpMessageConverter<?> generic -> generic.read(type.getType(), type.toClass(), body);
+            case SmartHttpMessageConverter<?> smart -> smart.read(type, body, hints);
+            case HttpMessageConverter<?> plain -> ((HttpMessageConverter<Object>) plain).read(type.toClass(), body);
+        };
+    }
+
+    @Override
+    public List<MediaType> getSupportedMediaTypes() {
+        return List.of();
+    }
+
+    @Override
+    public boolean canWrite(ResolvableType type, Class<?> valueClass, @Nullable MediaType mediaType) {
+        return false;
+    }
+
+    @Override
+    public void write(Object value, ResolvableType type, @Nullable MediaType mediaType, HttpOutputMessage response,
+            @Nullable Map<String, Object> hints) {
+        throw new UnsupportedOperationException("This converter only reads");
+    }
+}

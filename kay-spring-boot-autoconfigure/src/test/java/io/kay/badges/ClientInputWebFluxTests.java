@@ -1,0 +1,13 @@
+package io.kay.badges;
+
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
+class ClientInputWebFluxTests extends ClientInputTests {
+
+    @Override
+    String webApplicationType() {
+        return "reactive";
+    }
+}

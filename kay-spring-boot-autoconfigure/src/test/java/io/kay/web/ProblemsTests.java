@@ -1,0 +1,36 @@
+package io.kay.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.ProblemDetail;
+
+import io.kay.ActorSystemStoppedException;
+import io.kay.InboxFullException;
+import io.kay.JournalException;
+import io.kay.KayException;
+import io.kay.NoSuchInstanceException;
+import io.kay.RefusedException;
+
+class ProblemsTests {
+
+    static Stream<KayException> notDone() {
+        return Stream.of(new JournalException(""), new InboxFullException(""), new ActorSystemStoppedException(""),
+                new RefusedException(""), new NoSuchInstanceException(""));
+    }
+
+    @ParameterizedTest
+    @MethodSource("notDone")
+    void aCallThatMayTakeEffectSaysSoAndInvitesNoRetry(KayException notDone) {
+        ProblemDetail inDoubt = Objects.requireNonNull(Problems.of(KayException.inDoubt(notDone)));
+
+        assertThat(Objects.requireNonNull(Problems.of(notDone)).getProperties()).containsEntry("mayTakeEffect", false);
+        assertThat(inDoubt.getProperties()).containsEntry("mayTakeEffect", true);
+        assertThat(inDoubt.getStatus()).isNotEqualTo(429);
+        assertThat(Problems.headers(inDoubt).isEmpty()).isTrue();
+    }
+}

@@ -41,16 +41,14 @@ final class Confirmations {
     }
 
     /** What a thread has sent and not yet waited for. One thread. */
-    private final class Unconfirmed implements AutoCloseable {
+    private final class Unconfirmed {
 
         /** The journal's ticket for the last message, 0 for none. It stands for all before it, too. */
         private long ticket;
         /** The lanes to other domains that messages took, with one of these messages. */
         private final Map<Integer, MessageType> away = new HashMap<>();
 
-        /** Waits. */
-        @Override
-        public void close() {
+        void await() {
             if (ticket != 0) {
                 log.await(ticket);
             }
@@ -68,9 +66,19 @@ final class Confirmations {
      * sends within is among them.
      */
     void together(Runnable sending) {
-        try (Unconfirmed sent = new Unconfirmed()) {
+        Unconfirmed sent = new Unconfirmed();
+        try {
             ScopedValue.where(together, sent).run(sending);
+        } catch (Throwable thrown) { // whoever gets it relies on the earlier messages being durable
+            try {
+                sent.await();
+            } catch (JournalException unconfirmed) {
+                unconfirmed.addSuppressed(thrown);
+                throw unconfirmed;
+            }
+            throw thrown;
         }
+        sent.await();
     }
 
     /** Waits until the journal contains a message as durably as configured. */

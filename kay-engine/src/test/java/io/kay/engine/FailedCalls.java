@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,11 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
@@ -36,6 +37,7 @@ import io.kay.KeyAddress;
 import io.kay.PanicScope;
 import io.kay.Question;
 import io.kay.SnapshotSettings;
+import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
 import io.kay.link.DomainIdentity;
 import io.kay.reactive.ReactiveActorSystem;
@@ -115,7 +117,11 @@ final class FailedCalls {
                 fromBoth((t, from) -> t.behindHandler(false, () -> failure(from.ask(t.key, PAY, Duration.ofMillis(1)))));
             case "the message was sent, but the disk or another machine did not confirm it" -> {
                 journal(true);
-                unconfirmed();
+                unconfirmed((from, till) -> from.send(till, PAY));
+                unconfirmed((from, till) -> from.together(() -> {
+                    from.send(till, PAY);
+                    throw new IllegalStateException("On purpose");
+                }));
             }
             case "the system stopped before the answer" -> stopped(true);
             case "the other machine failed before the answer" -> with(t -> t.behindHandler(false, () -> {
@@ -239,29 +245,37 @@ final class FailedCalls {
         }
     }
 
-    /** The first message after the journal's files are gone is sent, and breaks the journal. */
+    /** The first message that the disk fails to flush is sent, and breaks the journal. */
     private void journal(boolean first) {
-        try (Engine system = journaled().start(); Stream<Path> files = Files.walk(directory)) {
-            Id<Till> till = get(system.findOrSpawn(new Till.Open(NAME)));
-            for (Path file : files.filter(f -> SnapshotDirectory.journalNumber(f).isPresent()).toList()) {
-                Files.delete(file);
+        AtomicBoolean failing = new AtomicBoolean();
+        Disk disk = new Disk() {
+            @Override
+            public void force(MemorySegment mapped) throws IOException {
+                if (failing.getAndSet(false)) {
+                    throw new IOException("The disk fails on purpose");
+                }
+                super.force(mapped);
             }
+        };
+        ActorSystemBuilder builder = journaled();
+        DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
+        try (Engine system = builder.start()) {
+            Id<Till> till = get(system.findOrSpawn(new Till.Open(NAME)));
+            failing.set(true);
             if (!first) {
                 assertThatThrownBy(() -> system.send(till, new Till.Payments())).isInstanceOf(JournalException.class);
             }
             note(catchThrowable(() -> system.send(till, PAY)), system);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
     /** The domains are connected only after the sender has given up. */
-    private void unconfirmed() {
+    private void unconfirmed(BiConsumer<ActorSystem, Id<Till>> call) {
         Engine home = Tills.builder(PanicScope.TYPE).domain(new DomainIdentity(1, 1, 1, Map.of())).start();
         Engine far = journaled().domain(new DomainIdentity(2, 1, 2, Map.of())).start();
         far.gate().add(1);
         Id<Till> till = get(home.findOrSpawn(new Till.Open(NAME)));
-        Throwable thrown = catchThrowable(() -> far.send(till, PAY));
+        Throwable thrown = catchThrowable(() -> call.accept(far, till));
         try (Wire wire = new Wire(home, far); home; far) {
             get(collect(far, new Till.Payments()));
             wire.awaitCarried();

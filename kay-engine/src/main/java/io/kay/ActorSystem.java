@@ -67,6 +67,7 @@ public interface ActorSystem extends AutoCloseable {
      * write to disk, instead of one each. Without a journal it only runs the code.
      *
      * <p>If the code throws, the same exception comes out of this method. What was sent before is in the journal then.
+     * If it is not, a {@link JournalException} comes out instead, and has the other one as suppressed.
      *
      * @param sending sends the messages
      * @throws JournalException if a message is not in the journal
@@ -117,7 +118,9 @@ public interface ActorSystem extends AutoCloseable {
     <A> void send(KeyAddress<A> to, Message<? super A> message);
 
     /**
-     * Sends a message to the instance that has the key of a spawning. If none has it, one is spawned first.
+     * Sends a message to the instance that has the key of a spawning. If none has it, one is spawned first. If its
+     * handler refuses the birth, the reason is logged and the message is a dead letter; {@link #findOrSpawn} brings the
+     * reason to the caller.
      *
      * @param <A> an actor type
      * @param birth the first message of the instance, if it has to be spawned

@@ -23,10 +23,10 @@ public record DeadLetter(String type, Id<?> recipient, Object message, @Nullable
         this(type, recipient, message, null);
     }
 
-    /** The dead letter in one line, without values of the message, which may be confidential. */
+    /** The dead letter in one line, without the key and the values of the message, which may be confidential. */
     @Override
     public String toString() {
-        return "DeadLetter[type=" + type + (key == null ? ", recipient=" + recipient : ", key=" + key) + ", message="
+        return "DeadLetter[type=" + type + (key == null ? ", recipient=" + recipient : ", by key") + ", message="
                 + (message instanceof String unreadable ? unreadable : message.getClass().getName()) + "]";
     }
 }

@@ -10,7 +10,7 @@ package io.kay;
  *
  * <p>The handler of a {@link Question} refuses the answer. The instance is as it was before, and the asker's future or
  * reply fails with this exception. So do {@code collect}, a page and a stream of answers as soon as one instance refuses.
- * If the question was sent instead of asked, the reason is dropped, as an answer would be.
+ * If the question was sent to one instance instead of asked, the reason is logged.
  *
  * <p>Thrown by the handler of any other message it is a panic, as every exception is.
  */

@@ -148,7 +148,7 @@ public final class RegisteredType<A> {
         }
         if (!declared.type().isInstance(key) && !(key instanceof Integer && declared.type() == Long.class)) {
             throw new IllegalArgumentException("The key of " + name() + " is of type "
-                    + declared.type().getSimpleName() + ", but " + key + " is of type "
+                    + declared.type().getSimpleName() + ", but the given one is of type "
                     + key.getClass().getSimpleName());
         }
         byte[] suffix = KeySuffix.of(Objects.requireNonNull(keyFormat).encode(declared.parts(key)));

@@ -3,15 +3,12 @@ package io.kay.turn;
 import java.lang.foreign.MemorySegment;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
 import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.dispatch.Dispatcher;
-import io.kay.guard.Text;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -29,8 +26,6 @@ import io.kay.store.KeyedRows;
  */
 final class Births {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RefusedException.class);
-
     private final TurnState turn;
     private final InstanceStore store;
     private final @Nullable KeyedRows keys;
@@ -40,9 +35,9 @@ final class Births {
     private final MessageTypes messages;
     private final DeadLetters deadLetters;
     private final Panics panics;
-    private final ReportLimit limit;
+    private final RefusalLog refusals;
 
-    Births(TurnState turn, BirthWaitlist waitlist, Answers answers, KeyForwarder forwarder,
+    Births(TurnState turn, BirthWaitlist waitlist, Answers answers, KeyForwarder forwarder, RefusalLog refusals,
             PartitionServices services) {
         this.turn = turn;
         this.store = turn.store();
@@ -53,7 +48,7 @@ final class Births {
         this.messages = services.routing().registry().messages();
         this.deadLetters = services.deadLetters();
         this.panics = services.panics();
-        this.limit = new ReportLimit(services.time());
+        this.refusals = refusals;
     }
 
     /** Creates the recipient of the message at an offset. Returns its row, {@link InstanceStore#NONE} if it was not born. */
@@ -167,8 +162,7 @@ final class Births {
             answers.refused(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset),
                     refusal);
         } else {
-            limit.report(others -> LOG.warn("A birth of {} was refused, and {} others since the last report: {}",
-                    turn.type().name(), others, Text.message(refusal)));
+            refusals.birth(refusal);
         }
     }
 

@@ -45,6 +45,7 @@ final class MessageLoop {
     private final MessageBatch batch;
     private final GuestFailures guests;
     private final Births births;
+    private final RefusalLog refusals;
     private final NamedRecipients named;
     private final KeyForwarder forwarder;
     /** The number of messages the turn may still handle. */
@@ -78,7 +79,8 @@ final class MessageLoop {
         this.batch = new MessageBatch(type, store, named);
         this.guests = new GuestFailures(type, services.time());
         this.forwarder = new KeyForwarder(turn, routing.registry());
-        this.births = new Births(turn, waitlist, answers, forwarder, services);
+        this.refusals = new RefusalLog(turn, timers);
+        this.births = new Births(turn, waitlist, answers, forwarder, refusals, services);
     }
 
     private boolean paused(InboxReader from) {
@@ -335,13 +337,12 @@ final class MessageLoop {
 
     private void noInstance(MessageType asked, Block block, int offset) {
         dead(block, offset);
-        String key = named.key(block, offset);
         String question = asked.codec().type().getSimpleName();
         answers.noInstance(asked, Envelope.asker(block, offset), Envelope.number(block, offset),
-                key == null
+                !named.isByKey(block, offset)
                         ? type.name() + " " + new Id<>(Envelope.recipient(block, offset))
                                 + " is dead and cannot answer " + question
-                        : "No " + type.name() + " has the key " + key + ", so nobody answers " + question);
+                        : "No " + type.name() + " has the key, so nobody answers " + question);
     }
 
     private void dead(Block block, int offset) {
@@ -397,6 +398,8 @@ final class MessageLoop {
                 : recorder.refused(thrown, recipient, handled);
         if (refusal != null && asked) {
             answers.refused(handled, Envelope.asker(block, offset), Envelope.number(block, offset), refusal);
+        } else if (refusal != null && thrown instanceof RefusedException) {
+            refusals.question(handled, refusal);
         }
         return refusal != null;
     }

@@ -125,13 +125,13 @@ class KeysTest {
     void nobodyHasTheKey() {
         assertThatThrownBy(() -> system.ask(devices.key("SN-9"), new Sum()).join())
                 .hasCauseInstanceOf(NoSuchInstanceException.class)
-                .hasMessageContaining("No Device has the key SN-9, so nobody answers Sum");
+                .hasMessageContaining("No Device has the key, so nobody answers Sum");
     }
 
     @Test
     void aWrongKeyIsNamed() {
         assertThatThrownBy(() -> devices.find(7)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("The key of Device is of type String, but 7 is of type Integer");
+                .hasMessage("The key of Device is of type String, but the given one is of type Integer");
         assertThatThrownBy(() -> system.send(new KeyAddress<>(Device.class, "x".repeat(5000)), new Reading(1)))
                 .hasMessageContaining("A key of Device would take 5001 bytes; at most 4096 are possible");
     }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,8 +31,10 @@ import io.kay.KeyAddress;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.UnknownMessageException;
+import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.file.SnapshotDirectory;
 import io.kay.inbox.BlockPool;
 import io.kay.keys.Seats.Equivalent;
 import io.kay.keys.Seats.First;
@@ -45,6 +50,12 @@ import io.kay.link.Links;
 import io.kay.link.Location;
 import io.kay.link.Machine;
 import io.kay.link.Topology;
+import io.kay.route.KeySchema;
+import io.kay.snapshot.Manifest;
+import io.kay.snapshot.SnapshotReader;
+import io.kay.state.FieldKind;
+import io.kay.state.StateField;
+import io.kay.state.StateLayout;
 import io.kay.store.ChunkStorage;
 
 /** A version in which the bytes of a key mean something else rebuilds the index or refuses, like its dry run. */
@@ -98,6 +109,29 @@ class ChangedKeyTest {
 
         assertThat(ofDryRun).isInstanceOf(SnapshotException.class).hasMessageContainingAll(texts);
         assertThatThrownBy(builder::start).hasToString(String.valueOf(ofDryRun));
+    }
+
+    /** Later versions of kay must read these texts. */
+    @Test
+    void snapshotAndJournalListTheKeyInAFixedForm() throws IOException {
+        String schema = "spot.hall|place.hall text 0, spot.line|spot.row|place.line|place.row number 0,"
+                + " spot.number|place.number number 0";
+        String snapshot;
+        try (Engine system = builder(Equivalent.class, 1).start()) {
+            snapshot = system.snapshot().join().name();
+            system.send(new KeyAddress<>(Equivalent.class, spot(1)), new Pokable.Poke());
+        }
+
+        assertThat(SnapshotReader.open(directory.resolve(snapshot)).manifest().messageTypes()).last()
+                .isEqualTo(new Manifest.MessageEntry((short) 3, "key of Seat", schema));
+        try (Stream<Path> files = Files.list(directory)) {
+            assertThat(files.filter(file -> SnapshotDirectory.journalNumber(file).isPresent())).anySatisfy(
+                    file -> assertThat(file).content(StandardCharsets.ISO_8859_1).contains("key of Seat", schema));
+        }
+        assertThat(KeySchema.parse(schema)).isEqualTo(KeySchema.of(ActorTypeDefinitions.of(Equivalent.class)));
+        StateLayout others = new StateLayout(
+                List.of(StateField.of("key.a", FieldKind.UUID, 8), StateField.text("key.b", 24, 2)), 32);
+        assertThat(KeySchema.parse("key.a uuid 0, key.b text 2")).isEqualTo(KeySchema.of(others, "key"));
     }
 
     @Test

@@ -2,46 +2,65 @@ package io.kay.state;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The companions that instances have given up, until they are closed. A rollback can bring one back, so none is closed
- * while a {@link StateBefore} retains it. Objects are compared by identity. One thread at a time.
+ * while a {@link StateBefore} of its instance retains it. One thread at a time.
  */
 final class AbandonedCompanions {
 
-    private final Queue<AutoCloseable> queue = new ArrayDeque<>();
+    private final Queue<Owned> queue = new ArrayDeque<>();
     /** How often each is still to be closed. Entries of the queue beyond that were reclaimed. */
-    private final IdentityHashMap<Object, Integer> due = new IdentityHashMap<>();
+    private final Map<Owned, Integer> due = new HashMap<>();
     /** By how many states each is retained. */
-    private final IdentityHashMap<Object, Integer> retained = new IdentityHashMap<>();
+    private final Map<Owned, Integer> retained = new HashMap<>();
     /** Those that were retained when their turn came. */
-    private final List<AutoCloseable> postponed = new ArrayList<>();
+    private final List<Owned> postponed = new ArrayList<>();
 
-    /** Its close method is user code: it runs when the turn is over, not while an instance is half removed. */
-    void add(@Nullable Object companion) {
-        if (companion instanceof AutoCloseable closeable) {
-            increment(due, closeable);
-            queue.add(closeable);
+    /** An object as the companion of one instance. Comparing it runs no user code. */
+    private record Owned(long instance, Object companion) {
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // an equal object may be another socket
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Owned owned && instance == owned.instance && companion == owned.companion;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(instance) ^ System.identityHashCode(companion);
         }
     }
 
-    /** A companion belongs to an instance again, so it stays open. */
-    void reclaim(Object companion) {
-        due.remove(companion);
+    /** Its close method is user code: it runs when the turn is over, not while an instance is half removed. */
+    void add(long instance, @Nullable Object companion) {
+        if (companion instanceof AutoCloseable) {
+            Owned owned = new Owned(instance, companion);
+            increment(due, owned);
+            queue.add(owned);
+        }
+    }
+
+    /** An instance has a companion, so it stays open even if that instance has given it up before. */
+    void reclaim(long instance, Object companion) {
+        if (!due.isEmpty()) {
+            due.remove(new Owned(instance, companion));
+        }
     }
 
     /** Keeps a companion open until it is {@linkplain #release released}, even if it is given up. */
-    void retain(Object companion) {
-        increment(retained, companion);
+    void retain(long instance, Object companion) {
+        increment(retained, new Owned(instance, companion));
     }
 
-    void release(Object companion) {
-        decrement(retained, companion);
+    void release(long instance, Object companion) {
+        decrement(retained, new Owned(instance, companion));
         requeue();
     }
 
@@ -58,12 +77,12 @@ final class AbandonedCompanions {
     /** Takes a companion for the caller to close; null if there is none. */
     @Nullable
     AutoCloseable poll() {
-        AutoCloseable next;
+        Owned next;
         while ((next = queue.poll()) != null) {
             if (retained.get(next) != null) {
                 postponed.add(next);
             } else if (decrement(due, next)) {
-                return next;
+                return (AutoCloseable) next.companion;
             }
         }
         return null;
@@ -80,16 +99,15 @@ final class AbandonedCompanions {
         return all;
     }
 
-    private static void increment(IdentityHashMap<Object, Integer> counts, Object companion) {
-        Integer count = counts.get(companion);
-        counts.put(companion, count == null ? 1 : count + 1);
+    private static void increment(Map<Owned, Integer> counts, Owned owned) {
+        counts.put(owned, counts.getOrDefault(owned, 0) + 1);
     }
 
     /** Returns whether the count was above zero. */
-    private static boolean decrement(IdentityHashMap<Object, Integer> counts, Object companion) {
-        Integer count = counts.remove(companion);
+    private static boolean decrement(Map<Owned, Integer> counts, Owned owned) {
+        Integer count = counts.remove(owned);
         if (count != null && count > 1) {
-            counts.put(companion, count - 1);
+            counts.put(owned, count - 1);
         }
         return count != null;
     }

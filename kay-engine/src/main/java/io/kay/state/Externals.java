@@ -40,8 +40,8 @@ final class Externals {
         return next;
     }
 
-    int add(Object object) {
-        abandoned.reclaim(object);
+    int add(long instance, Object object) {
+        abandoned.reclaim(instance, object);
         int handle = freeCount > 0 ? free[--freeCount] : next++;
         if (handle - first >= objects.length) {
             objects = Arrays.copyOf(objects, 2 * objects.length);
@@ -52,17 +52,17 @@ final class Externals {
 
     /** Replaces an object, which is abandoned. */
     @SuppressWarnings("ReferenceEquality") // an equal object may be another socket
-    void replace(int handle, Object object) {
+    void replace(long instance, int handle, Object object) {
         Object before = objects[handle - first];
         objects[handle - first] = object;
         if (before != object) {
-            abandoned.reclaim(object);
-            abandoned.add(before);
+            abandoned.reclaim(instance, object);
+            abandoned.add(instance, before);
         }
     }
 
     /** Abandons an object and frees its handle. Does nothing if there is none. */
-    void remove(int handle) {
+    void remove(long instance, int handle) {
         if (handle < first) {
             return;
         }
@@ -72,7 +72,7 @@ final class Externals {
             free = Arrays.copyOf(free, 2 * free.length);
         }
         free[freeCount++] = handle;
-        abandoned.add(object);
+        abandoned.add(instance, object);
     }
 
     /** The objects that no longer belong to an instance. */

@@ -235,7 +235,7 @@ public abstract class Tails {
                 undos[index] = null;
             }
             if (field.kind() == FieldKind.EXTERNAL) {
-                retain(companionBefore(chunk, row, field.offset()), field, companions);
+                putPresent(companionBefore(chunk, row, field.offset()), field, companions);
             }
         }
         return keep(new StateBefore(layout, StateReader.id(chunk, row), before, taken, companions));
@@ -246,22 +246,22 @@ public abstract class Tails {
         Map<Integer, Object> companions = new HashMap<>();
         for (StateField field : layout.growing()) {
             if (field.kind() == FieldKind.EXTERNAL) {
-                retain(companion(chunk, row, field.offset()), field, companions);
+                putPresent(companion(chunk, row, field.offset()), field, companions);
             }
         }
         return keep(new StateBefore(layout, StateReader.id(chunk, row), layout.copy(chunk, row), new HashMap<>(),
                 companions));
     }
 
-    private void retain(@Nullable Object companion, StateField field, Map<Integer, Object> companions) {
+    private static void putPresent(@Nullable Object companion, StateField field, Map<Integer, Object> companions) {
         if (companion != null) {
             companions.put(field.offset(), companion);
-            externals().abandoned().retain(companion);
         }
     }
 
     private StateBefore keep(StateBefore state) {
         kept.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
+        state.companions().forEach(companion -> externals().abandoned().retain(state.id(), companion));
         return state;
     }
 
@@ -269,7 +269,7 @@ public abstract class Tails {
     public final void forget(StateBefore state) {
         kept.computeIfPresent(state.id(), (_, states) -> {
             if (states.remove(state)) {
-                state.companions().forEach(companion -> externals().abandoned().release(companion));
+                state.companions().forEach(companion -> externals().abandoned().release(state.id(), companion));
             }
             return states.isEmpty() ? null : states;
         });
@@ -438,6 +438,7 @@ public abstract class Tails {
     /** Replaces the companion in a field, or removes it. The previous one is abandoned. */
     final void companion(MemorySegment chunk, long row, int offset, @Nullable Object object) {
         int field = offset / Integer.BYTES;
+        long id = StateReader.id(chunk, row);
         int handle = ref(chunk, row, offset);
         Object previous = externals().get(handle);
         if (companionCalls[field] != calls) {
@@ -447,11 +448,11 @@ public abstract class Tails {
         }
         if (object == null) {
             ref(chunk, row, offset, 0);
-            externals().remove(handle);
+            externals().remove(id, handle);
         } else if (previous == null) {
-            ref(chunk, row, offset, externals().add(object));
+            ref(chunk, row, offset, externals().add(id, object));
         } else {
-            externals().replace(handle, object);
+            externals().replace(id, handle, object);
         }
     }
 
@@ -468,8 +469,9 @@ public abstract class Tails {
                 companion(chunk, row, field.offset(), companions.get(field.offset()));
             }
         }
+        long id = StateReader.id(chunk, row);
         // Last, as the loop abandons a companion that a handler has moved to another field.
-        companions.values().forEach(companion -> externals().abandoned().reclaim(companion));
+        companions.values().forEach(companion -> externals().abandoned().reclaim(id, companion));
     }
 
     /** Whether a handle in a row refers to a companion; after a restart, none does. */
@@ -512,7 +514,7 @@ public abstract class Tails {
         }
         for (StateField field : layout.growing()) {
             if (field.kind() == FieldKind.EXTERNAL) {
-                externals().remove(ref(chunk, row, field.offset()));
+                externals().remove(StateReader.id(chunk, row), ref(chunk, row, field.offset()));
             }
         }
     }

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.KayException;
 import io.kay.NoSuchInstanceException;
 import io.kay.Question;
 import io.kay.RefusedException;
@@ -118,9 +119,8 @@ public final class BrowserWorld {
 
     /** The connection to the server has ended. Questions to it fail; everything else continues. */
     public void disconnected() {
-        replies.failOutside(
-                new NoSuchInstanceException("The connection to the server has ended; the question may have been"
-                        + " handled or not"));
+        replies.failOutside(KayException.inDoubt(new NoSuchInstanceException(
+                "The connection to the server has ended; the question may have been handled or not")));
     }
 
     /**

@@ -40,7 +40,7 @@ public final class UUID implements Comparable<UUID> {
             }
         }
         if (!valid) {
-            throw new IllegalArgumentException("Invalid UUID string: " + text + "; write it as " + FORM);
+            throw new IllegalArgumentException("Invalid UUID string; write it as " + FORM);
         }
         return new UUID(high, low);
     }

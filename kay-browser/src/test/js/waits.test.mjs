@@ -57,7 +57,7 @@ test('a failed handshake names the URL and the usual causes', async () => {
 });
 
 test('a page stays while its pings are answered, and otherwise reports the loss and resumes', async () => {
-    hello.rules = { ping: 5000, keyBytes: 0, idTypes: [], keys: [] };
+    hello.rules = { ping: 5000, keyBytes: 0, messageBytes: 0, idTypes: [], keys: [] };
     await Kay.connect({ url });
     await pass(5000, 4999);
     sockets[0].push(Kind.RECEIVED, 0, 1n);

@@ -20,6 +20,7 @@ export class Kay {
     #types = new Map();
     /** The actor types that the server finds by key, by class name. */
     #keys;
+    #messageBytes;
     /** Questions that wait for an answer, by number. */
     #asked = new Map();
     #number = 0n;
@@ -45,6 +46,7 @@ export class Kay {
         this.#actors = new Actors(hello);
         this.#keys = new Map(hello.keys?.map(({ name, number, parts }) =>
             [name, { recipient: BigInt(number) << 40n, kind: keyKind(parts, hello.keyBytes) }]));
+        this.#messageBytes = hello.messageBytes;
         this.#compare(hello);
         link.onframe = frame => this.#receive(frame);
         link.onend = error => this.#ended(error);
@@ -121,7 +123,7 @@ export class Kay {
     #add(to, type, value, ...head) {
         const { frames } = this.#link;
         const tag = this.#tag(type);
-        const content = this.#actors.isHere(to) ? type.content : this.#forServer(type, type.content);
+        const content = this.#actors.isHere(to) ? type.content : this.#forServer(type, type.content, this.#messageBytes);
         if (!(to instanceof KeyAddress)) {
             frames.add(type.name, type.answer ? Kind.QUESTION : Kind.MESSAGE, tag, to, ...head, content, value);
             return;
@@ -135,12 +137,12 @@ export class Kay {
     }
 
     /**
-     * The same kind of value, which also refuses the ids that the server would refuse.
+     * The same kind of value, which also refuses the ids and sizes that the server would refuse.
      *
      * @param {{ name: string, serverIds: boolean }} type the message class
      * @param {import('./values.js').ValueKind} kind that of its content or answer
      */
-    #forServer({ name, serverIds }, kind) {
+    #forServer({ name, serverIds }, kind, mostBytes = Infinity) {
         const checkId = (id, declared, inPages) => {
             if (!this.#actors.mayName(id, declared, inPages) && !(serverIds && this.#actors.mayName(id, declared, false))) {
                 const where = !inPages ? 'a server' : serverIds ? 'this connection or a server' : 'this connection';
@@ -149,11 +151,16 @@ export class Kay {
         };
         return {
             write(writer, value) {
+                const start = writer.at;
                 writer.checkId = checkId;
                 try {
                     kind.write(writer, value);
                 } finally {
                     writer.checkId = undefined;
+                }
+                if (writer.at - start > mostBytes) {
+                    throw new RangeError(`${name} takes ${writer.at - start} bytes, and kay.max-message-size allows`
+                        + ` ${mostBytes}: send it in parts`);
                 }
             },
         };

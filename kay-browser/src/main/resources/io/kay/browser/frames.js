@@ -32,7 +32,7 @@ export const ServerHello = record({
 
 /** The optional rest of the server's hello. The Java class Hello describes it. */
 export const ServerRules = record({
-    ping: int, keyBytes: int,
+    ping: int, keyBytes: int, messageBytes: int,
     idTypes: list(record({ number: int, inPages: boolean, declarable: list(int) })),
     keys: list(record({
         name: text, number: int, parts: list(record({ path: text, kind: text, maxLength: int, constants: list(text) })),

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.ActorSystem;
+import io.kay.engine.Engine;
 import io.kay.guest.Guest;
 import io.kay.guest.GuestGate;
 import io.kay.link.BrowserSchema;
@@ -36,6 +36,7 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
     private final BrowserSettings settings;
     private final PageTypes types;
     private final PageKeys keys;
+    private final int messageBytes;
     private final SessionWatch sessions;
     private final byte[] hello;
     private final long start = new SecureRandom().nextLong();
@@ -73,17 +74,19 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
      * @param gate where pages join the system
      * @param access decides what users may do
      * @param settings the limits
-     * @param system that of the gate, which finds instances by key; null if pages may address by id only
+     * @param system that of the gate, which finds instances by key and limits the size of messages; null
+     *     if pages may address by id only
      * @param sessionCheck the pause between two checks whether the HTTP sessions of pages still exist
      */
-    public BrowserGateway(GuestGate gate, BrowserAccess access, BrowserSettings settings, @Nullable ActorSystem system,
+    public BrowserGateway(GuestGate gate, BrowserAccess access, BrowserSettings settings, @Nullable Engine system,
             Duration sessionCheck) {
         this.gate = gate;
         this.access = access;
         this.settings = settings;
         this.types = new PageTypes(gate);
         this.keys = new PageKeys(system, types.reachable());
-        this.hello = Hello.common(types, keys, BrowserSchema.of(gate.registry().messages()), settings);
+        this.messageBytes = system == null ? WireRecord.FRAME_BYTES : system.maxMessageBytes();
+        this.hello = Hello.common(types, keys, BrowserSchema.of(gate.registry().messages()), settings, messageBytes);
         this.counts = new PageCounts(settings.pages());
         this.newCounts = new PageCounts(settings.pages());
         this.arrivals = new PageArrivals(settings.newPagesPerMinute(), System.nanoTime());
@@ -225,6 +228,11 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
 
     PageTypes types() {
         return types;
+    }
+
+    /** The most bytes of a message as a page writes it. */
+    int messageBytes() {
+        return messageBytes;
     }
 
     PageKeys keys() {

@@ -51,6 +51,7 @@ import io.kay.state.KeyFormat;
  * <pre>
  * int   milliseconds of silence after which the page should ping
  * int   the most bytes of a key
+ * int   the most bytes of a message
  * int   number of types, for each
  *       int   its number in ids
  *       byte  1 if it lives in pages
@@ -122,7 +123,8 @@ record Hello(int protocol, String token, String ticket, long received, List<Stri
     }
 
     /** What the server says to all pages alike: how long it keeps them, its types and messages. */
-    static byte[] common(PageTypes types, PageKeys keys, BrowserSchema schema, BrowserSettings settings) {
+    static byte[] common(PageTypes types, PageKeys keys, BrowserSchema schema, BrowserSettings settings,
+            int messageBytes) {
         WireWriter out = new WireWriter();
         out.putInt((int) settings.grace().toMillis());
         out.putLong(schema.hash());
@@ -137,6 +139,7 @@ record Hello(int protocol, String token, String ticket, long received, List<Stri
         });
         out.putInt((int) settings.ping().toMillis());
         out.putInt(KeyFormat.MAX_BYTES);
+        out.putInt(messageBytes);
         out.putAll(types.idTypes(), type -> {
             out.putInt(type.number());
             out.putByte((byte) (type.inPages() ? 1 : 0));

@@ -41,6 +41,7 @@ final class PageInput {
     private final PageTraffic traffic;
     private final RateLimit rate;
     private final BlockPool memory;
+    private final int messageBytes;
     private long panicked;
 
     /**
@@ -65,6 +66,7 @@ final class PageInput {
         this.traffic = traffic;
         this.rate = rate;
         this.memory = gateway.gate().blocks();
+        this.messageBytes = gateway.messageBytes();
     }
 
     /**
@@ -206,6 +208,10 @@ final class PageInput {
 
     /** The checked payload, with the name of the user if it belongs there. */
     private byte[] accepted(BrowserCodec codec, Block frame, int from, int end) {
+        if (end - from > messageBytes) {
+            throw new RefusedException(Refusal.INVALID,
+                    "it takes " + (end - from) + " bytes, and kay.max-message-size allows " + messageBytes);
+        }
         String caller = codec.callerLength() == 0 ? "" : rights.name();
         if (caller == null) {
             throw new RefusedException(Refusal.FORBIDDEN, "it has a @Caller, and nobody is signed in");

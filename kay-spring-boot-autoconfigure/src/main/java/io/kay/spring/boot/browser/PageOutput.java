@@ -118,7 +118,9 @@ final class PageOutput implements Guest.Receiver {
     private static byte[] bytes(RefusedException reason) {
         WireWriter out = new WireWriter();
         out.putByte(reason.refusal().number());
-        out.putText(reason.detail());
+        if (!reason.detail().isEmpty()) {
+            out.putText(reason.detail());
+        }
         return out.bytes();
     }
 

@@ -25,7 +25,7 @@ final class WireRecord {
     static final byte ANSWER = 3;
     /** The first record in both directions, see {@link Hello}. */
     static final byte HELLO = 16;
-    /** To a page: its messages of this class were refused. A {@link Refusal} follows as a byte, then a text. */
+    /** To a page: its messages of this class were refused. A {@link Refusal} follows as a byte, perhaps a text. */
     static final byte REFUSED = 17;
     /** From a page: an actor failed. The type, the message and the error follow as texts. */
     static final byte PANIC = 18;

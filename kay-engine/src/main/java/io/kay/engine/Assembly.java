@@ -37,6 +37,7 @@ import io.kay.persistence.ImageReader;
 import io.kay.persistence.ImageWriter;
 import io.kay.persistence.IngressJournal;
 import io.kay.persistence.JournalReplay;
+import io.kay.persistence.MemoryCheck;
 import io.kay.persistence.Persistence;
 import io.kay.persistence.Snapshots;
 import io.kay.persistence.StoredKeys;
@@ -132,6 +133,7 @@ final class Assembly {
 
     Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
             @Nullable Persistence persistence) {
+        MemoryLimit.requireUsable(settings.memoryLimit());
         this.settings = settings;
         this.execution = execution;
         String name = settings.name();
@@ -250,9 +252,8 @@ final class Assembly {
         ImageReader reader = newest == null ? null
                 : new ImageReader(routing, partitions, ingress, execution, storage, settings.chunkBytes(), newest,
                         keys, persistence.settings().discardTypes());
-        if (reader != null) {
-            reader.read();
-        }
+        List<String> report = newest == null || reader == null ? List.of()
+                : new MemoryCheck(storage, partitions, newest.manifest()).restore(reader);
         IdReservations ids = new IdReservations(registry, persistence.ids(), newest, !persistence.journal().isEmpty());
         JournalReplay replay = new JournalReplay(registry, ingress, ids, streams, persistence.journal(), keys);
         IngressJournal journal = journal(persistence);
@@ -262,7 +263,7 @@ final class Assembly {
             complete = true;
             return new Stored(snapshots, journal, replay, newest, persistence.restored(),
                     reader == null ? List.of() : reader.timers(), reader == null ? List.of() : reader.busy(),
-                    reader == null ? List.of() : List.copyOf(reader.report()));
+                    report);
         } finally {
             if (!complete) {
                 journal.close(); // its thread would go on creating files in a directory that others may open

@@ -323,8 +323,7 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
 
     /** An HTTP session has ended, as when its user signs out: the pages that it opened are closed. */
     void sessionEnded(String id) {
-        end(page -> page.connection().user().session() instanceof PageSession session && id.equals(session.id()),
-                CloseCode.SIGN_IN);
+        end(page -> page.connection().user().hasSession(id), CloseCode.SIGN_IN);
     }
 
     private int end(Predicate<BrowserPage> which, CloseCode code) {

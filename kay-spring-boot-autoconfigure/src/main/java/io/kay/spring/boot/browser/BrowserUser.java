@@ -19,4 +19,8 @@ record BrowserUser(@Nullable Principal principal, String address, @Nullable Page
         this(principal, remote == null || remote.getAddress() == null ? "" : remote.getAddress().getHostAddress(),
                 session);
     }
+
+    boolean hasSession(String id) {
+        return session != null && session.id().equals(id);
+    }
 }

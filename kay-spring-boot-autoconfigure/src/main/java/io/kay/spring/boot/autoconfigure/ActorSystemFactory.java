@@ -122,10 +122,6 @@ final class ActorSystemFactory {
         if (directory != null) {
             builder.snapshots(new SnapshotSettings(directory, snapshot.interval(), snapshot.keep(),
                     snapshot.onShutdown(), snapshot.verify(), snapshot.patience(), snapshot.discardTypes()));
-        } else if (snapshot.directory() == null && (snapshot.interval().isPositive() || snapshot.maxAge() != null)) {
-            logger.warn((snapshot.interval().isPositive() ? "kay.snapshot.interval is " + snapshot.interval()
-                    : "kay.snapshot.max-age is " + snapshot.maxAge())
-                    + ", but no snapshot is taken. Set kay.snapshot.directory, or no state survives the process");
         }
         if (journal.enabled()) {
             builder.journal(new JournalSettings(journal.sync(), journal.interval(),

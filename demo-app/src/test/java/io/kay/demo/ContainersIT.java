@@ -18,7 +18,7 @@ import io.kay.fixtures.Tier;
 
 /** One city on three machines, each a container. One at a time fails, in any order, and comes back with its domain. */
 @Testcontainers(disabledWithoutDocker = true)
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ContainersIT {
 
     private static final List<String> NAMES = List.of("city-1", "city-2", "city-3");

@@ -147,7 +147,7 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void figuresAreThoseOfTheCity() {
         wait.until(_ -> number("ticks") > 0 && number("messages") > 0 && text("law").startsWith("Conserved"));
 
@@ -286,7 +286,7 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void aCrashedCarThatIsKilledHasLeftTheCity() {
         long before = users();
         selectACar();
@@ -335,7 +335,7 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void thePageFitsAPhone() {
         browser.manage().window().setSize(new Dimension(500, 900));
         browser.executeCdpCommand("Emulation.setDeviceMetricsOverride",

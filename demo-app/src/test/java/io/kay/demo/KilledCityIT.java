@@ -62,6 +62,7 @@ class KilledCityIT {
      * any of them: it may cut an answer before its last chunk. What the last snapshot keeps is found again.
      */
     @Test
+    @FromTier(Tier.SOAK)
     void aCityThatIsToldToStopDoesNotWaitForItsReadersAndLosesNothing() throws Exception {
         String late;
         try (CityProcess city = start("first.log"); IdleReaders readers = new IdleReaders(city.client())) {

@@ -93,6 +93,7 @@ class LivePageIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aTabInTheBackgroundWatchesNothingAndIsLiveAgainWhenItIsShown() {
         Chromium.open(browser, page);
         wait.until(_ -> !watchers().isEmpty());
@@ -127,6 +128,7 @@ class LivePageIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void visitorsSeeEachOthersCursors() {
         Chromium.open(browser, page);
         wait.until(_ -> text("#visitors").startsWith("You are "));

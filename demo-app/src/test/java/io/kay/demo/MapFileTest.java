@@ -18,6 +18,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import io.kay.demo.map.CityMap;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 @ExtendWith(OutputCaptureExtension.class)
 class MapFileTest {
@@ -67,6 +69,7 @@ class MapFileTest {
     @ParameterizedTest
     @CsvSource({"city.cars,-1", "city.cars,5000001", "city.buses,-5", "city.ticks-per-second,0", "city.time-lapse,NaN",
             "city.time-lapse,0", "city.max-users,0"})
+    @FromTier(Tier.CI)
     void aSettingOutOfRangeIsExplained(String name, String value, CapturedOutput output) {
         assertThatException().isThrownBy(() -> start("--" + name + "=" + value));
 

@@ -53,6 +53,7 @@ class SmallContainerIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aKilledCityGoesOnWithTheSameIdsInsideItsLimits() {
         try (Network network = Network.newNetwork();
                 CityContainer city = CityContainer.small(state, user, network, "--kay.journal.enabled=true")) {

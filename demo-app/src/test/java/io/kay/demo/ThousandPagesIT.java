@@ -13,7 +13,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** A thousand pages at a time, of which one in five never reads. Below the soak tier there are fewer. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ThousandPagesIT {
 
     private static final int PAGES = Tier.count(100, 100, 1000);

@@ -103,6 +103,7 @@ class ThreeMachinesIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aPageShowsTheCarsOfAllDistricts(@TempDir Path profile) {
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
@@ -119,6 +120,7 @@ class ThreeMachinesIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aCarIsFollowedAcrossABorder() throws IOException {
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");

@@ -66,6 +66,7 @@ class ClusterIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void killedMachinesAreRemovedWhetherTheyLedOrNotAndMayComeBack() throws IOException {
         String leader = members.get("a").awaitUp("a", "b", "c");
         String follower = leader.equals("c") ? "b" : "c";

@@ -62,6 +62,7 @@ class MachineFailureIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void killedMachinesLoseOnlyWhatCameAfterTheirSnapshots() throws IOException, InterruptedException {
         try (Bank bank = new Bank(directory)) {
             bank.awaitPayments("a");
@@ -103,6 +104,7 @@ class MachineFailureIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aFrozenMachineKeepsItsDomainUntilItWakesUpAndStops() throws IOException, InterruptedException {
         try (Bank bank = new Bank(directory)) {
             bank.awaitPayments("a");

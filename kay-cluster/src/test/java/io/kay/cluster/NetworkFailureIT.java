@@ -55,6 +55,7 @@ class NetworkFailureIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void whoeverIsCutOffIsRemovedAndKeepsItsDomainUntilItHearsOfThat() throws IOException {
         start(MemberProcesses.DETECTION);
         String leader = bank.tell("a", "leader");
@@ -132,6 +133,7 @@ class NetworkFailureIT {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aSlowLinkLosesNothing() throws IOException {
         start(MemberProcesses.DETECTION);
         String leader = bank.tell("a", "leader");

@@ -16,7 +16,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** With {@link Recovery#CLUSTER}, no crash makes or destroys money, though there is no journal. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class RollbackIT {
 
     private static final int ROUNDS = Tier.count(1, 1, 1);

@@ -17,7 +17,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Machines get the next version of their application one after the other, while their accounts pay each other. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class RollingUpgradeIT {
 
     @TempDir Path directory;

@@ -50,6 +50,7 @@ class SecureClusterIT {
 
     /** A handshake with a frozen process never ends by itself, and must not hold up what the others say to each other. */
     @Test
+    @FromTier(Tier.SOAK)
     void whileTheLeaderIsFrozenTheOthersKeepTheirMajority() throws IOException, InterruptedException {
         String leader = members.get("a").awaitUp("a", "b", "c");
         List<String> others = MemberProcesses.VOTERS.stream().filter(name -> !name.equals(leader)).toList();

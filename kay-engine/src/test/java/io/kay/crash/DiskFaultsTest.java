@@ -25,6 +25,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Copies;
 import io.kay.file.FaultyDisk;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
@@ -34,6 +35,7 @@ import io.kay.fixtures.Tier;
  *
  * <p>The soak tier lets each call fail; the others a share that changes with the commit.
  */
+@FromTier(Tier.CI)
 class DiskFaultsTest {
 
     private static final String SYSTEM = "faults";
@@ -42,7 +44,7 @@ class DiskFaultsTest {
     private static final String TEXT = "x".repeat(25_000);
     private static final int NOTES = 4;
     private static final int LOANS = 200;
-    private static final int STEP = Tier.choose(12, 4, 1);
+    private static final int STEP = Tier.choose(12, 8, 1);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay", "off");

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.kay.Id;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
@@ -25,6 +26,7 @@ import io.kay.fixtures.Tier;
  * called: {@code UserCodeTableTest}.
  */
 @Timeout(600)
+@FromTier(Tier.CI)
 class ExitTest {
 
     @TempDir private Path directory;
@@ -41,7 +43,7 @@ class ExitTest {
             "BACKGROUND, 1, 100, 100, 1"})
     void whoeverExitsLosesNothing(Leaver.Place place, int workers, long counted, long all, long clerks)
             throws Exception {
-        Seeds.assumePicked(Tier.choose(5, 1, 1), place + " " + workers);
+        Seeds.assumePicked(Tier.choose(5, 3, 1), place + " " + workers);
         Path errors = directory.resolve("errors.txt");
         Process process = new ProcessBuilder(List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Leaver.class.getName(),

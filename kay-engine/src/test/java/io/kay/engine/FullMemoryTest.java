@@ -19,8 +19,11 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Counter.Add;
 import io.kay.engine.Counter.Start;
 import io.kay.engine.Counter.Total;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Instances fill the memory that a system may have. In a container, the operating system would kill its process. */
+@FromTier(Tier.CI)
 class FullMemoryTest {
 
     private static final long LIMIT = 64 << 20;

@@ -38,6 +38,8 @@ import io.kay.engine.Clerk.Perform;
 import io.kay.engine.Clerk.Take;
 import io.kay.engine.Clerk.Total;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.persistence.AtCut;
@@ -106,6 +108,7 @@ class StopTest {
     /** A drain timeout of any length stops the system, and the directory is free afterwards. */
     @ParameterizedTest
     @MethodSource("durations")
+    @FromTier(Tier.CI)
     void everyDurationStopsTheSystem(Duration drainTimeout) {
         Engine system = Clerk.in(directory, office).start();
         Id<Clerk> clerk = Clerk.hundred(system);

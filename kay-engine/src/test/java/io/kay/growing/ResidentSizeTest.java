@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ResidentSizeTest {
 
     @Test

@@ -48,6 +48,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.guard.Culprit.Accompany;
@@ -409,6 +410,7 @@ class UserCodeTableTest {
 
     @ParameterizedTest(name = "{0}: {1} is {2}")
     @MethodSource("cells")
+    @FromTier(Tier.CI)
     void codeThatMisbehavesAffectsNobodyElse(String name, Misbehaviour misbehaviour, String outcome) throws Exception {
         Place place = Objects.requireNonNull(PLACES.get(name));
         if (outcome.equals("exits")) {
@@ -467,7 +469,7 @@ class UserCodeTableTest {
     }
 
     private void checkExit(String name) throws Exception {
-        Seeds.assumePicked(Tier.choose(5, 1, 1), name);
+        Seeds.assumePicked(Tier.choose(5, 3, 1), name);
         Path output = folder.resolve("output.txt");
         Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx128m",
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),

@@ -20,9 +20,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** Links with TLS: who has the right certificate gets in, others do not. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@FromTier(Tier.CI)
 class LinksTlsTest {
 
     private static final int MESSAGES = 20_000;

@@ -31,9 +31,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** The bytes of a TLS connection, without the frames that links make of them. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@FromTier(Tier.CI)
 class TlsWireTest {
 
     private static final int BYTES = 50_000_000;

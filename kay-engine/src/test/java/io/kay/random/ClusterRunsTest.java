@@ -18,7 +18,7 @@ import io.kay.random.ClusterRun.Connector;
  */
 class ClusterRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(ClusterRunsTest.class, 200, 1_000, 10_000);
+    private static final Seeds SEEDS = Seeds.of(ClusterRunsTest.class, 200, 500, 10_000);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");

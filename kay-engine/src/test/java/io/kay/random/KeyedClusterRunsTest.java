@@ -16,7 +16,7 @@ import io.kay.fixtures.Seeds;
  */
 class KeyedClusterRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(KeyedClusterRunsTest.class, 200, 600, 3_000);
+    private static final Seeds SEEDS = Seeds.of(KeyedClusterRunsTest.class, 200, 300, 3_000);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");

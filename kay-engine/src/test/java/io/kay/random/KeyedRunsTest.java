@@ -26,7 +26,7 @@ import io.kay.fixtures.Seeds;
 /** Compares random runs with a plain map, also over restarts and over a crash. */
 class KeyedRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(KeyedRunsTest.class, 300, 1_500, 10_000);
+    private static final Seeds SEEDS = Seeds.of(KeyedRunsTest.class, 200, 600, 10_000);
     private static final Seeds RESTARTS = Seeds.of(KeyedRunsTest.class, 20, 50, 100);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

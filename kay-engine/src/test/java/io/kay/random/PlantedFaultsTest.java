@@ -11,6 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.link.FaultyNetwork;
 import io.kay.link.PlantedFault;
 import io.kay.link.ResumeFault;
@@ -18,6 +20,7 @@ import io.kay.random.ClusterRun.Connector;
 import io.kay.simulation.SimulatedNetwork;
 
 /** The checks of {@link ClusterRunsTest} find mistakes. Each is planted between the domains of a few runs. */
+@FromTier(Tier.CI)
 class PlantedFaultsTest {
 
     private static final int SEEDS = 100;

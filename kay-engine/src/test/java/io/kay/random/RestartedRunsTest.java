@@ -20,7 +20,7 @@ import io.kay.fixtures.Seeds;
  */
 class RestartedRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(RestartedRunsTest.class, 30, 100, 300);
+    private static final Seeds SEEDS = Seeds.of(RestartedRunsTest.class, 30, 60, 300);
 
     private static final ExecutorService THREADS = OutsideThread.pool();
 

@@ -84,6 +84,7 @@ class SnapshotUnderLoadTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.SOAK)
     void aBacklogOfSlowMessagesDoesNotKeepASnapshotWaitingAndIsInIt(Backlog backlog) {
         long ground;
         try (Engine system = builder(PATIENCE).start()) {

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Excerpt;
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.state.FieldKind;
 import io.kay.state.RowIntList;
 import io.kay.state.RowLongList;
@@ -218,6 +220,7 @@ class GrowingValuesTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void memoryOfListsThatGrewComesBackWhenTheyShrink() {
         int instances = 1_000_000;
         int entries = 100;

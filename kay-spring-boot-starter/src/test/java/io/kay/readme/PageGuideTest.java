@@ -12,7 +12,11 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.WebDriver;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** The page of the guide in a headless Chromium, taken from the guide. */
+@FromTier(Tier.CI)
 class PageGuideTest {
 
     private static final Path GUIDE = Documentation.root().resolve("docs/browser.md");

@@ -19,7 +19,11 @@ import org.openqa.selenium.WebDriver;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** A page stays open in a headless Chromium while its server is upgraded to a build with other messages. */
+@FromTier(Tier.CI)
 class PageUpgradeTest {
 
     private static final String SHOP = """
@@ -112,6 +116,7 @@ class PageUpgradeTest {
 
     /** Such as behind a proxy that keeps files for long. */
     @Test
+    @FromTier(Tier.SOAK)
     void aPageThatStaysOldContinuesWithWhatBothKnowAlike() throws Exception {
         try (PageApplication application = startOlder()) {
             WebDriver page = application.open();

@@ -23,8 +23,12 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** The quick start of the README, taken from the README. */
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.CI)
 class QuickStartTest {
 
     @TempDir Path folder;

@@ -13,9 +13,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestFailure;
 
 /** The test that the guide shows, taken from the guide. */
+@FromTier(Tier.CI)
 class TestingGuideTest {
 
     private static final String SENDS = "world.send(order.buyer(), new Buyer.Parcel(order.item()));";

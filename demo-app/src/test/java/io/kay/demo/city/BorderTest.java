@@ -25,8 +25,11 @@ import io.kay.demo.map.Routes;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** A border between two districts, both in one system, whose clock only the tests move. */
+@FromTier(Tier.CI)
 class BorderTest {
 
     private static final long WEST = 1;

@@ -12,8 +12,11 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 import io.kay.Id;
 import io.kay.demo.CityTest;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 @CityTest
+@FromTier(Tier.CI)
 class ConservationTest {
 
     @Autowired private Census census;

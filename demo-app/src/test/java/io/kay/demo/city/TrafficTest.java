@@ -26,8 +26,11 @@ import io.kay.demo.map.Routes;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Cars, buses and roads without Spring, without a ticker: time passes when a test says so. */
+@FromTier(Tier.CI)
 class TrafficTest {
 
     private final CityMap map = GeneratedCity.of(1);

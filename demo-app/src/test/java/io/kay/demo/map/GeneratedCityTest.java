@@ -9,10 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 class GeneratedCityTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 99, -7})
+    @FromTier(Tier.CI)
     void everyJunctionIsReachedFromEveryOther(long seed) {
         CityMap city = GeneratedCity.of(seed);
 

@@ -30,9 +30,12 @@ import tools.jackson.databind.module.SimpleModule;
 
 import io.kay.demo.Client;
 import io.kay.demo.IdleReaders;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"city.cars=100000", "city.buses=10", "city.ticks-per-second=5", "kay.ask.timeout=3m"})
+@FromTier(Tier.CI)
 class CarStreamTest {
 
     @Autowired private MeterRegistry meters;

@@ -17,6 +17,8 @@ import io.kay.demo.Client.Answer;
 import io.kay.demo.OwnCity;
 import io.kay.demo.city.Car;
 import io.kay.demo.city.RoadUser;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.InstanceWatch;
 import io.kay.inspect.WatchedMessage;
 import io.kay.turn.Watch;
@@ -58,6 +60,7 @@ class PanicTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SYSTEM", "TYPE"})
+    @FromTier(Tier.CI)
     void messagesWaitWhileTheCityOrAllCarsStandStillAndNoneIsLost(PanicScope scope) {
         try (OwnCity city = city(scope)) {
             String car = city.spawn(3);
@@ -164,6 +167,7 @@ class PanicTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"retry-message", "kill-instance"})
+    @FromTier(Tier.CI)
     void aPanicIsResolvedInOtherWaysToo(String action) {
         for (PanicScope scope : PanicScope.values()) {
             try (OwnCity city = city(scope)) {
@@ -184,6 +188,7 @@ class PanicTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aMillionMessagesWaitAndNoneIsLost() {
         try (OwnCity city = new OwnCity("city.cars=1000", "city.max-users=2000000")) {
             String car = city.spawn(1);

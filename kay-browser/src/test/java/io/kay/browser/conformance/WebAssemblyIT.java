@@ -39,6 +39,7 @@ class WebAssemblyIT {
 
     /** For browsers without WebAssembly, should anybody need it. */
     @Test
+    @FromTier(Tier.SOAK)
     void soDoTheSameClassesAsJavaScript() throws Exception {
         assumeTrue(ScriptsTest.hasNode(), "node is not installed");
         Path script = TeaVm.compileToJavaScript(ScenarioPage.class.getName(), temp.resolve("script"));

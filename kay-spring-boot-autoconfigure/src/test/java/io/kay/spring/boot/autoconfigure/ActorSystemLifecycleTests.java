@@ -53,6 +53,8 @@ import io.kay.city.Gate;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView.State;
 import io.kay.lifecycle.LifeCycle;
@@ -255,6 +257,7 @@ class ActorSystemLifecycleTests {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @FromTier(Tier.SOAK)
     void givesAllMemoryBackWithTheContext() throws Exception {
         runAndFill(10); // until the heap has its size
         long before = residentBytes();

@@ -21,9 +21,12 @@ import io.kay.city.RunningCity;
 import io.kay.city.Trip;
 import io.kay.city.Where;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** One property is enough. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@FromTier(Tier.CI)
 class ClusterOfOneTests {
 
     @Test

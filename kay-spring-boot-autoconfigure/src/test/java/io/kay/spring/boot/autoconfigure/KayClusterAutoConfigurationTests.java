@@ -23,8 +23,11 @@ import io.kay.city.Enter;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
 import io.kay.city.Where;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Three applications are one cluster, connected by an SSL bundle. */
+@FromTier(Tier.CI)
 class KayClusterAutoConfigurationTests {
 
     private static final Duration SLOW = Duration.ofMinutes(1);

@@ -17,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.city.Trip;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /**
  * Runs the city on a class path that really lacks libraries: a filtered class loader still shows the annotations of
@@ -31,6 +33,7 @@ class OptionalLibrariesTests {
             "spring-boot-health.*|spring-boot-actuator-autoconfigure.*",
             "(spring-boot-)?micrometer-.*|spring-boot-starter-(actuator|micrometer).*|spring-boot-actuator-autoconf.*",
             "(spring-boot-)?(micrometer|actuator|health|starter-actuator|starter-micrometer)[-.0-9].*|reactor-.*"})
+    @FromTier(Tier.CI)
     void startsWithout(String missing) throws Exception {
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
         try (Loader loader = without(Pattern.compile(missing))) {

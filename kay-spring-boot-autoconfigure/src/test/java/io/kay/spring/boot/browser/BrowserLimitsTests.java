@@ -17,8 +17,11 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What the gateway allows no page to take. */
+@FromTier(Tier.CI)
 class BrowserLimitsTests {
 
     private static void awaitClosed(TestPage page, int code) {

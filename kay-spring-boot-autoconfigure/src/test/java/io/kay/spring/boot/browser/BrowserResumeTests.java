@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Pages whose connections break. */
@@ -72,6 +73,7 @@ class BrowserResumeTests {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @FromTier(Tier.CI)
     void allMessagesArriveOnceAndInOrderHoweverOftenTheConnectionBreaks(int seed) throws IOException {
         URI address = application.address();
         try (BreakingNetwork network = BreakingNetwork.random(address.getPort(), new Random(seed), 10, 20_000);

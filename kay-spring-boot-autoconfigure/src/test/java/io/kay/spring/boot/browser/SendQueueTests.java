@@ -12,7 +12,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 class SendQueueTests {
 
@@ -61,6 +63,7 @@ class SendQueueTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void onlyTheLatestWaits() throws InterruptedException {
         queue.hand(this);
         for (int i = 0; i < 100_000; i++) {

@@ -1,5 +1,9 @@
 package io.kay.spring.boot.actuate.endpoint;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
 class KayEndpointFuzzWebFluxTests extends KayEndpointFuzzTests {
 
     @Override

@@ -6,8 +6,11 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.web.server.reactive.context.ReactiveWebServerApplicationContext;
 
 import io.kay.city.RunningCity;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** The same answers over WebFlux. */
+@FromTier(Tier.CI)
 class KayEndpointWebFluxTests extends KayEndpointWebTests {
 
     @Override

@@ -21,11 +21,14 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import io.kay.city.City;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
 
 /** Why an application does not become a machine of its cluster, each by its real cause. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@FromTier(Tier.CI)
 class ClusterFailuresTests {
 
     @TempDir private Path directory;

@@ -13,7 +13,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** Starts applications that are themselves compiled for Java 17 on a Java 17, if one is installed. */
+@FromTier(Tier.CI)
 class UnsupportedJavaFailureAnalyzerTests {
 
     @TempDir private Path classes;

@@ -374,7 +374,8 @@ final class MessageLoop {
         if (Envelope.hopeless(block, offset) || !(store.unborn(recipient) || mayPrecedeBirth(from, block, offset))) {
             return false;
         }
-        waitlist.add(from, named.isByKey(block, offset) ? KeyedRecipient.unmarked(recipient) : recipient, block, offset);
+        waitlist.add(from, named.isByKey(block, offset) ? KeyedRecipient.unmarked(recipient) : recipient, block,
+                offset);
         return true;
     }
 

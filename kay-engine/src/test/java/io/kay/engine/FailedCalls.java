@@ -98,7 +98,8 @@ final class FailedCalls {
             }
             case "no instance has the id or key" ->
                 fromBoth((_, from) -> failure(from.ask(new KeyAddress<>(Till.class, OTHER), PAY)));
-            case "another instance has the key" -> fromBoth((_, from) -> failure(from.trySpawn(new Till.OpenPaid(NAME))));
+            case "another instance has the key" ->
+                fromBoth((_, from) -> failure(from.trySpawn(new Till.OpenPaid(NAME))));
             case "the handler refused" -> {
                 fromBoth((t, from) -> failure(from.ask(t.key, new Till.PayExcept(NAME))));
                 fromBoth((_, from) -> failure(from.trySpawn(new Till.OpenBadly(OTHER))));
@@ -114,7 +115,8 @@ final class FailedCalls {
     private void inDoubt(String what) {
         switch (what) {
             case "no answer came in time" ->
-                fromBoth((t, from) -> t.behindHandler(false, () -> failure(from.ask(t.key, PAY, Duration.ofMillis(1)))));
+                fromBoth(
+                        (t, from) -> t.behindHandler(false, () -> failure(from.ask(t.key, PAY, Duration.ofMillis(1)))));
             case "the message was sent, but the disk or another machine did not confirm it" -> {
                 journal(true);
                 unconfirmed((from, till) -> from.send(till, PAY));
@@ -164,7 +166,8 @@ final class FailedCalls {
         });
         with(t -> {
             get(t.home.findOrSpawn(new Till.Open(OTHER)));
-            var answers = new ReactiveActorSystem(t.home).askEach(t.home.here(Till.class), PAY).toIterable(1).iterator();
+            var answers =
+                    new ReactiveActorSystem(t.home).askEach(t.home.here(Till.class), PAY).toIterable(1).iterator();
             assertThat(answers).hasNext();
             t.panic();
             return catchThrowable(() -> answers.forEachRemaining(_ -> {}));

@@ -52,7 +52,8 @@ class ReportsTest {
         try {
             assertThat(process.waitFor(Duration.ofMinutes(5))).isTrue();
             lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
-            assertThat(process.exitValue()).as("%s", lines.subList(Math.max(0, lines.size() - 30), lines.size())).isZero();
+            assertThat(process.exitValue()).as("%s", lines.subList(Math.max(0, lines.size() - 30), lines.size()))
+                    .isZero();
         } finally {
             process.destroyForcibly();
         }
@@ -62,14 +63,19 @@ class ReportsTest {
     void noKeyFieldOrMessageIsShown() throws IOException {
         assertThat(lines.stream().filter(line -> line.contains(MARKER))).isEmpty();
         assertThat(String.join("\n", lines))
-                .contains(FailedCalls.rows().stream().map(FailedCalls.Row::exception).filter(name -> !name.equals("any")).toList())
+                .contains(FailedCalls.rows()
+                        .stream()
+                        .map(FailedCalls.Row::exception)
+                        .filter(name -> !name.equals("any"))
+                        .toList())
                 .contains("DeadLetter[type=Till, by key", "Panic 1: Till", "Still waiting for the Till with a key");
     }
 
     @Test
     void refusalsThatNobodyWaitsForAreLoggedOrCounted() {
         assertThat(lines.stream().filter(line -> line.contains("WARN io.kay.RefusedException"))).hasSize(12)
-                .anyMatch(line -> line.endsWith("A birth of Till was refused, so messages to it are dead letters: Not here"))
+                .anyMatch(line -> line
+                        .endsWith("A birth of Till was refused, so messages to it are dead letters: Not here"))
                 .anyMatch(line -> line.contains("Till refused 15 more births or questions"))
                 .anyMatch(line -> line.endsWith("Till refused PayExcept, which was sent instead of asked: Not today"));
     }

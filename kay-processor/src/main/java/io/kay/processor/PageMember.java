@@ -60,7 +60,11 @@ final class PageMember {
         StringBuilder script = new StringBuilder();
         members.forEach((name, member) -> {
             if (member.hasValue()) {
-                script.append("\nexport const ").append(name).append(" = ").append(member.value(name, "")).append(";\n");
+                script.append("\nexport const ")
+                        .append(name)
+                        .append(" = ")
+                        .append(member.value(name, ""))
+                        .append(";\n");
             }
         });
         return script.toString();

@@ -41,7 +41,10 @@ enum OsmFormat {
         in.mark(SIGNATURE_BYTES);
         String beginning = new String(in.readNBytes(SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);
         in.reset();
-        return Stream.of(values()).filter(each -> each.signature.matcher(beginning).lookingAt()).findFirst().orElse(XML);
+        return Stream.of(values())
+                .filter(each -> each.signature.matcher(beginning).lookingAt())
+                .findFirst()
+                .orElse(XML);
     }
 
     String label() {

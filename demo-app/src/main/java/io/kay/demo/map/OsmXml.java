@@ -188,7 +188,8 @@ final class OsmXml implements OsmData {
         while (reader.hasNext()) {
             int event = reader.next();
             if (event == XMLStreamConstants.DTD) {
-                throw file.failure("has a document type declaration, as a web page has; an OpenStreetMap file has none");
+                throw file
+                        .failure("has a document type declaration, as a web page has; an OpenStreetMap file has none");
             }
             if (event == START_ELEMENT) {
                 String name = reader.getLocalName();

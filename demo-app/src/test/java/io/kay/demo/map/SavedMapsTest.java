@@ -188,7 +188,8 @@ class SavedMapsTest {
     @ParameterizedTest
     @CsvSource({"motorcar=no,false", "motorcar=yes motor_vehicle=no,true", "motorcar=private motor_vehicle=yes,false",
             "motor_vehicle=yes vehicle=no,true", "motor_vehicle=no vehicle=yes,false", "vehicle=no access=yes,false",
-            "vehicle=destination access=private,true", "access=no bicycle=yes,false", "motorcar=unknown access=no,false",
+            "vehicle=destination access=private,true", "access=no bicycle=yes,false",
+            "motorcar=unknown access=no,false",
             "motor_vehicle=agricultural;forestry access=no,false", "vehicle=delivery;destination access=no,true"})
     void theMostSpecificAccessTagDecides(String tags, boolean open) throws IOException {
         String elements = tags.replaceAll("(\\w+)=(\\S+)", "<tag k='$1' v='$2'/>");

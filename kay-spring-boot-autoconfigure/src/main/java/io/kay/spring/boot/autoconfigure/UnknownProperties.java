@@ -52,7 +52,8 @@ final class UnknownProperties {
                     if (isEnvironment(source)) {
                         checkVariable(name, source.getConfigurationProperty(name));
                     } else if (declared.stream().noneMatch(one -> covers(one, one.name(), name))) {
-                        report(name.toString(), nearest(name.toString()), origin(source.getConfigurationProperty(name)));
+                        report(name.toString(), nearest(name.toString()),
+                                origin(source.getConfigurationProperty(name)));
                     }
                 }
             }

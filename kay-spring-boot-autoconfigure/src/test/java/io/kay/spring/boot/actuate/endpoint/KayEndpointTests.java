@@ -138,7 +138,7 @@ class KayEndpointTests {
         refused("limit must be a number from 1 to 1000", () -> endpoint.instances("Car", null, 0, true));
         refused("limit must be a number from 1 to 1000", () -> endpoint.instances("Car", null, 1001, true));
         refused("Not a cursor", () -> endpoint.instances("Car", "garbage", null, true));
-        refused("garbage", () -> endpoint.instance("Car", "garbage", true));
+        refused("Not an id: a text of 7 chars", () -> endpoint.instance("Car", "garbage", true));
         refused("seconds must be a number from 1 to 60",
                 () -> endpoint.watch("Car", car.toString(), 61, null, true));
         refused("events must be a number from 1 to 1000",

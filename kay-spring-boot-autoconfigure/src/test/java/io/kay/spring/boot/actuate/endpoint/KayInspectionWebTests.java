@@ -210,7 +210,7 @@ class KayInspectionWebTests {
             "/partitions/x/queue,400,partition must be a number",
             "/partitions/0/queue?messages=101,400,messages must be a number from 0 to 100",
             "/partitions/0/queue?messages=-1,400,0 to 100", "/partitions/0,404,nothing at this path",
-            "/partitions/0/other,404,nothing at this path", "/instances/garbage/watch,400,garbage",
+            "/partitions/0/other,404,nothing at this path", "/instances/garbage/watch,400,Not an id: a text of 7 chars",
             "/instances/0.0.0.0/watch,404,it has died", "/instances/9.9.9.9/watch,404,it has died",
             "/instances/0.1.268435455.0/watch,404,it has died", "/instances/0.2.0.1/watch,404,it has died",
             "/instances/0.1.99999.1/watch?seconds=0,400,seconds must be a number from 1 to 60",

@@ -71,6 +71,19 @@ class KeyRequestTests {
         assertThat(depot.get("/shelves/3,7").body()).isEqualTo("\"" + shelf + "\"");
     }
 
+    @Test
+    void aKeyIsLookedUpBehindWhatWasSentEarlier() throws Exception {
+        Id<Crate> doomed = depot.system().findOrSpawn(new Crate.Deliver(9)).join();
+        assertThat(depot.get("/crates/9").statusCode()).isEqualTo(200);
+
+        for (int i = 0; i < 5000; i++) {
+            depot.system().send(doomed, new Crate.Shake());
+        }
+        depot.system().send(doomed, new Crate.Scrap());
+
+        assertProblem(depot.get("/crates/9"), 404, "There is no such instance.");
+    }
+
     /** Workers find instances, and would not run actors while they ran a controller. */
     @Test
     void noWorkerRunsAController() throws Exception {

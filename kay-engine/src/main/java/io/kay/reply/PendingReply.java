@@ -85,10 +85,16 @@ public final class PendingReply<R> implements Reply<R> {
         return this;
     }
 
+    /** A message as it is now, for sending it when this reply fails. */
+    @SuppressWarnings("unchecked") // a copy has the class of its original
+    public <M> M frozen(M message) {
+        requireHere();
+        return (M) partition.frozen(message);
+    }
+
     @Override
     public <A> Reply<R> orElseSend(Id<A> to, Message<? super A> message) {
-        requireHere();
-        Object frozen = partition.frozen(message);
+        Object frozen = frozen(message);
         failureRecipient = to.bits();
         onFailure = _ -> frozen;
         failureMessage = frozen;

@@ -14,6 +14,7 @@ import io.kay.Reply;
 import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.World;
+import io.kay.reply.PendingReply;
 import io.kay.timer.Timers;
 
 /** The world of one handler call. Remembers the instance for which timers and replies send later. */
@@ -153,6 +154,11 @@ final class ProbedWorld implements World {
             return this;
         }
 
+        @Override
+        public <A> Reply<R> orElseSend(Id<A> to, Message<? super A> message) {
+            Message<? super A> frozen = ((PendingReply<R>) reply).frozen(message);
+            return Reply.super.orElseSend(to, frozen);
+        }
     }
 
     private static <V, M> Function<V, M> sentBy(Id<?> sender, SimulationProbe probe,

@@ -41,6 +41,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.message.Till.Pay;
+import io.kay.test.ActorTestKit;
 
 /** A value that changes while it is written arrives consistent, or its sender gets an exception. */
 class ChangingValuesTest {
@@ -268,5 +269,23 @@ class ChangingValuesTest {
         });
 
         assertThat(paid(1).getFirst().lists()).containsExactly(List.of(1L, 2L));
+    }
+
+    @Test
+    void theTestKitCopiesTheMessageOfAFailureToo() {
+        script.steps.add(world -> {
+            List<Long> items = new ArrayList<>(List.of(1L, 2L));
+            world.ask(new KeyAddress<>(Till.class, "nobody"), new Till.Run())
+                    .orElseSend(world.all(Till.class), pay(items));
+            items.clear();
+            return NOTHING;
+        });
+
+        try (ActorTestKit kit = ActorTestKit.of(Till.class).dependency(Till.Script.class, script).inOrder()) {
+            kit.send(kit.findOrSpawn(new Till.Open("one")), new Till.Run());
+            kit.run();
+        }
+
+        assertThat(script.paid.getFirst().lists()).containsExactly(List.of(1L, 2L));
     }
 }

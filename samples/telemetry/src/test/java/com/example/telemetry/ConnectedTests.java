@@ -63,6 +63,14 @@ class ConnectedTests {
         broker.send(Readings.QUEUE, message("{\"serial\": \"" + serial + "\", \"celsius\": " + celsius + "}"));
     }
 
+    /** The broker keeps the order of one channel only, and a plain send takes another while a confirm is due. */
+    private void inOrder(Runnable sends) {
+        broker.invoke(_ -> {
+            sends.run();
+            return null;
+        });
+    }
+
     private long waiting(String queue) {
         QueueInformation information = queues.getQueueInfo(queue);
         return information == null ? -1 : information.getMessageCount();
@@ -70,7 +78,7 @@ class ConnectedTests {
 
     @Test
     void readingsReachTheTwinsAndThenTheTable() {
-        IntStream.range(0, 5000).forEach(i -> publish("OSLO-" + i % 1000, i % 1000 + i / 1000));
+        inOrder(() -> IntStream.range(0, 5000).forEach(i -> publish("OSLO-" + i % 1000, i % 1000 + i / 1000)));
 
         eventually(() -> assertThat(readModel.hottest("OSLO")).startsWith(
                 new ReadModel.Hot("OSLO-999", 1003, true), new ReadModel.Hot("OSLO-998", 1002, true)).hasSize(10));
@@ -90,8 +98,10 @@ class ConnectedTests {
                 MessageBuilder.withBody(new byte[0]).setExpiration("600000").build(),
                 MessageBuilder.withBody(new byte[0]).setHeader("CC", List.of(Readings.QUEUE)).build(),
                 MessageBuilder.withBody(new byte[] {1, 2, 3}).setContentType("no type").build());
-        unreadable.forEach(message -> broker.send(Readings.QUEUE, message));
-        publish("LIMA-2", 20);
+        inOrder(() -> {
+            unreadable.forEach(message -> broker.send(Readings.QUEUE, message));
+            publish("LIMA-2", 20);
+        });
 
         eventually(() -> assertThat(readModel.hottest("LIMA")).containsExactly(
                 new ReadModel.Hot("LIMA-2", 20, false)));
@@ -126,8 +136,10 @@ class ConnectedTests {
     @Test
     void whatTheDatabaseDoesNotTakeIsWrittenLater() {
         database.execute("alter table device rename to elsewhere");
-        publish("TOKYO-1", 20);
-        publish("TOKYO-1", 21);
+        inOrder(() -> {
+            publish("TOKYO-1", 20);
+            publish("TOKYO-1", 21);
+        });
         eventually(() -> assertThatThrownBy(readModel::write).isInstanceOf(DataAccessException.class));
 
         database.execute("alter table elsewhere rename to device");

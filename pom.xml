@@ -76,6 +76,7 @@
         <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
         <jctools.version>4.0.7</jctools.version>
         <jspecify.version>1.0.1</jspecify.version>
+        <microraft.version>0.9</microraft.version>
         <nullaway.version>0.14.3</nullaway.version>
         <osmpbf.version>1.6.1</osmpbf.version>
         <protobuf.version>4.36.2</protobuf.version>
@@ -212,6 +213,11 @@
                 <groupId>org.jctools</groupId>
                 <artifactId>jctools-core-jdk11</artifactId>
                 <version>${jctools.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.microraft</groupId>
+                <artifactId>microraft</artifactId>
+                <version>${microraft.version}</version>
             </dependency>
             <!-- Newer than the one that jgroups-raft asks for. -->
             <dependency>

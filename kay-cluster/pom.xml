@@ -15,7 +15,7 @@
 
     <properties>
         <java.module.name>io.kay.cluster</java.module.name>
-        <javadoc.internal.packages>io.kay.cluster.rehearsal</javadoc.internal.packages>
+        <javadoc.internal.packages>io.kay.cluster.*</javadoc.internal.packages>
         <!-- Javadoc reads JGroups from the class path: jgroups-raft does not export a package that this module uses. -->
         <legacyMode>true</legacyMode>
     </properties>
@@ -24,6 +24,10 @@
         <dependency>
             <groupId>io.kay</groupId>
             <artifactId>kay-engine</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.microraft</groupId>
+            <artifactId>microraft</artifactId>
         </dependency>
         <dependency>
             <groupId>org.jgroups</groupId>

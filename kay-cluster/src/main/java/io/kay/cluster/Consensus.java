@@ -1,6 +1,7 @@
 package io.kay.cluster;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +60,13 @@ public interface Consensus extends AutoCloseable {
          * @param snapshot from {@link #snapshot()}, perhaps of another machine
          */
         void restore(byte[] snapshot);
+
+        /**
+         * Says that this machine takes part no longer, as when its Raft log cannot be written. No call follows.
+         *
+         * @param reason what has failed, with the way out
+         */
+        default void failed(String reason) {}
     }
 
     /**
@@ -92,6 +100,23 @@ public interface Consensus extends AutoCloseable {
 
     /** {@return the leader, empty while a majority of the voters is not connected} */
     Optional<Leader> leader();
+
+    /** {@return the names of the machines that vote now, sorted; empty if they are not known} */
+    default List<String> voters() {
+        return List.of();
+    }
+
+    /**
+     * Takes at most one safe step towards other voters. The leader calls it again and again. Never blocks.
+     *
+     * @param wanted names of the machines that shall vote; if empty, those that vote now
+     */
+    default void steerVoters(List<String> wanted) {}
+
+    /** {@return why no decision is possible, with the way out; empty if no reason is known} */
+    default String obstacle() {
+        return "";
+    }
 
     /** Disconnects. Open proposals fail. */
     @Override

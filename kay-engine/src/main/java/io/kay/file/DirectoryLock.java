@@ -165,7 +165,7 @@ final class DirectoryLock implements AutoCloseable {
     }
 
     /** The holder of the lock, as far as can be determined. */
-    private static String owner(Disk disk, Path directory) {
+    static String owner(Disk disk, Path directory) {
         Path file = directory.resolve(LOCK);
         try {
             Object key = key(disk, file);

@@ -91,6 +91,11 @@ public final class SnapshotDirectory implements AutoCloseable {
         }
     }
 
+    /** Who has locked a directory, for a message: {@code ", process 12"}, or empty if that cannot be told. */
+    public static String lockOwner(Path path) {
+        return DirectoryLock.owner(Disk.REAL, path);
+    }
+
     private void removeHalfDone() throws IOException {
         for (Path entry : disk.list(path)) {
             if (entry.getFileName().toString().endsWith(HALF)) {

@@ -65,8 +65,11 @@ public final class Snapshots {
     private final Executor chunkWriters;
     private final SpareFiles spares;
     private long number;
-    /** Whether the last snapshot is complete. Only the thread that takes snapshots. */
-    private boolean ended;
+    /** Whether the last snapshot is complete. Volatile: written by the thread that takes it, read by {@link #close}. */
+    private volatile boolean ended;
+    /** Volatile: written by {@link #requireLast}, read by the thread that stops the system. */
+    private volatile boolean lastRequired;
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     /** Requested but not begun; further requests join it. Guarded by this. */
     private @Nullable Request waiting;
     private final List<AtCut> atCut = new ArrayList<>();
@@ -193,7 +196,22 @@ public final class Snapshots {
 
     /** {@return whether a system that stops saves its state} */
     public boolean savesAtEnd() {
-        return settings.onShutdown();
+        return settings.onShutdown() || lastRequired;
+    }
+
+    /** Lets the system take a last snapshot whatever the settings say, as a domain that moves must. */
+    public void requireLast() {
+        lastRequired = true;
+    }
+
+    /**
+     * Tells whether the system has saved all of its state.
+     *
+     * @return completes when the system has stopped and unlocked its directory: with true if its last snapshot is
+     *     complete, with false if that failed, was not wanted, or the system never ran
+     */
+    public CompletableFuture<Boolean> closed() {
+        return closed.copy();
     }
 
     /** {@return whether a snapshot is being taken} */
@@ -321,7 +339,9 @@ public final class Snapshots {
             failure = reason;
             failures.incrementAndGet();
             underWay = false;
-            LOG.error("No snapshot was taken; the system keeps running", reason);
+            LOG.error("No snapshot was taken; {}", isLast
+                    ? "the system stops, and resumes from the previous one and its journal, if it has one"
+                    : "the system keeps running", reason);
             callbacks.fail(request.result, reason);
             request.outcome.complete(false);
         }
@@ -391,7 +411,10 @@ public final class Snapshots {
 
     /** Closes the directory. Nothing uses it after this. */
     public void close() {
-        spares.remove();
-        directory.close();
+        try (directory) {
+            spares.remove();
+        } finally {
+            closed.complete(ended);
+        }
     }
 }

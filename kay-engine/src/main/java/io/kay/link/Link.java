@@ -1,8 +1,10 @@
 package io.kay.link;
 
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ final class Link implements AutoCloseable {
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
 
     private final Machine peer;
+    private final PeerAddress address;
     private final boolean dials;
     private final Handshake handshake;
     private final Domains domains;
@@ -36,10 +39,12 @@ final class Link implements AutoCloseable {
     /** The socket of an attempt to connect, for {@link #close}. */
     private volatile @Nullable SocketChannel dialing;
     private volatile boolean closed;
+    /** Why there is no session, if there is none. Written by the thread of the link, read by all. */
+    private volatile String problem;
 
     // Only for the thread of the link
     private long pause = FIRST_PAUSE_NANOS;
-    private String problem = "";
+    private String logged = "";
     private boolean compared;
 
     /**
@@ -48,7 +53,9 @@ final class Link implements AutoCloseable {
      */
     Link(Machine peer, boolean dials, Handshake handshake, Domains domains, List<MessageClass> classes) {
         this.peer = peer;
+        this.address = new PeerAddress(peer.address());
         this.dials = dials;
+        this.problem = waiting();
         this.handshake = handshake;
         this.domains = domains;
         this.classes = classes;
@@ -80,12 +87,13 @@ final class Link implements AutoCloseable {
 
     private @Nullable Greeted dial() {
         try {
+            Machine resolved = new Machine(peer.name(), peer.incarnation(), address.resolved());
             SocketChannel channel = SocketChannel.open();
             dialing = channel;
             if (closed) { // close() may have missed this one
                 Sockets.close(channel);
             }
-            return handshake.dial(channel, peer);
+            return handshake.dial(channel, resolved);
         } catch (IOException | RuntimeException e) {
             report(e);
             pause();
@@ -100,11 +108,18 @@ final class Link implements AutoCloseable {
      * different times.
      */
     private void report(Exception e) {
-        String now = String.valueOf(e.getMessage());
-        if (!closed && pause >= WORTH_A_WARNING_NANOS && !now.equals(problem)) {
-            problem = now;
-            LOG.warn("No link to {} at {}: {}", peer.name(), peer.address(), now);
+        String now = e instanceof ClosedChannelException ? "It did not answer in time" // closed by the timer
+                : Objects.requireNonNullElse(e.getMessage(), e.toString());
+        problem = "Cannot connect to " + address + ": " + now;
+        if (!closed && pause >= WORTH_A_WARNING_NANOS && !now.equals(logged)) {
+            logged = now;
+            LOG.warn("No link to {} at {}: {}", peer.name(), address, now);
         }
+    }
+
+    private String waiting() {
+        return dials ? "Connecting to " + address
+                : "Waiting for " + peer.name() + " to connect; if that lasts, its health and its log tell why";
     }
 
     private void pause() {
@@ -135,7 +150,8 @@ final class Link implements AutoCloseable {
         }
         counters.connected();
         LOG.info("Linked to {}", peer.name());
-        problem = "";
+        logged = "";
+        problem = waiting();
         boolean usable = next.run();
         session = null;
         if (usable) {
@@ -231,7 +247,7 @@ final class Link implements AutoCloseable {
                 }
             }
         }
-        return counters.view(peer.name(), isConnected(), unconfirmed, resent, missing);
+        return counters.view(peer.name(), isConnected() ? "" : problem, unconfirmed, resent, missing);
     }
 
     /** Ends the link at once. */

@@ -37,10 +37,10 @@ final class LinkCounters {
         roundTripNanos.setRelease(nanos);
     }
 
-    /** The counters in a view, completed by what others know. */
-    LinkView view(String machine, boolean connected, long unconfirmedBytes, long resentFrames, long missingMessages) {
-        return new LinkView(machine, connected, framesSent.getAcquire(), bytesSent.getAcquire(),
+    /** The counters in a view, completed by what others know. A link without a problem is connected. */
+    LinkView view(String machine, String problem, long unconfirmedBytes, long resentFrames, long missingMessages) {
+        return new LinkView(machine, problem.isEmpty(), framesSent.getAcquire(), bytesSent.getAcquire(),
                 framesReceived.getAcquire(), bytesReceived.getAcquire(), unconfirmedBytes, roundTripNanos.getAcquire(),
-                Math.max(0, connections.getAcquire() - 1), resentFrames, missingMessages);
+                Math.max(0, connections.getAcquire() - 1), resentFrames, missingMessages, problem);
     }
 }

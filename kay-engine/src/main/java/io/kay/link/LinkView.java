@@ -14,7 +14,17 @@ package io.kay.link;
  * @param reconnects how often a connection was replaced
  * @param resentFrames frames that were sent more than once, by the domains that run here now
  * @param missingMessages messages that were lost before they arrived in a domain that runs here, as after a crash
+ * @param problem why it is not connected; empty while it is
  */
 public record LinkView(String machine, boolean connected, long framesSent, long bytesSent, long framesReceived,
         long bytesReceived, long unconfirmedBytes, long roundTripNanos, long reconnects, long resentFrames,
-        long missingMessages) {}
+        long missingMessages, String problem) {
+
+    /** A view that names no problem. */
+    public LinkView(String machine, boolean connected, long framesSent, long bytesSent, long framesReceived,
+            long bytesReceived, long unconfirmedBytes, long roundTripNanos, long reconnects, long resentFrames,
+            long missingMessages) {
+        this(machine, connected, framesSent, bytesSent, framesReceived, bytesReceived, unconfirmedBytes, roundTripNanos,
+                reconnects, resentFrames, missingMessages, "");
+    }
+}

@@ -29,9 +29,7 @@ record Sockets(Optional<Supplier<SSLContext>> tls) {
     /** Connects to another machine. Blocks until the channel is closed, or the other side has completed its handshake. */
     Wire dial(SocketChannel channel, InetSocketAddress address) throws IOException {
         prepare(channel);
-        channel.connect(address.isUnresolved()
-                ? new InetSocketAddress(address.getHostString(), address.getPort())
-                : address);
+        channel.connect(address);
         if (tls.isEmpty()) {
             return new PlainWire(channel);
         }

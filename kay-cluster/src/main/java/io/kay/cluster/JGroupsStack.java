@@ -63,8 +63,31 @@ final class JGroupsStack {
     /** JGroups reads it at each search for members, so it always has current addresses. */
     private final Collection<PhysicalAddress> seeds = new CopyOnWriteArraySet<>();
 
+    private final NetworkProblems problems;
+
     JGroupsStack(ClusterSettings settings) {
+        this(settings, new NetworkProblems(System::nanoTime));
+    }
+
+    JGroupsStack(ClusterSettings settings, NetworkProblems problems) {
         this.settings = settings;
+        this.problems = problems;
+    }
+
+    /** Without flow control, which would make a sender wait for a frozen machine. */
+    Protocol[] protocols() throws IOException {
+        return new Protocol[] {
+                transport(),
+                new JGroupsDiscovery(settings, problems),
+                new JGroupsJoinFilter(),
+                new MERGE3().setMinInterval(1_000).setMaxInterval(4_000),
+                new FD_ALL3().setTimeout(settings.detection().toMillis()).setInterval(heartbeat()),
+                new VERIFY_SUSPECT2().setTimeout(1_000),
+                new NAKACK2().logDiscardMessages(false), // a joiner's first messages may overtake the view
+                new UNICAST3().loopback(false), // else the sender's thread runs the receiver
+                new STABLE(),
+                new GMS().setJoinTimeout(isAlone() ? ALONE : TOGETHER).printLocalAddress(false),
+                new FRAG4().setFragSize(60_000)};
     }
 
     Protocol[] protocols(JGroupsVoting voting) throws IOException {

@@ -33,7 +33,7 @@ public interface Network {
     /**
      * Sends a message, or drops it if the machine is not reachable. Never blocks.
      *
-     * @param machine name of the recipient
+     * @param machine name of the recipient. After a partition two machines can have one name; then both get it
      * @param topic what it is about
      * @param message its bytes, which nobody changes afterwards
      */
@@ -41,4 +41,9 @@ public interface Network {
 
     /** {@return who is connected with this machine, itself included} */
     Set<Node> reachable();
+
+    /** {@return what has lately kept this machine from meeting others; empty if nothing is known} */
+    default String obstacle() {
+        return "";
+    }
 }

@@ -19,6 +19,7 @@ public interface Cluster {
 
         /**
          * This machine no longer belongs to the cluster, which could not reach it for too long, or rolls back.
+         * Or it cannot follow the cluster, as when its Raft log cannot be written.
          * Its domains resume elsewhere or at its next start, so it must stop.
          *
          * @param reason what happened and what to do
@@ -41,6 +42,47 @@ public interface Cluster {
 
     /** {@return name of the machine that leads the decisions, empty while a majority of the voters is not connected} */
     Optional<String> leader();
+
+    /** {@return why this machine can get no decision, with the way out; empty if no reason is known} */
+    default String obstacle() {
+        return "";
+    }
+
+    /** {@return names of the machines that vote now; during a change, not yet those of {@link ClusterTable#voters}} */
+    default List<String> voters() {
+        return machines().stream().filter(ClusterMachine::voter).map(ClusterMachine::name).toList();
+    }
+
+    /**
+     * Begins to change the voters, one at a time. The change is complete when {@link #voters()} has these names; keep the
+     * former voters running until then.
+     *
+     * @param voters names of an odd number of machines that belong to the cluster
+     * @throws ClusterException if they cannot be the voters, or if no majority answers
+     */
+    default void changeVoters(List<String> voters) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement changeVoters");
+    }
+
+    /**
+     * Begins to move all domains off a machine for good. Stop it when none of the {@link #domains()} has it as its owner.
+     *
+     * @param machine its name
+     * @throws ClusterException if no other machine can take its domains, or if no majority answers
+     */
+    default void drain(String machine) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement drain");
+    }
+
+    /**
+     * Accepts that the state of a domain is lost. Its instances are gone for good, and other domains get its keys.
+     *
+     * @param domain its number
+     * @throws ClusterException if a machine runs it, or if no majority answers
+     */
+    default void giveUp(int domain) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement giveUp");
+    }
 
     /**
      * Begins to move a domain, which stays where it is moved to.

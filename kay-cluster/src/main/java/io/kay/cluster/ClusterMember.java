@@ -1,8 +1,6 @@
 package io.kay.cluster;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +13,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +22,6 @@ import io.kay.cluster.ClusterEntry.Join;
 import io.kay.cluster.ClusterEntry.Leave;
 import io.kay.cluster.ClusterEntry.Move;
 import io.kay.cluster.ClusterEntry.Moved;
-import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterEntry.Restored;
 import io.kay.cluster.ClusterEntry.RollBack;
 import io.kay.cluster.ClusterEntry.RollBackDomain;
@@ -44,26 +40,23 @@ import io.kay.cluster.Consensus.Peer;
 public final class ClusterMember implements Cluster, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
-    private static final int TICK = 200;
     /** How long a machine that leaves waits for the others, in nanoseconds. The last ones wait in vain. */
     private static final long LEAVE = 3_000_000_000L;
 
     private final ClusterSettings settings;
     private final Consensus consensus;
     private final Peer self;
-    private final TableReplica replica;
-    private final LeaderDuties duties;
+    /** Decides everything. This class gives it threads and the time, and waits for it. */
+    private final Membership membership;
     private final SnapshotRequests snapshotRequests = new SnapshotRequests(this::propose);
-    private final Map<ClusterEntry, CompletableFuture<?>> proposed = new HashMap<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     /** Tells listeners, which may take their time. */
     private final ExecutorService events;
     private final ScheduledExecutorService timer;
     /** The last table that listeners were told. Only the thread of the events uses it. */
     private ClusterTable told = ClusterTable.EMPTY;
-    /** Whether the last table contained this machine. Only the thread that applies entries uses it. */
-    private boolean joined;
-    private volatile boolean closing; // written by the thread that closes, read by the one that applies entries
+    /** Why this machine was removed, empty if it was not. Only the thread of the events uses it. */
+    private String removal = "";
 
     /**
      * What this machine brings along from its directory.
@@ -95,8 +88,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         this.settings = settings;
         this.consensus = consensus;
         self = new Peer(settings.machine(), incarnation);
-        replica = new TableReplica(this::changed, this::tellRemoved);
-        duties = new LeaderDuties(settings);
+        membership = new Membership(settings, incarnation, consensus, new Relay());
         events = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("kay-cluster-events").factory());
         timer = Executors.newSingleThreadScheduledExecutor(
@@ -111,26 +103,19 @@ public final class ClusterMember implements Cluster, AutoCloseable {
      * @throws ClusterException if the cluster refuses it or cannot be reached, with the way out
      */
     public ClusterDomain join(Luggage luggage) {
-        JoinAttempts attempts = new JoinAttempts(settings);
-        consensus.start(replica);
-        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(this::lead, TICK, TICK, TimeUnit.MILLISECONDS);
-        Join join = new Join(self.name(), self.incarnation(), settings.host(), settings.port(), settings.voters(),
-                luggage.numbers(), luggage.domain(), luggage.incarnation());
-        boolean wasFree = false;
-        while (true) {
-            String refusal = answer(join, attempts.nanosLeft());
-            if (refusal.isEmpty()) {
-                return home();
-            }
-            // The process before this one is still in the table; the leader is about to remove it. It may have done so since
-            // the refusal, so only a refusal after the name was free has another reason.
-            boolean taken = replica.table().machines().containsKey(self.name());
-            if ((!taken && wasFree) || attempts.nanosLeft() < 0) {
-                throw new ClusterException(taken ? Reason.NAME : Reason.REFUSED, refusal, null);
-            }
-            wasFree = !taken;
-            attempts.pause();
-        }
+        return join(new Join(self.name(), self.incarnation(), settings.host(), settings.port(), settings.voters(),
+                luggage.numbers(), luggage.domain(), luggage.incarnation()));
+    }
+
+    /** As {@link #join(Luggage)}, with the entry that admits this machine. */
+    ClusterDomain join(ClusterEntry entry) {
+        long since = System.nanoTime();
+        consensus.start(membership.replica());
+        CompletableFuture<Void> admitted = membership.join(entry, since);
+        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(this::step, Membership.TICK_MILLIS, Membership.TICK_MILLIS,
+                TimeUnit.MILLISECONDS);
+        await(admitted, Long.MAX_VALUE); // the steps keep the join timeout
+        return home();
     }
 
     private ClusterDomain home() {
@@ -178,7 +163,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
 
     /** {@return the newest table that this machine knows} */
     public ClusterTable table() {
-        return replica.table();
+        return membership.table();
     }
 
     @Override
@@ -200,6 +185,16 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     @Override
     public Optional<String> leader() {
         return consensus.leader().map(Leader::name);
+    }
+
+    @Override
+    public List<String> voters() {
+        return membership.voters();
+    }
+
+    @Override
+    public String obstacle() {
+        return membership.obstacle();
     }
 
     @Override
@@ -250,6 +245,9 @@ public final class ClusterMember implements Cluster, AutoCloseable {
             if (told.version() > 0) {
                 tell(listener, told);
             }
+            if (!removal.isEmpty()) {
+                tellRemoved(listener, removal);
+            }
         });
     }
 
@@ -266,20 +264,11 @@ public final class ClusterMember implements Cluster, AutoCloseable {
      * @param saved whether the domains of this machine have saved their state, so that nothing of it is missing later
      */
     public void close(boolean saved) {
-        closing = true;
         timer.shutdownNow();
-        if (table().machine(self.name(), self.incarnation()).isPresent()) {
-            try {
-                Remove removal = new Remove(self.name(), self.incarnation(), saved);
-                change(removal, LEAVE);
-                if (leader().equals(Optional.of(self.name()))) {
-                    // The others learn from the next entry that this one was agreed. If only one is left, it has no
-                    // majority, so no other machine could tell it.
-                    change(removal, LEAVE);
-                }
-            } catch (ClusterException e) {
-                LOG.warn("{} leaves, but the others may notice it only later: {}", self.name(), e.getMessage());
-            }
+        try {
+            await(membership.leave(saved), LEAVE);
+        } catch (ClusterException e) {
+            LOG.warn("{} leaves, but the others may notice it only later: {}", self.name(), e.getMessage());
         }
         snapshotRequests.close();
         consensus.close();
@@ -288,28 +277,24 @@ public final class ClusterMember implements Cluster, AutoCloseable {
 
     /** Proposes an entry until it is agreed. The result is the reason for a refusal, or empty. */
     CompletableFuture<String> propose(ClusterEntry entry) {
-        return consensus.propose(ClusterCodec.write(entry));
+        return membership.propose(entry);
     }
 
-    private void change(ClusterEntry entry) {
-        change(entry, settings.decisionNanos());
-    }
-
-    private void change(ClusterEntry entry, long nanos) {
-        String refusal = answer(entry, nanos);
+    /** Waits until an entry is committed. Throws a {@link ClusterException} if it is refused or nobody answers. */
+    void change(ClusterEntry entry) {
+        String refusal = await(propose(entry), settings.decisionNanos());
         if (!refusal.isEmpty()) {
             throw new ClusterException(Reason.REFUSED, refusal, null);
         }
     }
 
-    private String answer(ClusterEntry entry, long nanos) {
-        CompletableFuture<String> answer = propose(entry);
+    private <T> T await(CompletableFuture<T> answer, long nanos) {
         try {
             return answer.get(nanos, TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            throw new ClusterException(Reason.MAJORITY, silence(), e);
+        } catch (TimeoutException _) {
+            throw membership.unanswered();
         } catch (ExecutionException | CancellationException e) {
-            throw new ClusterException(self.name() + " has left the cluster", e);
+            throw membership.abandoned(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterException("Interrupted while the cluster decides", e);
@@ -318,43 +303,12 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         }
     }
 
-    /** Says who was seen, as that tells where to look. */
-    private String silence() {
-        List<String> seen = consensus.reachable().stream().map(Peer::name).sorted().toList();
-        List<String> missing = settings.voters().stream().filter(voter -> !seen.contains(voter)).toList();
-        String others = seen.stream().filter(name -> !name.equals(self.name())).collect(Collectors.joining(", "));
-        return "The cluster does not answer " + self.name() + ". Connected: " + (others.isEmpty() ? "nobody" : others)
-                + ". Missing voters: " + (missing.isEmpty() ? "none" : String.join(", ", missing))
-                + ". Check that a majority of the voters " + String.join(", ", settings.voters())
-                + " is running, at the first start all of them. Then check " + settings.discovery()
-                + ", the membership port " + (settings.port() + 1) + " and the certificates";
-    }
-
-    /** Called for each new table, one after the other. */
-    private void changed(ClusterTable table) {
-        snapshotRequests.follow(table.snapshots());
-        boolean member = table.machine(self.name(), self.incarnation()).isPresent();
-        if (member || joined) {
-            events.execute(() -> {
-                told = table;
-                listeners.forEach(listener -> tell(listener, table));
-            });
+    private void step() {
+        try {
+            membership.step(System.nanoTime());
+        } catch (RuntimeException e) { // it would end all further steps
+            LOG.error("{} failed in its duties to the cluster, and tries again", self.name(), e);
         }
-        if (joined && !member && !closing) {
-            String why = table.snapshots().rollingBack().isEmpty() ? "" : ", which rolls back";
-            tellRemoved(self.name() + " was removed from the cluster" + why + ". Start it again");
-        }
-        joined = member;
-    }
-
-    private void tellRemoved(String reason) {
-        events.execute(() -> listeners.forEach(listener -> {
-            try {
-                listener.removed(reason);
-            } catch (RuntimeException e) {
-                LOG.error("A listener failed", e);
-            }
-        }));
     }
 
     private static void tell(Listener listener, ClusterTable table) {
@@ -365,24 +319,32 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         }
     }
 
-    private void lead() {
+    private static void tellRemoved(Listener listener, String reason) {
         try {
-            leadOnce();
+            listener.removed(reason);
         } catch (RuntimeException e) {
-            LOG.error("{} failed as the leader", self.name(), e);
+            LOG.error("A listener failed", e);
         }
     }
 
-    private void leadOnce() {
-        if (!leader().equals(Optional.of(self.name()))) {
-            duties.rest();
-            return;
+    /** Passes news from the thread that applies entries to the one that tells listeners. */
+    private final class Relay implements Listener {
+
+        @Override
+        public void changed(ClusterTable table) {
+            snapshotRequests.follow(table.snapshots());
+            events.execute(() -> {
+                told = table;
+                listeners.forEach(listener -> tell(listener, table));
+            });
         }
-        proposed.values().removeIf(CompletableFuture::isDone);
-        for (ClusterEntry entry : duties.due(table(), consensus.reachable(), System.nanoTime())) {
-            proposed.computeIfAbsent(entry, due -> {
-                LOG.info("As the leader, {} proposes {}", self.name(), due);
-                return consensus.decide(ClusterCodec.write(due));
+
+        @Override
+        public void removed(String reason) {
+            snapshotRequests.close();
+            events.execute(() -> {
+                removal = reason;
+                listeners.forEach(listener -> tellRemoved(listener, reason));
             });
         }
     }

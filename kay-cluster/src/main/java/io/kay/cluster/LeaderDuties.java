@@ -2,12 +2,14 @@ package io.kay.cluster;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 import io.kay.cluster.ClusterEntry.BeginSnapshot;
+import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.Consensus.Peer;
 import io.kay.guard.Durations;
 
@@ -18,7 +20,9 @@ final class LeaderDuties {
     /** When each unreachable machine was first missed, in nanoseconds. */
     private final Map<Peer, Long> missed = new HashMap<>();
     private boolean leading;
-    /** Until then, in nanoseconds, domains wait for their own machines. */
+    /** After a restart of all machines, the numbers of the domains whose machines are not back yet. */
+    private final Set<Integer> awaited = new HashSet<>();
+    /** Until then, in nanoseconds, these domains wait for their own machines. */
     private long patientUntil;
     /** Since then, in nanoseconds, this leader has seen no snapshot under way. */
     private long lastSnapshot;
@@ -31,20 +35,28 @@ final class LeaderDuties {
     void rest() {
         leading = false;
         missed.clear();
+        awaited.clear();
     }
 
     List<ClusterEntry> due(ClusterTable table, Set<Peer> reachable, long now) {
         if (!leading) {
             leading = true;
             lastSnapshot = now;
-            patientUntil = now + (isRestarted(table, reachable) ? Durations.nanos(settings.joinTimeout()) : 0);
+            patientUntil = now + Durations.nanos(settings.joinTimeout());
+            if (isRestarted(table, reachable)) {
+                awaited.addAll(table.domains().keySet());
+            }
+        }
+        for (ClusterDomain domain : table.domains().values()) {
+            if (now - patientUntil >= 0 || isBack(domain.home(), table, reachable)
+                    || isBack(domain.owner(), table, reachable)) {
+                awaited.remove(domain.number());
+            }
         }
         List<ClusterEntry> due = new ArrayList<>(removals(table, reachable, now));
-        if (missed.isEmpty() && table.domains().values().stream().noneMatch(ClusterDomain::isVacant)) {
-            patientUntil = now; // all are back
-        }
-        if (due.isEmpty() && settings.failover() && now - patientUntil >= 0) {
+        if (due.isEmpty() && settings.failover()) {
             due.addAll(Placement.changes(table));
+            due.removeIf(entry -> entry instanceof Restore restore && awaited.contains(restore.domain()));
         }
         if (due.isEmpty() && missed.isEmpty()) {
             snapshot(table, now).ifPresent(due::add);
@@ -72,8 +84,16 @@ final class LeaderDuties {
      * of all.
      */
     private static boolean isRestarted(ClusterTable table, Set<Peer> reachable) {
-        return !table.machines().isEmpty()
-                && table.machines().values().stream().map(LeaderDuties::peer).noneMatch(reachable::contains);
+        return table.machines()
+                .values()
+                .stream()
+                .noneMatch(machine -> machine.state() != ClusterMachine.State.JOINING
+                        && reachable.contains(peer(machine)));
+    }
+
+    private static boolean isBack(String name, ClusterTable table, Set<Peer> reachable) {
+        ClusterMachine machine = table.machines().get(name);
+        return machine != null && reachable.contains(peer(machine));
     }
 
     private List<ClusterEntry> removals(ClusterTable table, Set<Peer> reachable, long now) {

@@ -66,11 +66,20 @@ final class TableReplica implements Consensus.Replica {
 
     @Override
     public void restore(byte[] snapshot) {
+        if (useless) {
+            return;
+        }
         try {
             replace(ClusterCodec.table(snapshot));
         } catch (IllegalArgumentException e) {
             fail(e);
         }
+    }
+
+    @Override
+    public void failed(String reason) {
+        useless = true;
+        failed.accept(reason);
     }
 
     private void replace(ClusterTable next) {
@@ -82,9 +91,8 @@ final class TableReplica implements Consensus.Replica {
 
     /** Without an entry this copy would differ from the others, so it takes no further ones. */
     private String fail(IllegalArgumentException e) {
-        useless = true;
         LOG.error("This machine cannot read what the cluster has agreed", e);
-        failed.accept(String.valueOf(e.getMessage()));
+        failed(String.valueOf(e.getMessage()));
         return String.valueOf(e.getMessage());
     }
 }

@@ -81,6 +81,38 @@ class LeaderDutiesTest {
     }
 
     @Test
+    void aRestartOfAllIsRecognisedAfterTheFirstMachineHasJoined() {
+        join(A, ClusterEntry.NO_DOMAIN);
+        join(B, ClusterEntry.NO_DOMAIN);
+        apply(new Remove("b", 2, true));
+        apply(new Remove("a", 1, true));
+        Peer again = new Peer("a", 3);
+        apply(new Join("a", 3, "127.0.0.1", 7400, List.of("a"), AgreedNumbers.NONE, 0, 0));
+        assertThat(duties.due(table, Set.of(again), 0)).isEmpty();
+
+        apply(new Up("a", 3));
+
+        assertThat(duties.due(table, Set.of(again), 59 * SECOND)).isEmpty();
+        assertThat(duties.due(table, Set.of(again), 60 * SECOND)).containsExactly(new Restore(1, 1, "a"));
+    }
+
+    @Test
+    void aDomainWhoseMachineIsBackDoesNotWaitForTheOneThatRanItLast() {
+        join(A, ClusterEntry.NO_DOMAIN);
+        join(B, ClusterEntry.NO_DOMAIN);
+        apply(new Remove("a", 1, true));
+        apply(new Restore(0, 1, "b"));
+        apply(new ClusterEntry.Restored(0, 1, "b"));
+        Peer again = new Peer("a", 3);
+        assertThat(duties.due(table, Set.of(again), 0)).isEmpty();
+
+        apply(new Remove("b", 2, false));
+        join(again, 0);
+
+        assertThat(duties.due(table, Set.of(again), SECOND)).containsExactly(new Restore(0, 2, "a"));
+    }
+
+    @Test
     void onceAllMachinesAreBackAfterARestartADeadOneIsReplacedAtOnce() {
         join(A, ClusterEntry.NO_DOMAIN);
         join(B, ClusterEntry.NO_DOMAIN);

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.cluster.ClusterException.Reason;
 import io.kay.cluster.NetworkProblems.Kind;
 import io.kay.cluster.network.Network;
+import io.kay.cluster.network.OwnCertificate;
 
 /**
  * The machines of a cluster as members of a JGroups channel. A message is {@code | topic: 1 | content |}. Only classes
@@ -56,6 +57,7 @@ final class JGroupsNetwork implements Network, AutoCloseable {
      * @throws ClusterException with the way out; nothing is left open
      */
     void connect() {
+        checkCertificate();
         long deadline = System.nanoTime() + settings.joinTimeout().toNanos();
         for (boolean first = true; !closed; first = false) {
             try {
@@ -76,6 +78,14 @@ final class JGroupsNetwork implements Network, AutoCloseable {
         if (closed) { // close() may have missed the channel
             close();
             throw new ClusterException(self.name() + " was stopped while it joined the cluster");
+        }
+    }
+
+    private void checkCertificate() {
+        try {
+            settings.tls().ifPresent(context -> OwnCertificate.check(context.get(), settings.host()));
+        } catch (IllegalArgumentException e) {
+            throw new ClusterException(String.valueOf(e.getMessage()), e);
         }
     }
 

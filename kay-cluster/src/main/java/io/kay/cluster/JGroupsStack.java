@@ -84,7 +84,7 @@ final class JGroupsStack {
                 new FD_ALL3().setTimeout(settings.detection().toMillis()).setInterval(heartbeat()),
                 new VERIFY_SUSPECT2().setTimeout(1_000),
                 new NAKACK2().logDiscardMessages(false), // a joiner's first messages may overtake the view
-                new UNICAST3().loopback(false), // else the sender's thread runs the receiver
+                new UNICAST3(),
                 new STABLE(),
                 new GMS().setJoinTimeout(isAlone() ? ALONE : TOGETHER).printLocalAddress(false),
                 new FRAG4().setFragSize(60_000)};
@@ -220,7 +220,7 @@ final class JGroupsStack {
     }
 
     /** All sockets of a channel, with TLS. */
-    private static final class TlsSockets extends DefaultSocketFactory {
+    private final class TlsSockets extends DefaultSocketFactory {
 
         private final Supplier<SSLContext> context;
 
@@ -230,12 +230,12 @@ final class JGroupsStack {
 
         @Override
         public Socket createSocket(String service) {
-            return new TlsSocket(context);
+            return new TlsSocket(context, problems);
         }
 
         @Override
         public ServerSocket createServerSocket(String service) throws IOException {
-            return new TlsSocket.Server(context);
+            return new TlsSocket.Server(context, problems);
         }
     }
 }

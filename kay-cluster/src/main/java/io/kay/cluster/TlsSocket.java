@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
 import org.jspecify.annotations.Nullable;
@@ -26,10 +27,12 @@ final class TlsSocket extends Socket {
     static final int HANDSHAKE = 500;
 
     private final Supplier<SSLContext> context;
+    private final NetworkProblems problems;
     private @Nullable SSLSocket tls;
 
-    TlsSocket(Supplier<SSLContext> context) {
+    TlsSocket(Supplier<SSLContext> context, NetworkProblems problems) {
         this.context = context;
+        this.problems = problems;
     }
 
     @Override
@@ -60,9 +63,18 @@ final class TlsSocket extends Socket {
             setSoTimeout(0);
             tls = socket;
         } catch (IOException e) {
+            if (isRefusal(e)) {
+                problems.report(NetworkProblems.Kind.TLS, "TLS with " + getInetAddress().getHostAddress() + " failed: "
+                        + e.getMessage() + ". All machines need certificates of an authority that all of them trust");
+            }
             close();
             throw e;
         }
+    }
+
+    /** Unlike a handshake that breaks off because the other side is busy, stops, or only probes the port. */
+    private static boolean isRefusal(IOException failure) {
+        return failure instanceof SSLException && !(failure.getCause() instanceof IOException);
     }
 
     @Override
@@ -82,15 +94,17 @@ final class TlsSocket extends Socket {
         private static final long QUIET = 1_000_000_000;
 
         private final Supplier<SSLContext> context;
+        private final NetworkProblems problems;
         private long lastWarning = System.nanoTime() - QUIET;
 
-        Server(Supplier<SSLContext> context) throws IOException {
+        Server(Supplier<SSLContext> context, NetworkProblems problems) throws IOException {
             this.context = context;
+            this.problems = problems;
         }
 
         @Override
         public Socket accept() throws IOException {
-            TlsSocket socket = new TlsSocket(context);
+            TlsSocket socket = new TlsSocket(context, problems);
             implAccept(socket);
             SocketAddress peer = socket.getRemoteSocketAddress();
             try {
@@ -99,13 +113,16 @@ final class TlsSocket extends Socket {
             } catch (IOException e) {
                 warn(peer, e);
                 throw e;
+            } catch (RuntimeException e) { // of the application's supplier
+                socket.close();
+                throw e;
             }
         }
 
         /** Once a second at most, so that nobody can fill the log. */
         private void warn(SocketAddress peer, IOException reason) {
             long now = System.nanoTime();
-            if (now - lastWarning >= QUIET) {
+            if (isRefusal(reason) && now - lastWarning >= QUIET) {
                 lastWarning = now;
                 LOG.warn("Refused a connection from {}: {}", peer, reason.getMessage());
             }

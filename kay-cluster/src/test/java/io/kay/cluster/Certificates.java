@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -29,13 +30,34 @@ final class Certificates {
 
     /** A key store with a certificate of this authority, which it also trusts. */
     Path issue(String name) throws IOException, InterruptedException {
-        keytool("-genkeypair", "-alias", name, "-dname", "CN=" + name, "-signer", "ca", "-keyalg", "EC");
-        return directory.resolve("keys.p12");
+        return issue(name, "-ext", "san=ip:127.0.0.1");
+    }
+
+    /** The same with other options of keytool. The store has no other key, so it shows this certificate. */
+    Path issue(String name, String... options) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(
+                List.of("-genkeypair", "-alias", name, "-dname", "CN=" + name, "-signer", "ca", "-keyalg", "EC"));
+        arguments.addAll(List.of(options));
+        keytool(arguments.toArray(String[]::new));
+        Path file = directory.resolve(name + ".p12");
+        char[] password = PASSWORD.toCharArray();
+        try (OutputStream out = Files.newOutputStream(file)) {
+            KeyStore all = KeyStore.getInstance(directory.resolve("keys.p12").toFile(), password);
+            KeyStore own = KeyStore.getInstance("PKCS12");
+            own.load(null, null);
+            own.setKeyEntry(name, all.getKey(name, password), password, all.getCertificateChain(name));
+            own.setCertificateEntry("ca", all.getCertificate("ca"));
+            own.store(out, password);
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
+        return file;
     }
 
     private void keytool(String... arguments) throws IOException, InterruptedException {
         List<String> command =
                 new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+        command.add("-J-XX:TieredStopAtLevel=1");
         command.addAll(List.of(arguments));
         command.addAll(List.of("-keystore", directory.resolve("keys.p12").toString(), "-storepass", PASSWORD));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -1,6 +1,7 @@
 package io.kay.cluster;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,7 @@ import org.jgroups.protocols.PingData;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.dns.DNS_PING;
 import org.jgroups.stack.IpAddress;
+import org.jgroups.util.NameCache;
 import org.jgroups.util.Responses;
 import org.jgroups.util.Util;
 import org.slf4j.Logger;
@@ -100,6 +102,19 @@ final class JGroupsDiscovery extends TCPPING {
         if (!initial && !(settings.discovery() instanceof Discovery.Seeds)) {
             clearDynamicHostList(); // the source lists all machines, and a former address may be somebody else's now
         }
+    }
+
+    /** Adds the coordinator, without whose address nobody can join or merge. So any one machine is enough as a seed. */
+    @Override
+    protected void sendDiscoveryResponse(List<PingData> own, Address asker) {
+        List<PingData> answer = new ArrayList<>(own);
+        Address coordinator = current_coord;
+        PhysicalAddress endpoint = transport.getPhysicalAddressFromCache(coordinator);
+        // If the asker has that endpoint, it is the coordinator or has replaced it.
+        if (!is_coord && endpoint != null && !endpoint.equals(transport.getPhysicalAddressFromCache(asker))) {
+            answer.add(new PingData(coordinator, true, NameCache.get(coordinator), endpoint).coord(true));
+        }
+        super.sendDiscoveryResponse(answer, asker);
     }
 
     /** Gets both who asks and who answers. */

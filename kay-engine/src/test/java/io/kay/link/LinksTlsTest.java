@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import javax.net.ssl.SSLContext;
 
@@ -97,6 +98,22 @@ class LinksTlsTest {
     @Test
     void aMachineWithACertificateOfAnotherAuthorityStaysOutside() throws GeneralSecurityException, IOException {
         meetOnlyAfterRotation(Certificates.context(List.of(foreign), cluster), true);
+    }
+
+    @Test
+    void aLinkTellsWhyItIsNotConnectedUntilItIs() throws GeneralSecurityException, IOException {
+        AtomicReference<SSLContext> context = new AtomicReference<>(Certificates.context(List.of(elsewhere), cluster));
+        try (TestMachine one = new TestMachine("m1", 1, 1, Optional.of(() -> right));
+                TestMachine two = new TestMachine("m2", 1, 2, Optional.of(context::get))) {
+            TestMachine.connect(one, two);
+
+            await().untilAsserted(() -> assertThat(one.links.views().getFirst().problem())
+                    .contains("Cannot connect to", ":" + two.links.address().getPort(), "No subject alternative"));
+            assertThat(two.links.views().getFirst().problem()).startsWith("Waiting for m1 to connect");
+
+            context.set(right);
+            await().untilAsserted(() -> assertThat(one.links.views().getFirst().problem()).isEmpty());
+        }
     }
 
     @Test

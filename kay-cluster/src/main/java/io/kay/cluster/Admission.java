@@ -5,14 +5,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 import io.kay.cluster.ClusterEntry.Join;
 import io.kay.cluster.ClusterTable.Outcome;
 import io.kay.route.PageIncarnations;
 
-/** Decides whether a machine may join, and which domain it gets. */
+/**
+ * Applies a {@link Join}, which takes the machine's word for what it has stored. Logs of format 2 contain such entries,
+ * so their meaning must not change. A {@link ClusteredSystem} joins by an {@link Arrival}.
+ */
 final class Admission {
 
     private final ClusterTable table;
@@ -28,10 +29,7 @@ final class Admission {
         String name = join.machine();
         ClusterMachine known = table.machines().get(name);
         if (known != null) {
-            return known.incarnation() == join.incarnation()
-                    ? table.unchanged()
-                    : table.refused("The name " + name + " is taken by the machine at " + known.host() + ":"
-                            + known.port() + ". Give this machine another name, or wait until the other one has left");
+            return repeated(table, known, join.incarnation());
         }
         if (!table.voters().isEmpty() && !table.voters().equals(join.voters())) {
             return table.refused("The voters of " + name + " are " + join.voters() + ", but those of the cluster are "
@@ -46,16 +44,23 @@ final class Admission {
         }
     }
 
+    /** A machine asks to join under a name that the table has. */
+    static Outcome repeated(ClusterTable table, ClusterMachine known, long incarnation) {
+        return known.incarnation() == incarnation
+                ? table.accepted()
+                : table.refused("The name " + known.name() + " is taken by the machine at " + known.host() + ":"
+                        + known.port() + ". Give this machine another name, or wait until the other one has left");
+    }
+
     private boolean isNew() {
         return join.domain() == ClusterEntry.NO_DOMAIN || join.domain() == ClusterEntry.NO_STATE;
     }
 
     private Outcome admitted(AgreedNumbers numbers) {
-        SortedMap<String, ClusterMachine> machines = new TreeMap<>(table.machines());
-        machines.put(join.machine(), new ClusterMachine(join.machine(), join.incarnation(), join.host(), join.port(),
+        ClusterMachine machine = new ClusterMachine(join.machine(), join.incarnation(), join.host(), join.port(),
                 join.voters().contains(join.machine()), join.domain() != ClusterEntry.NO_STATE,
-                ClusterMachine.State.JOINING, Set.of()));
-        return new Outcome(table.next(join.voters(), machines, changed, numbers), "");
+                ClusterMachine.State.JOINING, Set.of());
+        return table.withVoters(join.voters()).with(machine).withDomains(changed).with(numbers).accepted();
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 import io.kay.cluster.ClusterEntry.Abort;
 import io.kay.cluster.ClusterEntry.BeginSnapshot;
@@ -37,18 +38,18 @@ import io.kay.file.FileFormat;
 final class ClusterCodec {
 
     /** Raised with each change of the form. */
-    static final int VERSION = 2;
+    static final int VERSION = 3;
     /** The first version that was released. All from it up to {@link #VERSION} are read. */
     private static final int OLDEST = 2;
     private static final FileFormat FORMAT = new FileFormat("cluster table", VERSION);
 
     private ClusterCodec() {}
 
-    private interface Part<T> {
+    interface Part<T> {
         void write(T value, DataOutputStream out) throws IOException;
     }
 
-    private interface Source<T> {
+    interface Source<T> {
         T read(DataInputStream in) throws IOException;
     }
 
@@ -67,7 +68,7 @@ final class ClusterCodec {
 
     /** @throws IllegalArgumentException if the bytes are no table, or one of a newer version */
     static ClusterTable table(byte[] bytes) {
-        return read(bytes, ClusterCodec::readTable);
+        return read(bytes, in -> bytes[0] == OLDEST ? readTable(in) : readTable(in).with(FactsCodec.readFacts(in)));
     }
 
     /** @throws ClusterException if a table or an entry that is stored in this file has a newer version */
@@ -108,6 +109,8 @@ final class ClusterCodec {
 
     private static void writeEntry(ClusterEntry entry, DataOutputStream out) throws IOException {
         switch (entry) {
+            case HostEntry host -> FactsCodec.write(host, out);
+            case OperatorEntry operator -> FactsCodec.write(operator, out);
             case Join join -> writeJoin(join, out);
             case Up up -> ofMachine(1, up.machine(), up.incarnation(), out);
             case Leave leave -> ofMachine(2, leave.machine(), leave.incarnation(), out);
@@ -150,7 +153,7 @@ final class ClusterCodec {
             case 12 -> new SnapshotFailed(in.readLong(), in.readUTF());
             case 13 -> new RollBack(in.readUTF(), in.readLong());
             case 14 -> new RollBackDomain(in.readUTF(), in.readLong(), in.readInt(), in.readBoolean());
-            default -> throw new IllegalArgumentException("No entry has the kind " + kind);
+            default -> FactsCodec.readEntry(kind, in);
         };
     }
 
@@ -170,7 +173,7 @@ final class ClusterCodec {
         out.writeLong(incarnation);
     }
 
-    private static void ofDomain(int kind, int domain, int epoch, String machine, DataOutputStream out)
+    static void ofDomain(int kind, int domain, int epoch, String machine, DataOutputStream out)
             throws IOException {
         out.writeByte(kind);
         out.writeInt(domain);
@@ -206,6 +209,7 @@ final class ClusterCodec {
         writeAll(table.domains().values(), out, ClusterCodec::writeDomain);
         writeNumbers(table.numbers(), out);
         writeSnapshots(table.snapshots(), out);
+        FactsCodec.write(table.facts(), out);
     }
 
     private static ClusterTable readTable(DataInputStream in) throws IOException {
@@ -226,7 +230,7 @@ final class ClusterCodec {
         out.writeBoolean(machine.voter());
         out.writeBoolean(machine.keepsState());
         out.writeUTF(machine.state().name());
-        writeAll(machine.unfit(), out, (domain, to) -> to.writeInt(domain));
+        writeAll(new TreeSet<>(machine.unfit()), out, (domain, to) -> to.writeInt(domain));
     }
 
     private static ClusterMachine readMachine(DataInputStream in) throws IOException {
@@ -281,7 +285,7 @@ final class ClusterCodec {
         return new ClusterSnapshot.Part(ClusterSnapshot.Step.valueOf(in.readUTF()), in.readLong());
     }
 
-    private static void writeNumbers(AgreedNumbers numbers, DataOutputStream out) throws IOException {
+    static void writeNumbers(AgreedNumbers numbers, DataOutputStream out) throws IOException {
         for (Map<String, Integer> byName : List.of(numbers.types(), numbers.traits())) {
             writeAll(byName.entrySet(), out, (named, to) -> {
                 to.writeUTF(named.getKey());
@@ -290,7 +294,7 @@ final class ClusterCodec {
         }
     }
 
-    private static AgreedNumbers readNumbers(DataInputStream in) throws IOException {
+    static AgreedNumbers readNumbers(DataInputStream in) throws IOException {
         return new AgreedNumbers(readByName(in), readByName(in));
     }
 
@@ -298,13 +302,13 @@ final class ClusterCodec {
         return readMap(in, from -> Map.entry(from.readUTF(), from.readInt()));
     }
 
-    private static <K, V> Map<K, V> readMap(DataInputStream in, Source<Map.Entry<K, V>> source) throws IOException {
-        Map<K, V> map = new TreeMap<>();
+    static <K, V> SortedMap<K, V> readMap(DataInputStream in, Source<Map.Entry<K, V>> source) throws IOException {
+        SortedMap<K, V> map = new TreeMap<>();
         readAll(in, source).forEach(entry -> map.put(entry.getKey(), entry.getValue()));
         return map;
     }
 
-    private static <T> void writeAll(Collection<? extends T> values, DataOutputStream out, Part<T> part)
+    static <T> void writeAll(Collection<? extends T> values, DataOutputStream out, Part<T> part)
             throws IOException {
         out.writeInt(values.size());
         for (T value : values) {
@@ -313,7 +317,7 @@ final class ClusterCodec {
     }
 
     /** Every value takes a byte or more, so a wrong count ends with the bytes instead of the memory. */
-    private static <T> List<T> readAll(DataInputStream in, Source<T> source) throws IOException {
+    static <T> List<T> readAll(DataInputStream in, Source<T> source) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > in.available()) {
             throw new IllegalArgumentException("There cannot be " + count + " of them");

@@ -8,7 +8,10 @@ import java.util.List;
  * One change of a {@link ClusterTable}, agreed by the voters. An entry may be applied twice, as its sender repeats it when
  * the leader changes. It therefore names what it expects, and the second time changes nothing.
  */
-public sealed interface ClusterEntry {
+public sealed interface ClusterEntry permits ClusterEntry.Join, ClusterEntry.Up, ClusterEntry.Leave,
+        ClusterEntry.Remove, ClusterEntry.Move, ClusterEntry.Moved, ClusterEntry.Abort, ClusterEntry.Restore,
+        ClusterEntry.Restored, ClusterEntry.Lost, ClusterEntry.BeginSnapshot, ClusterEntry.SnapshotStep,
+        ClusterEntry.SnapshotFailed, ClusterEntry.RollBack, ClusterEntry.RollBackDomain, HostEntry, OperatorEntry {
 
     /** Instead of a domain: the machine has no directory with one. */
     int NO_DOMAIN = -1;

@@ -2,6 +2,7 @@ package io.kay.cluster;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -45,6 +46,16 @@ public record ClusterMachine(String name, long incarnation, String host, int por
         Set<Integer> numbers = new TreeSet<>(unfit);
         numbers.add(domain);
         return new ClusterMachine(name, incarnation, host, port, voter, keepsState, state, numbers);
+    }
+
+    ClusterMachine fitFor(List<Integer> domains) {
+        Set<Integer> numbers = new TreeSet<>(unfit);
+        domains.forEach(numbers::remove);
+        return new ClusterMachine(name, incarnation, host, port, voter, keepsState, state, numbers);
+    }
+
+    ClusterMachine voting(boolean votes) {
+        return new ClusterMachine(name, incarnation, host, port, votes, keepsState, state, unfit);
     }
 
     /** As links see it. A host name is looked up at each connect, as its address may change. */

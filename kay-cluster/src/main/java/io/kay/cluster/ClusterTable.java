@@ -7,9 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 import io.kay.cluster.ClusterEntry.Abort;
 import io.kay.cluster.ClusterEntry.BeginSnapshot;
@@ -26,22 +29,35 @@ import io.kay.cluster.ClusterEntry.RollBackDomain;
 import io.kay.cluster.ClusterEntry.SnapshotFailed;
 import io.kay.cluster.ClusterEntry.SnapshotStep;
 import io.kay.cluster.ClusterEntry.Up;
+import io.kay.cluster.HostEntry.Arrive;
+import io.kay.cluster.HostEntry.Blocked;
+import io.kay.cluster.HostEntry.CallOff;
+import io.kay.cluster.HostEntry.Ready;
+import io.kay.cluster.HostEntry.Released;
+import io.kay.cluster.HostEntry.Stored;
+import io.kay.cluster.OperatorEntry.Assign;
+import io.kay.cluster.OperatorEntry.ChangeVoters;
+import io.kay.cluster.OperatorEntry.Drain;
+import io.kay.cluster.OperatorEntry.GiveUp;
 import io.kay.link.Location;
 import io.kay.link.Topology;
+import io.kay.route.PageIncarnations;
 
 /**
  * Who belongs to a cluster, and which machine runs which domain. All machines apply the same entries in the same order,
  * so all have the same table. Immutable.
  *
  * @param version raised with each change
- * @param voters names of the machines that vote, fixed by the first one that joined
+ * @param voters names of the machines that are to vote. The consensus follows a change step by step
  * @param machines all machines that belong to the cluster, by name
  * @param domains all domains that ever existed, by number
  * @param numbers the numbers of actor types and traits
  * @param snapshots the snapshots of the whole cluster
+ * @param facts what only kay reads, such as how far the stored state of each domain has come
  */
 public record ClusterTable(long version, List<String> voters, SortedMap<String, ClusterMachine> machines,
-        SortedMap<Integer, ClusterDomain> domains, AgreedNumbers numbers, ClusterSnapshots snapshots) {
+        SortedMap<Integer, ClusterDomain> domains, AgreedNumbers numbers, ClusterSnapshots snapshots,
+        ClusterFacts facts) {
 
     /** The table before the first machine joins. */
     public static final ClusterTable EMPTY =
@@ -52,6 +68,21 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         voters = List.copyOf(voters);
         machines = Collections.unmodifiableSortedMap(new TreeMap<>(machines));
         domains = Collections.unmodifiableSortedMap(new TreeMap<>(domains));
+    }
+
+    /**
+     * A table that knows nothing of what its domains have stored.
+     *
+     * @param version as {@link #version()}
+     * @param voters as {@link #voters()}
+     * @param machines as {@link #machines()}
+     * @param domains as {@link #domains()}
+     * @param numbers as {@link #numbers()}
+     * @param snapshots as {@link #snapshots()}
+     */
+    public ClusterTable(long version, List<String> voters, SortedMap<String, ClusterMachine> machines,
+            SortedMap<Integer, ClusterDomain> domains, AgreedNumbers numbers, ClusterSnapshots snapshots) {
+        this(version, voters, machines, domains, numbers, snapshots, ClusterFacts.NONE);
     }
 
     /**
@@ -75,22 +106,47 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
      * @return the table after it, or the reason for a refusal
      */
     public Outcome apply(ClusterEntry entry) {
+        Outcome outcome = draft(entry);
+        if (!outcome.accepted() || outcome.table.equals(this)) {
+            return new Outcome(this, outcome.refusal);
+        }
+        ClusterTable next = new Drains(outcome.table).withoutStuck();
+        boolean undisturbed = next.machines.equals(machines) && next.domains.equals(domains);
+        return new ClusterTable(version + 1, next.voters, next.machines, next.domains, next.numbers,
+                undisturbed ? next.snapshots : next.snapshots.disturbed(), next.facts).accepted();
+    }
+
+    /** The rules build on this table and leave its version alone. What they built before a refusal is dropped. */
+    private Outcome draft(ClusterEntry entry) {
+        Handovers handovers = new Handovers(this);
+        SnapshotRules rules = new SnapshotRules(this);
         return switch (entry) {
+            case Arrive arrive -> Arrival.outcome(this, arrive);
             case Join join -> new Admission(this, join).outcome();
-            case Up up -> up(up);
-            case Leave leave -> leave(leave);
+            case Up up -> ofMachine(up.machine(), up.incarnation(), this::up);
+            case Leave leave -> ofMachine(leave.machine(), leave.incarnation(),
+                    machine -> with(machine.with(ClusterMachine.State.LEAVING)).accepted());
             case Remove remove -> remove(remove);
-            case Move move -> move(move);
-            case Moved moved -> take(moved.domain(), moved.epoch(), moved.by());
-            case Abort abort -> abort(abort);
-            case Restore restore -> restore(restore);
-            case Restored restored -> take(restored.domain(), restored.epoch(), restored.by());
-            case Lost lost -> lost(lost);
-            case BeginSnapshot begin -> beginSnapshot(begin);
-            case SnapshotStep step -> changed(snapshots.after(step));
-            case SnapshotFailed failed -> changed(snapshots.failed(failed.number(), failed.reason()));
-            case RollBack all -> rollBack(all);
-            case RollBackDomain one -> ofMachine(one.machine(), one.incarnation(), _ -> rollBackDomain(one));
+            case ChangeVoters change -> VoterSettings.change(this, change);
+            case Drain drain -> new Drains(this).begin(drain.machine());
+            case Assign assign -> handovers.assign(assign);
+            case Move move -> handovers.move(move);
+            case Restore restore -> handovers.restore(restore);
+            case Ready ready -> handovers.ready(ready);
+            case Released released -> handovers.release(released);
+            case Moved moved -> handovers.take(moved.domain(), moved.epoch(), moved.by());
+            case Restored restored -> handovers.take(restored.domain(), restored.epoch(), restored.by());
+            case Stored stored -> handovers.stored(stored);
+            case Blocked blocked -> handovers.block(blocked);
+            case Abort abort -> handovers.abort(abort);
+            case CallOff off -> handovers.callOff(off);
+            case Lost lost -> handovers.lose(lost);
+            case GiveUp giveUp -> handovers.giveUp(giveUp);
+            case BeginSnapshot begin -> rules.begin(begin);
+            case SnapshotStep step -> with(snapshots.after(step)).accepted();
+            case SnapshotFailed failed -> with(snapshots.failed(failed.number(), failed.reason())).accepted();
+            case RollBack all -> rules.rollBack(all);
+            case RollBackDomain one -> ofMachine(one.machine(), one.incarnation(), _ -> rules.rollBack(one));
         };
     }
 
@@ -112,151 +168,63 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return new Topology(version, machines.values().stream().map(ClusterMachine::machine).toList(), locations);
     }
 
-    private Outcome up(Up up) {
-        return ofMachine(up.machine(), up.incarnation(), machine -> switch (machine.state()) {
-            case JOINING -> changed(machine.with(ClusterMachine.State.UP), KeyShares.begin(this));
-            case UP -> unchanged();
-            case LEAVING -> refused(machine.name() + " is leaving the cluster");
-        });
+    /**
+     * Tells why the instances of a domain are unavailable.
+     *
+     * @param number of the domain
+     * @return the reason with the way out; empty if the domain runs, is lost or never existed
+     */
+    public Optional<String> whyNotRunning(int number) {
+        ClusterDomain domain = domains.get(number);
+        String obstacle = facts.of(number).obstacle();
+        if (!obstacle.isEmpty()) {
+            return Optional.of(obstacle);
+        }
+        if (domain != null && domain.isRestoring()) {
+            return Optional.of(domain.target() + " is resuming domain " + number);
+        }
+        return Optional.ofNullable(domain)
+                .filter(ClusterDomain::isVacant)
+                .map(vacant -> "No machine runs domain " + number + ". Start " + vacant.home() + " with its volume, or"
+                        + " move the domain to a machine that has the folder " + DomainFolder.name(number) + " of "
+                        + vacant.owner() + ", shared or copied. If its state is gone for good, give the domain up");
     }
 
-    private Outcome leave(Leave leave) {
-        return ofMachine(leave.machine(), leave.incarnation(),
-                machine -> machine.state() == ClusterMachine.State.LEAVING
-                        ? unchanged()
-                        : changed(machine.with(ClusterMachine.State.LEAVING), List.of()));
+    /**
+     * Tells why a domain has stayed where it was.
+     *
+     * @param number of the domain
+     * @return why its last move or failover was called off; empty if it was not
+     */
+    public Optional<String> whyNotMoved(int number) {
+        return Optional.of(facts.of(number).transfer().failure()).filter(reason -> !reason.isEmpty());
     }
 
-    private Outcome remove(Remove remove) {
-        ClusterMachine machine = machines.get(remove.machine());
-        if (machine == null || machine.incarnation() != remove.incarnation()) {
-            return unchanged();
-        }
-        SortedMap<String, ClusterMachine> remaining = new TreeMap<>(machines);
-        remaining.remove(remove.machine());
-        List<ClusterDomain> changed = new ArrayList<>();
-        for (ClusterDomain domain : domains.values()) {
-            if (domain.isRunning() && domain.owner().equals(remove.machine())) {
-                changed.add(machine.keepsState() ? domain.vacant(remove.saved()) : domain.lost());
-            } else if (domain.target().equals(remove.machine())) {
-                changed.add(domain.withdrawn());
-            }
-        }
-        return changed(remaining, changed, numbers);
+    /**
+     * {@return whether the domains of a machine are leaving it for good}
+     *
+     * @param machine its name
+     */
+    public boolean isDraining(String machine) {
+        return facts.drained().contains(machine) && !isDrained(machine);
     }
 
-    private Outcome move(Move move) {
-        return ofDomain(move.domain(), move.epoch(), domain -> {
-            if (domain.state() == ClusterDomain.State.MOVING && domain.target().equals(move.to())) {
-                return unchanged();
-            }
-            if (domain.state() != ClusterDomain.State.RUNNING) {
-                return refused("Domain " + domain.number() + " cannot move: it is " + domain.state());
-            }
-            if (domain.owner().equals(move.to())) {
-                return refused(move.to() + " runs domain " + domain.number() + " already");
-            }
-            ClusterMachine owner = machines.get(domain.owner());
-            if (owner != null && !owner.keepsState()) {
-                return refused("Domain " + domain.number() + " cannot move: " + domain.owner() + " keeps no state");
-            }
-            ClusterDomain settled = move.settles() ? domain.home(move.to()) : domain;
-            return canTake(move.to()) ? changed(settled.moving(move.to())) : unableToTake(move.to());
-        });
+    /**
+     * {@return whether a machine was drained, and no domain depends on it any longer}
+     *
+     * @param machine its name
+     */
+    public boolean isDrained(String machine) {
+        return facts.drained().contains(machine) && whyNotDrained(machine).isEmpty();
     }
 
-    private Outcome restore(Restore restore) {
-        return ofDomain(restore.domain(), restore.epoch(), domain -> {
-            if (domain.isRestoring() && domain.target().equals(restore.to())) {
-                return unchanged();
-            }
-            if (!domain.isVacant()) {
-                return refused("Domain " + domain.number() + " cannot be restored: it is " + domain.state());
-            }
-            return canTake(restore.to()) ? changed(domain.restoring(restore.to())) : unableToTake(restore.to());
-        });
-    }
-
-    private Outcome take(int number, int epoch, String by) {
-        ClusterDomain known = domains.get(number);
-        if (known != null && known.epoch() == epoch + 1 && known.isRunning() && known.owner().equals(by)) {
-            return unchanged();
-        }
-        return ofDomain(number, epoch,
-                domain -> domain.target().equals(by)
-                        ? changed(domain.runBy(by))
-                        : refused("Domain " + number + " was not given to " + by + "; it is " + domain.state()));
-    }
-
-    private Outcome abort(Abort abort) {
-        return ofDomain(abort.domain(), abort.epoch(), domain -> {
-            SortedMap<String, ClusterMachine> next = new TreeMap<>(machines);
-            next.computeIfPresent(domain.target(), (_, machine) -> machine.unfitFor(domain.number()));
-            return domain.target().isEmpty() ? unchanged() : changed(next, List.of(domain.withdrawn()), numbers);
-        });
-    }
-
-    private Outcome lost(Lost lost) {
-        return ofDomain(lost.domain(), lost.epoch(), domain -> {
-            if (domain.state() == ClusterDomain.State.LOST) {
-                return unchanged();
-            }
-            return domain.isVacant()
-                    ? changed(domain.lost())
-                    : refused("Domain " + domain.number() + " cannot be given up: it is " + domain.state());
-        });
-    }
-
-    private Outcome beginSnapshot(BeginSnapshot begin) {
-        if (begin.number() <= snapshots.attempt().number()) {
-            return unchanged();
-        }
-        String obstacle = obstacleToSnapshot();
-        return obstacle.isEmpty() ? changed(snapshots.begun(begin, livingNumbers()))
-                : refused("The cluster cannot take a snapshot: " + obstacle);
-    }
-
-    private String obstacleToSnapshot() {
-        if (living().isEmpty()) {
-            return "it has no domains";
-        }
-        for (ClusterMachine machine : machines.values()) {
-            if (!canTake(machine.name())) {
-                return machine.name() + (machine.keepsState() ? " is " + machine.state() + ". Try again later"
-                        : " keeps no state. Set kay.snapshot.directory on all machines");
-            }
-        }
-        for (ClusterDomain domain : living()) {
-            if (domain.state() != ClusterDomain.State.RUNNING || snapshots.rollingBack().contains(domain.number())) {
-                return "domain " + domain.number() + " is " + domain.state() + ". Try again when all domains run";
-            }
-        }
-        return snapshots.isUnderWay() ? "another one is under way. Try again later" : "";
-    }
-
-    private Outcome rollBack(RollBack all) {
-        if (machine(all.machine(), all.incarnation()).isEmpty()) {
-            return unchanged();
-        }
-        if (snapshots.newest().isEmpty()) {
-            return refused("The cluster cannot roll back, as it has no snapshot. Take one first");
-        }
-        ClusterTable stopped = this;
-        for (ClusterMachine machine : machines.values()) {
-            stopped = stopped.remove(new Remove(machine.name(), machine.incarnation(), false)).table();
-        }
-        // Also a domain that was saved resumes from an older state, so it needs a new incarnation.
-        List<ClusterDomain> crashed = stopped.living().stream().map(domain -> domain.vacant(false)).toList();
-        return stopped.next(voters, stopped.machines, crashed, numbers)
-                .changed(stopped.snapshots.rollBack(stopped.livingNumbers()));
-    }
-
-    private Outcome rollBackDomain(RollBackDomain one) {
-        if (one.done()) {
-            return changed(snapshots.rolledBack(one.domain()));
-        }
-        return snapshots.rollingBack().contains(one.domain()) ? unchanged()
-                : refused("Domain " + one.domain() + " has rolled back already");
+    /**
+     * {@return which domain still depends on a machine, with the way out; empty if none does}
+     *
+     * @param machine its name
+     */
+    public Optional<String> whyNotDrained(String machine) {
+        return new Drains(this).whyNotDrained(machine);
     }
 
     /** The domains that are not lost. */
@@ -264,20 +232,80 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return domains.values().stream().filter(domain -> domain.state() != ClusterDomain.State.LOST).toList();
     }
 
-    private List<Integer> livingNumbers() {
-        return living().stream().map(ClusterDomain::number).toList();
+    /** The domain of a machine's application: the last one created for it, even if others have settled there. */
+    Optional<ClusterDomain> ownDomain(String machine) {
+        return living().stream()
+                .filter(domain -> domain.home().equals(machine))
+                .reduce((one, later) -> facts.of(later.number()).origin().equals(machine) ? later : one);
     }
 
-    private boolean canTake(String name) {
-        ClusterMachine machine = machines.get(name);
-        return machine != null && machine.keepsState() && machine.state() == ClusterMachine.State.UP;
+    /** The voters that must still arrive before the table admits anybody. */
+    List<String> awaitedVoters() {
+        return facts.founders()
+                .values()
+                .stream()
+                .flatMap(founder -> founder.voters().stream())
+                .filter(voter -> !facts.founders().containsKey(voter))
+                .distinct()
+                .toList();
     }
 
-    private Outcome unableToTake(String name) {
+    boolean isTargetReady(int domain) {
+        return facts.of(domain).transfer().ready();
+    }
+
+    /** The incarnations that the living domains give to pages. No two domains may give the same. */
+    Set<Integer> pageShares() {
+        return living().stream()
+                .map(domain -> PageIncarnations.shareOfDomain(domain.number()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a domain runs on a machine that keeps no state. */
+    boolean endsWithOwner(ClusterDomain domain) {
+        ClusterMachine owner = machines.get(domain.owner());
+        return domain.isRunning() && owner != null && !owner.keepsState();
+    }
+
+    boolean canTake(String name) {
         ClusterMachine machine = machines.get(name);
-        return refused(name + " cannot take a domain: it "
-                + (machine == null ? "does not belong to the cluster"
-                        : machine.keepsState() ? "is " + machine.state() : "keeps no state"));
+        return machine != null && machine.keepsState() && machine.state() == ClusterMachine.State.UP
+                && !facts.drained().contains(name);
+    }
+
+    /** Whether a machine can take domains, and has not failed with this one. */
+    boolean isFit(String name, ClusterDomain domain) {
+        ClusterMachine machine = machines.get(name);
+        return machine != null && canTake(name) && !machine.unfit().contains(domain.number());
+    }
+
+    private Outcome up(ClusterMachine machine) {
+        return switch (machine.state()) {
+            case JOINING -> with(machine.with(ClusterMachine.State.UP)).withDomains(KeyShares.begin(this)).accepted();
+            case UP -> accepted();
+            case LEAVING -> refused(machine.name() + " is leaving the cluster");
+        };
+    }
+
+    private Outcome remove(Remove remove) {
+        return machine(remove.machine(), remove.incarnation())
+                .map(machine -> VoterSettings.follow(without(machine, remove.saved())))
+                .orElse(this)
+                .accepted();
+    }
+
+    ClusterTable without(ClusterMachine machine, boolean saved) {
+        SortedMap<String, ClusterMachine> remaining = new TreeMap<>(machines);
+        remaining.remove(machine.name());
+        List<ClusterDomain> changed = new ArrayList<>();
+        for (ClusterDomain domain : domains.values()) {
+            if (domain.isRunning() && domain.owner().equals(machine.name())) {
+                changed.add(machine.keepsState() ? domain.vacant(saved) : domain.lost());
+            } else if (domain.target().equals(machine.name())) {
+                changed.add(domain.withdrawn());
+            }
+        }
+        return new ClusterTable(version, voters, remaining, domains, numbers, snapshots, facts).withDomains(changed);
     }
 
     private Outcome ofMachine(String name, long incarnation, Function<ClusterMachine, Outcome> change) {
@@ -285,7 +313,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 .orElseGet(() -> refused("This start of " + name + " does not belong to the cluster; start it again"));
     }
 
-    private Outcome ofDomain(int number, int epoch, Function<ClusterDomain, Outcome> change) {
+    Outcome ofDomain(int number, int epoch, Function<ClusterDomain, Outcome> change) {
         ClusterDomain domain = domains.get(number);
         if (domain == null) {
             return refused("Domain " + number + " does not exist");
@@ -300,34 +328,54 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return new Outcome(this, reason);
     }
 
-    Outcome unchanged() {
+    Outcome accepted() {
         return new Outcome(this, "");
     }
 
-    private Outcome changed(ClusterMachine machine, Collection<ClusterDomain> changed) {
-        SortedMap<String, ClusterMachine> next = new TreeMap<>(machines);
-        next.put(machine.name(), machine);
-        return changed(next, changed, numbers);
+    ClusterTable withVoters(List<String> next) {
+        SortedMap<String, ClusterMachine> all = new TreeMap<>(machines);
+        all.replaceAll((name, machine) -> machine.voting(next.contains(name)));
+        return new ClusterTable(version, next, all, domains, numbers, snapshots, facts);
     }
 
-    private Outcome changed(ClusterSnapshots next) {
-        return next.equals(snapshots) ? unchanged()
-                : new Outcome(new ClusterTable(version + 1, voters, machines, domains, numbers, next), "");
+    ClusterTable withMachine(String name, UnaryOperator<ClusterMachine> change) {
+        ClusterMachine machine = machines.get(name);
+        return machine == null ? this : with(change.apply(machine));
     }
 
-    private Outcome changed(ClusterDomain domain) {
-        return changed(machines, List.of(domain), numbers);
+    ClusterTable withDomains(Collection<ClusterDomain> changed) {
+        SortedMap<Integer, ClusterDomain> all = new TreeMap<>(domains);
+        ClusterFacts next = facts;
+        for (ClusterDomain domain : changed) {
+            next = next.after(all.getOrDefault(domain.number(), domain), domain);
+            all.put(domain.number(), domain);
+        }
+        return new ClusterTable(version, voters, machines, all, numbers, snapshots, next);
     }
 
-    private Outcome changed(SortedMap<String, ClusterMachine> nextMachines, Collection<ClusterDomain> changed,
-            AgreedNumbers nextNumbers) {
-        return new Outcome(next(voters, nextMachines, changed, nextNumbers), "");
+    ClusterTable with(ClusterMachine machine) {
+        SortedMap<String, ClusterMachine> all = new TreeMap<>(machines);
+        all.put(machine.name(), machine);
+        return new ClusterTable(version, voters, all, domains, numbers, snapshots, facts);
     }
 
-    ClusterTable next(List<String> nextVoters, SortedMap<String, ClusterMachine> nextMachines,
-            Collection<ClusterDomain> changed, AgreedNumbers nextNumbers) {
-        SortedMap<Integer, ClusterDomain> nextDomains = new TreeMap<>(domains);
-        changed.forEach(domain -> nextDomains.put(domain.number(), domain));
-        return new ClusterTable(version + 1, nextVoters, nextMachines, nextDomains, nextNumbers, snapshots.disturbed());
+    ClusterTable with(ClusterDomain domain) {
+        return withDomains(List.of(domain));
+    }
+
+    ClusterTable with(int domain, DomainFacts next) {
+        return with(facts.with(domain, next));
+    }
+
+    ClusterTable with(ClusterFacts next) {
+        return new ClusterTable(version, voters, machines, domains, numbers, snapshots, next);
+    }
+
+    ClusterTable with(AgreedNumbers next) {
+        return new ClusterTable(version, voters, machines, domains, next, snapshots, facts);
+    }
+
+    ClusterTable with(ClusterSnapshots next) {
+        return new ClusterTable(version, voters, machines, domains, numbers, next, facts);
     }
 }

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.cluster.HostEntry.Arrive;
+import io.kay.cluster.HostEntry.Stored;
 import io.kay.file.Disk;
 import io.kay.file.FileChecksum;
 import io.kay.file.ReadAhead;
@@ -26,7 +29,7 @@ import io.kay.persistence.StoredFormats;
  */
 final class DomainDirectories {
 
-    private static final String PREFIX = "domain-";
+    private static final Pattern FOLDER = Pattern.compile("domain-(0|[1-9]\\d{0,3})");
 
     /** Null if no state is kept. */
     private final @Nullable Path root;
@@ -39,7 +42,79 @@ final class DomainDirectories {
 
     /** The directory of a domain, empty if no state is kept. */
     Optional<Path> of(int domain) {
-        return Optional.ofNullable(root).map(all -> all.resolve(PREFIX + domain));
+        return Optional.ofNullable(root).map(all -> all.resolve(DomainFolder.name(domain)));
+    }
+
+    /**
+     * The entry with which a machine joins. Changes nothing.
+     *
+     * @throws RuntimeException if a newer version of kay has written a label, or the state of this machine's domains
+     */
+    Arrive arrival(ClusterSettings settings, long incarnation, AgreedNumbers names, String acceptLoss,
+            int incarnationFloor) {
+        List<DomainFolder> folders = folders();
+        folders.stream()
+                .filter(folder -> folder.label().filter(label -> label.home().equals(settings.machine())).isPresent())
+                .forEach(folder -> of(folder.number()).ifPresent(StoredFormats::requireKnown));
+        return new Arrive(settings.machine(), incarnation, settings.host(), settings.port(), settings.voters(), names,
+                rootName(), folders, acceptLoss, incarnationFloor);
+    }
+
+    /**
+     * Checks that this machine has the state of a domain. Changes nothing.
+     *
+     * @throws ClusterException if it has not, with the place and the way out
+     */
+    void check(ClusterDomain domain, ClusterTable table) {
+        DirectoryVerdict verdict = DirectoryVerdict.of(table, domain, rootName(), List.of(folder(domain.number())));
+        if (!verdict.isIntact()) {
+            String lastResort = domain.isRunning() ? ""
+                    : verdict.kind() == DirectoryVerdict.Kind.MISSING
+                            ? ". If its state is gone for good, give the domain up"
+                            : verdict.lastResort();
+            throw new ClusterException(ClusterException.Reason.REFUSED, verdict.refusal() + lastResort, null);
+        }
+    }
+
+    /** Why a running domain cannot move to this machine, if its folder here is not locked. */
+    String notShared(ClusterDomain domain) {
+        return DomainFolder.path(rootName(), domain.number()) + " is not the folder in which " + domain.owner()
+                + " runs domain " + domain.number() + ": it is not locked. Use shared storage with locks on files, or"
+                + " stop " + domain.owner() + ", copy its folder there, and move the domain then";
+    }
+
+    /** Labels the folder of a new domain before anything is stored in it, so that it is never taken for a foreign one. */
+    void label(int number, ClusterTable table) {
+        ClusterDomain domain = table.domains().get(number);
+        if (domain != null && folder(number).isEmpty()) {
+            begin(StoredDomain.of(table, domain, StateMark.NONE));
+        }
+    }
+
+    /**
+     * Brings the label of a domain up to date. This machine must be its owner in the table, and hold its lock.
+     *
+     * @return what the table does not know yet
+     */
+    Optional<Stored> record(int number, ClusterTable table) {
+        ClusterDomain domain = table.domains().get(number);
+        if (root == null || domain == null || !domain.isRunning()) {
+            return Optional.empty();
+        }
+        DomainFolder folder = folder(number);
+        DomainFacts facts = table.facts().of(number);
+        // Files that vanish while the domain runs must not lower what the next start expects.
+        StateMark mark = facts.mark().max(new StateMark(domain.epoch(), folder.snapshot(), folder.journal()));
+        StoredDomain label = StoredDomain.of(table, domain, mark);
+        if (!folder.label().equals(Optional.of(label))) {
+            of(number).ifPresent(label::write);
+        }
+        return mark.equals(facts.mark()) ? Optional.empty() : Optional.of(new Stored(number, mark));
+    }
+
+    /** What the folder of a domain has now. */
+    StateMark mark(int domain) {
+        return folder(domain).mark();
     }
 
     /**
@@ -93,22 +168,42 @@ final class DomainDirectories {
 
     /** The domain that belongs to a machine. Refuses one of a newer version, before the machine joins. */
     Optional<StoredDomain> find(String machine) {
-        Optional<StoredDomain> found = directories().stream()
-                .flatMap(directory -> StoredDomain.read(directory).stream())
+        Optional<StoredDomain> found = folders().stream()
+                .flatMap(folder -> folder.label().stream())
                 .filter(domain -> domain.home().equals(machine))
                 .findFirst();
         found.flatMap(domain -> of(domain.number())).ifPresent(StoredFormats::requireKnown);
         return found;
     }
 
-    private List<Path> directories() {
-        if (root == null || !Files.isDirectory(root)) {
-            return List.of();
-        }
-        try (Stream<Path> all = Files.list(root)) {
-            return all.filter(path -> path.getFileName().toString().startsWith(PREFIX)).sorted().toList();
+    private String rootName() {
+        return root == null ? "" : root.toAbsolutePath().toString();
+    }
+
+    private List<DomainFolder> folders() {
+        return list(root).stream()
+                .map(path -> FOLDER.matcher(path.getFileName().toString()))
+                .filter(Matcher::matches)
+                .map(name -> Integer.valueOf(name.group(1)))
+                .filter(number -> number <= ClusterDomain.MAX_NUMBER)
+                .sorted()
+                .map(this::folder)
+                .toList();
+    }
+
+    /** The label is read last: it is written first, by another machine perhaps just now. */
+    private DomainFolder folder(int domain) {
+        List<Path> entries = list(of(domain).orElse(null));
+        return new DomainFolder(domain, of(domain).flatMap(StoredDomain::read),
+                entries.stream().mapToLong(SnapshotDirectory::number).max().orElse(0),
+                entries.stream().anyMatch(entry -> SnapshotDirectory.journalNumber(entry).isPresent()));
+    }
+
+    private static List<Path> list(@Nullable Path directory) {
+        try {
+            return directory == null || !Files.isDirectory(directory) ? List.of() : Disk.REAL.list(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException(directory + " cannot be read: " + e + ". Check its volume and permissions", e);
         }
     }
 }

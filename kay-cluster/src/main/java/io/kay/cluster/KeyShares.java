@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.kay.cluster.ClusterDomain.State;
+import io.kay.cluster.DomainFacts.Knowledge;
 
 /**
  * Since when each domain shares the keys of instances. Domains begin when a machine is {@link ClusterMachine.State#UP},
@@ -25,7 +26,9 @@ final class KeyShares {
         List<ClusterDomain> begun = new ArrayList<>();
         List<ClusterDomain> fresh = new ArrayList<>();
         for (ClusterDomain domain : table.domains().values()) {
-            if (domain.sharesKeysSince() == ClusterDomain.NOT_YET && domain.state() != State.LOST) {
+            // The directory of a domain that has not come back may know its place in the order.
+            boolean awaited = !domain.isRunning() && table.facts().of(domain.number()).knowledge() == Knowledge.REBUILT;
+            if (domain.sharesKeysSince() == ClusterDomain.NOT_YET && domain.state() != State.LOST && !awaited) {
                 if (domain.incarnation() > 1) {
                     begun.add(domain.sharingKeysSince(next++));
                 } else {

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.kay.cluster.ClusterEntry.Move;
 import io.kay.cluster.ClusterEntry.Restore;
+import io.kay.cluster.OperatorEntry.Assign;
 
 /**
  * Which domains should run elsewhere. A domain goes home if it can, else to the machine with the fewest domains. One
@@ -24,11 +26,7 @@ final class Placement {
 
     private Placement(ClusterTable table) {
         this.table = table;
-        table.machines()
-                .values()
-                .stream()
-                .filter(machine -> machine.keepsState() && machine.state() == ClusterMachine.State.UP)
-                .forEach(machine -> loads.put(machine.name(), 0));
+        table.machines().keySet().stream().filter(table::canTake).forEach(name -> loads.put(name, 0));
         table.domains().values().forEach(domain -> {
             if (!domain.target().isEmpty()) {
                 count(domain.target(), 1);
@@ -50,6 +48,25 @@ final class Placement {
         return restores.isEmpty() && !busy ? placement.move().map(List::of).orElse(List.of()) : restores;
     }
 
+    /** The next step for machines that are being drained, with or without failover. One of their domains at a time. */
+    static List<ClusterEntry> drains(ClusterTable table) {
+        List<ClusterDomain> leaving =
+                table.facts().drained().stream().flatMap(name -> new Drains(table).domainsOf(name).stream()).toList();
+        if (leaving.isEmpty() || leaving.stream().anyMatch(domain -> !domain.target().isEmpty())) {
+            return List.of();
+        }
+        return new Placement(table).away(leaving.getFirst()).stream().toList();
+    }
+
+    /** A guest keeps its home. A domain that loses its home settles where it runs, if it can. */
+    private Optional<ClusterEntry> away(ClusterDomain domain) {
+        boolean settles = table.facts().drained().contains(domain.home());
+        return Optional.of(settles ? domain.owner() : domain.home())
+                .filter(name -> table.isFit(name, domain))
+                .or(() -> idlest(domain).map(Map.Entry::getKey))
+                .map(name -> settles ? new Assign(domain.number(), domain.epoch(), name) : to(domain, name));
+    }
+
     private void count(String machine, int domains) {
         loads.computeIfPresent(machine, (_, load) -> load + domains);
     }
@@ -68,21 +85,22 @@ final class Placement {
     }
 
     private Optional<String> restorer(ClusterDomain domain) {
-        return isFit(domain.home(), domain) ? Optional.of(domain.home())
-                : idlest(domain).or(() -> loads.entrySet().stream().min(Map.Entry.comparingByValue()))
-                        .map(Map.Entry::getKey);
+        return table.isFit(domain.home(), domain) ? Optional.of(domain.home())
+                : idlest(domain).map(Map.Entry::getKey).or(() -> nextInTurn(domain));
+    }
+
+    /** All have failed. They take turns, as the operator may bring the state to any of them. */
+    private Optional<String> nextInTurn(ClusterDomain domain) {
+        String last = table.facts().of(domain.number()).transfer().failedOn();
+        return Stream.concat(loads.keySet().stream().filter(name -> name.compareTo(last) > 0), loads.keySet().stream())
+                .findFirst();
     }
 
     private Optional<Map.Entry<String, Integer>> idlest(ClusterDomain domain) {
         return loads.entrySet()
                 .stream()
-                .filter(machine -> isFit(machine.getKey(), domain))
+                .filter(machine -> table.isFit(machine.getKey(), domain))
                 .min(Map.Entry.comparingByValue());
-    }
-
-    private boolean isFit(String name, ClusterDomain domain) {
-        ClusterMachine machine = table.machines().get(name);
-        return machine != null && loads.containsKey(name) && !machine.unfit().contains(domain.number());
     }
 
     private Optional<ClusterEntry> move() {
@@ -91,7 +109,7 @@ final class Placement {
 
     private Optional<ClusterEntry> home() {
         return running().stream()
-                .filter(domain -> !domain.home().equals(domain.owner()) && isFit(domain.home(), domain))
+                .filter(domain -> !domain.home().equals(domain.owner()) && table.isFit(domain.home(), domain))
                 .findFirst()
                 .map(domain -> to(domain, domain.home()));
     }

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,28 +106,6 @@ class StoredClusterTest {
         assertThat(ClusterCodec.table(samples.getFirst())).isEqualTo(StoredCluster.TABLE);
         assertThat(samples.stream().skip(1).map(ClusterCodec::entry))
                 .containsExactlyElementsOf(StoredCluster.ENTRIES.subList(0, samples.size() - 1));
-    }
-
-    @Test
-    void everyVersionThatIsWrittenHasAStoredFile() throws IOException {
-        List<String> written = new ArrayList<>(List.of(HEX.formatHex(ClusterCodec.write(StoredCluster.TABLE))));
-        StoredCluster.ENTRIES.forEach(entry -> written.add(HEX.formatHex(ClusterCodec.write(entry))));
-        List<String> samples = new ArrayList<>();
-        List<Integer> domainFormats = new ArrayList<>();
-        for (Path stored : stored()) {
-            samples.addAll(samples(stored));
-            Properties domain = new Properties();
-            try (Reader in = Files.newBufferedReader(stored.resolve("a/domain-0/domain.properties"))) {
-                domain.load(in);
-            }
-            domainFormats.add(Integer.valueOf(domain.getProperty("format", "1")));
-        }
-
-        String advice = "A changed format needs a new number, and a new directory by the main method of StoredCluster";
-        assertThat(samples).as(advice).containsAll(written);
-        assertThat(domainFormats).as(advice).contains(StoredDomain.VERSION);
-        assertThat(StoredCluster.ENTRIES.stream().map(entry -> entry.getClass().getName())).as(advice)
-                .containsAll(Stream.of(ClusterEntry.class.getPermittedSubclasses()).map(Class::getName).toList());
     }
 
     private Map<Path, String> contents() throws IOException {

@@ -65,10 +65,11 @@ public interface Cluster {
     }
 
     /**
-     * Begins to move all domains off a machine for good. Stop it when none of the {@link #domains()} has it as its owner.
+     * Moves all domains off a machine for good, and returns when it may be stopped.
      *
      * @param machine its name
-     * @throws ClusterException if no other machine can take its domains, or if no majority answers
+     * @throws ClusterException if no other machine can take its domains, or if no majority answers. Also if it takes
+     *         longer than the join timeout; the drain then goes on
      */
     default void drain(String machine) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement drain");
@@ -85,7 +86,7 @@ public interface Cluster {
     }
 
     /**
-     * Begins to move a domain, which stays where it is moved to.
+     * Begins to move a domain, running or not, which stays where it is moved to.
      *
      * @param domain its number
      * @param machine name of the machine that is to run it

@@ -8,11 +8,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +23,6 @@ import org.slf4j.LoggerFactory;
 import io.kay.cluster.ClusterEntry.Abort;
 import io.kay.cluster.ClusterEntry.Join;
 import io.kay.cluster.ClusterEntry.Leave;
-import io.kay.cluster.ClusterEntry.Move;
 import io.kay.cluster.ClusterEntry.Moved;
 import io.kay.cluster.ClusterEntry.Restored;
 import io.kay.cluster.ClusterEntry.RollBack;
@@ -29,6 +31,11 @@ import io.kay.cluster.ClusterEntry.Up;
 import io.kay.cluster.ClusterException.Reason;
 import io.kay.cluster.Consensus.Leader;
 import io.kay.cluster.Consensus.Peer;
+import io.kay.cluster.OperatorEntry.Assign;
+import io.kay.cluster.OperatorEntry.ChangeVoters;
+import io.kay.cluster.OperatorEntry.Drain;
+import io.kay.cluster.OperatorEntry.GiveUp;
+import io.kay.guard.Durations;
 
 /**
  * This machine's part in a cluster: it joins, follows the table, and leaves. While it leads, it also removes machines that
@@ -50,6 +57,8 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     private final Membership membership;
     private final SnapshotRequests snapshotRequests = new SnapshotRequests(this::propose);
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    /** Advances with each table. No listener does that, as a listener may be the one that waits. */
+    private final Phaser news = new Phaser(1);
     /** Tells listeners, which may take their time. */
     private final ExecutorService events;
     private final ScheduledExecutorService timer;
@@ -103,27 +112,25 @@ public final class ClusterMember implements Cluster, AutoCloseable {
      * @throws ClusterException if the cluster refuses it or cannot be reached, with the way out
      */
     public ClusterDomain join(Luggage luggage) {
-        return join(new Join(self.name(), self.incarnation(), settings.host(), settings.port(), settings.voters(),
-                luggage.numbers(), luggage.domain(), luggage.incarnation()));
+        return join(() -> new Join(self.name(), self.incarnation(), settings.host(), settings.port(),
+                settings.voters(), luggage.numbers(), luggage.domain(), luggage.incarnation()));
     }
 
-    /** As {@link #join(Luggage)}, with the entry that admits this machine. */
-    ClusterDomain join(ClusterEntry entry) {
+    /** As {@link #join(Luggage)}, with a new entry for each attempt. It passes on what the supplier throws. */
+    ClusterDomain join(Supplier<? extends ClusterEntry> entries) {
         long since = System.nanoTime();
         consensus.start(membership.replica());
-        CompletableFuture<Void> admitted = membership.join(entry, since);
+        CompletableFuture<Void> admitted = membership.join(entries, since);
         ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(this::step, Membership.TICK_MILLIS, Membership.TICK_MILLIS,
                 TimeUnit.MILLISECONDS);
-        await(admitted, Long.MAX_VALUE); // the steps keep the join timeout
-        return home();
-    }
-
-    private ClusterDomain home() {
-        return table().domains()
-                .values()
-                .stream()
-                .filter(domain -> domain.home().equals(self.name()) && domain.state() != ClusterDomain.State.LOST)
-                .reduce((one, other) -> one.owner().equals(self.name()) && one.isRunning() ? one : other)
+        try {
+            admitted.get(); // the steps keep the join timeout
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException reason ? reason : membership.abandoned(e.getCause());
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+        return table().ownDomain(self.name())
                 .orElseThrow(() -> new ClusterException(self.name() + " has no domain; start it again"));
     }
 
@@ -199,8 +206,51 @@ public final class ClusterMember implements Cluster, AutoCloseable {
 
     @Override
     public void move(int domain, String machine) {
+        change(new Assign(domain, epochOf(domain), machine));
+    }
+
+    @Override
+    public void giveUp(int domain) {
+        change(new GiveUp(domain, epochOf(domain)));
+    }
+
+    private int epochOf(int domain) {
         ClusterDomain known = table().domains().get(domain);
-        change(new Move(domain, known == null ? 0 : known.epoch(), machine, true));
+        return known == null ? 0 : known.epoch();
+    }
+
+    @Override
+    public void changeVoters(List<String> voters) {
+        change(new ChangeVoters(table().voters(), voters));
+    }
+
+    @Override
+    public void drain(String machine) {
+        change(new Drain(machine));
+        ClusterTable table = awaitTable(next -> !next.isDraining(machine), Durations.nanos(settings.joinTimeout()));
+        if (table.isDraining(machine)) {
+            throw new ClusterException(machine + " is not drained yet, and the drain goes on. Keep it running, look at"
+                    + " the health of the cluster, and ask again");
+        }
+        table.whyNotDrained(machine).ifPresent(reason -> {
+            throw new ClusterException(Reason.REFUSED, reason, null);
+        });
+    }
+
+    /** Waits until the table meets a condition, the time is over or this machine is no member. */
+    private ClusterTable awaitTable(Predicate<ClusterTable> condition, long nanos) {
+        long deadline = System.nanoTime() + nanos;
+        try {
+            int seen = news.getPhase();
+            while (!condition.test(table()) && membership.state() == Membership.State.MEMBER) {
+                seen = news.awaitAdvanceInterruptibly(seen, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            }
+            return table();
+        } catch (TimeoutException _) {
+            return table();
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
     }
 
     @Override
@@ -270,6 +320,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         } catch (ClusterException e) {
             LOG.warn("{} leaves, but the others may notice it only later: {}", self.name(), e.getMessage());
         }
+        news.forceTermination();
         snapshotRequests.close();
         consensus.close();
         events.shutdown();
@@ -288,7 +339,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         }
     }
 
-    private <T> T await(CompletableFuture<T> answer, long nanos) {
+    private String await(CompletableFuture<String> answer, long nanos) {
         try {
             return answer.get(nanos, TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
@@ -296,11 +347,15 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         } catch (ExecutionException | CancellationException e) {
             throw membership.abandoned(e.getCause());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("Interrupted while the cluster decides", e);
+            throw interrupted(e);
         } finally {
             answer.cancel(false);
         }
+    }
+
+    private static ClusterException interrupted(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new ClusterException("Interrupted while the cluster decides", cause);
     }
 
     private void step() {
@@ -332,6 +387,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
 
         @Override
         public void changed(ClusterTable table) {
+            news.arrive();
             snapshotRequests.follow(table.snapshots());
             events.execute(() -> {
                 told = table;
@@ -341,6 +397,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
 
         @Override
         public void removed(String reason) {
+            news.forceTermination();
             snapshotRequests.close();
             events.execute(() -> {
                 removal = reason;

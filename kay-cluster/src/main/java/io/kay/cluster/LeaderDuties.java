@@ -54,6 +54,9 @@ final class LeaderDuties {
             }
         }
         List<ClusterEntry> due = new ArrayList<>(removals(table, reachable, now));
+        if (due.isEmpty()) {
+            due.addAll(Placement.drains(table));
+        }
         if (due.isEmpty() && settings.failover()) {
             due.addAll(Placement.changes(table));
             due.removeIf(entry -> entry instanceof Restore restore && awaited.contains(restore.domain()));

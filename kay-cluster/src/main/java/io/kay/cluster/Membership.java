@@ -1,11 +1,15 @@
 package io.kay.cluster;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterException.Reason;
@@ -29,6 +33,8 @@ final class Membership {
 
     /** The time between two steps. */
     static final int TICK_MILLIS = 200;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
 
     enum State {
         /** It has not asked to join, or has given up. */
@@ -81,12 +87,12 @@ final class Membership {
     /**
      * Asks to join, after the consensus was started.
      *
-     * @param entry admits this machine
+     * @param entries gives the entry of each attempt, as what is on disk may change. What it throws ends the join
      * @param since when the join timeout began, in nanoseconds
-     * @return done when this machine is in the table; fails with a {@link ClusterException}
+     * @return done when this machine is in the table; fails with the reason why it is not
      */
-    CompletableFuture<Void> join(ClusterEntry entry, long since) {
-        JoinRequest next = new JoinRequest(entry, since + Durations.nanos(settings.joinTimeout()));
+    CompletableFuture<Void> join(Supplier<? extends ClusterEntry> entries, long since) {
+        JoinRequest next = new JoinRequest(entries, since + Durations.nanos(settings.joinTimeout()));
         request = next;
         if (!state.compareAndSet(State.OUTSIDE, State.JOINING)) {
             throw new ClusterException(self.name() + " cannot join: it is " + state() + ". Make a new member");
@@ -135,21 +141,28 @@ final class Membership {
 
     /** The error for a proposal without an answer. It says who was seen, as that tells where to look. */
     ClusterException unanswered() {
+        String obstacle = obstacle();
+        if (!obstacle.isEmpty()) {
+            return new ClusterException(Reason.MAJORITY, obstacle, null);
+        }
         List<String> voters = voters();
         List<String> seen = consensus.reachable().stream().map(Peer::name).sorted().toList();
         List<String> missing = voters.stream().filter(voter -> !seen.contains(voter)).toList();
         String others = seen.stream().filter(name -> !name.equals(self.name())).collect(Collectors.joining(", "));
-        String obstacle = obstacle();
-        String advice = !obstacle.isEmpty() ? obstacle
-                : "Check that a majority of the voters " + String.join(", ", voters)
-                        + " is running, at the first start all of them";
-        if (obstacle.isEmpty() || !missing.isEmpty()) {
-            advice += ". Then check " + settings.discovery() + ", the membership port " + (settings.port() + 1)
-                    + " and the certificates";
-        }
         return new ClusterException(Reason.MAJORITY, "The cluster does not answer " + self.name() + ". Connected: "
                 + (others.isEmpty() ? "nobody" : others) + ". Missing voters: "
-                + (missing.isEmpty() ? "none" : String.join(", ", missing)) + ". " + advice, null);
+                + (missing.isEmpty() ? "none" : String.join(", ", missing)) + ". Check that a majority of the voters "
+                + String.join(", ", voters) + " is running, at the first start all of them. Then check "
+                + settings.discovery() + ", the membership port " + (settings.port() + 1) + " and the certificates",
+                null);
+    }
+
+    private ClusterException unfounded(List<String> awaited) {
+        return new ClusterException(Reason.MAJORITY, self.name() + " was not admitted within " + settings.joinTimeout()
+                + (awaited.isEmpty() ? ". Set a longer kay.cluster.join-timeout"
+                        : ". Missing voters: " + String.join(", ", awaited) + ". The cluster's table is empty, and is"
+                                + " built from the directories of all voters. Start them all"),
+                null);
     }
 
     /** The error for a proposal that the consensus has ended. */
@@ -183,6 +196,10 @@ final class Membership {
         if (joining == null || !state.compareAndSet(State.JOINING, State.MEMBER)) {
             return false;
         }
+        if (!Set.copyOf(settings.voters()).equals(Set.copyOf(table.voters()))) {
+            LOG.warn("kay.cluster.voters of {} is {}, but the voters of the cluster are {}. A new value takes effect when"
+                    + " all machines were started with it", self.name(), settings.voters(), table.voters());
+        }
         listener.changed(table);
         joining.admitted.complete(null);
         return true;
@@ -196,7 +213,7 @@ final class Membership {
         }
     }
 
-    private void giveUpJoining(ClusterException reason) {
+    private void giveUpJoining(RuntimeException reason) {
         JoinRequest joining = request;
         if (joining != null && state.compareAndSet(State.JOINING, State.OUTSIDE)) {
             joining.answer.cancel(false);
@@ -204,23 +221,27 @@ final class Membership {
         }
     }
 
-    /** Proposes the entry that admits this machine, and again while its former process is in the table. */
+    /** Proposes the entry that admits this machine, and again while that has to wait for other machines. */
     private final class JoinRequest {
 
-        private final ClusterEntry entry;
+        private final Supplier<? extends ClusterEntry> entries;
         private final long deadline;
         private final CompletableFuture<Void> admitted = new CompletableFuture<>();
         /** Volatile: first written by the thread that joins, then by the one that steps. */
         private volatile CompletableFuture<String> answer = new CompletableFuture<>();
         private boolean nameWasFree;
 
-        JoinRequest(ClusterEntry entry, long deadline) {
-            this.entry = entry;
+        JoinRequest(Supplier<? extends ClusterEntry> entries, long deadline) {
+            this.entries = entries;
             this.deadline = deadline;
         }
 
         void ask() {
-            answer = propose(entry);
+            try {
+                answer = propose(entries.get());
+            } catch (RuntimeException e) {
+                giveUpJoining(e);
+            }
         }
 
         void step(long now) {
@@ -243,8 +264,12 @@ final class Membership {
                 admit(table);
                 return;
             }
-            if (refusal.isEmpty()) { // a Raft snapshot brought both its admission and its removal
-                giveUpJoining(new ClusterException(self.name() + " was removed while it joined. Start it again"));
+            if (refusal.isEmpty()) { // an empty table admits nobody before all voters have asked
+                if (late) {
+                    giveUpJoining(unfounded(table.awaitedVoters()));
+                } else {
+                    ask();
+                }
                 return;
             }
             // The leader may have removed the former process since the refusal. So only a refusal after the name was

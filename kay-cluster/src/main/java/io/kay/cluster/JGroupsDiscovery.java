@@ -110,11 +110,20 @@ final class JGroupsDiscovery extends TCPPING {
         List<PingData> answer = new ArrayList<>(own);
         Address coordinator = current_coord;
         PhysicalAddress endpoint = transport.getPhysicalAddressFromCache(coordinator);
-        // If the asker has that endpoint, it is the coordinator or has replaced it.
-        if (!is_coord && endpoint != null && !endpoint.equals(transport.getPhysicalAddressFromCache(asker))) {
+        if (!is_coord && endpoint != null) {
             answer.add(new PingData(coordinator, true, NameCache.get(coordinator), endpoint).coord(true));
         }
         super.sendDiscoveryResponse(answer, asker);
+    }
+
+    /** A machine that another one names is asked next. It counts only when it answers, as it may be dead. */
+    @Override
+    protected void handleDiscoveryResponse(PingData named, Address sender) {
+        if (sender.equals(named.getAddress())) {
+            super.handleDiscoveryResponse(named, sender);
+        } else {
+            addDiscoveryResponseToCaches(named.getAddress(), named.getLogicalName(), named.getPhysicalAddr());
+        }
     }
 
     /** Gets both who asks and who answers. */

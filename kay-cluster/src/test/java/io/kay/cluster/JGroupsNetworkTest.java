@@ -94,6 +94,7 @@ class JGroupsNetworkTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void anyOneMachineIsEnoughAsASeed() {
         JGroupsNetwork a = first();
         ClusterSettings seed = another("b");

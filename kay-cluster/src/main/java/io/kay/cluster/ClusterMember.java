@@ -83,7 +83,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
      * @param incarnation a random number of this start of the process
      */
     public ClusterMember(ClusterSettings settings, long incarnation) {
-        this(settings, incarnation, new JGroupsConsensus(settings, incarnation));
+        this(settings, incarnation, new NetworkConsensus(settings, incarnation));
     }
 
     /**

@@ -30,7 +30,7 @@ final class Confirmations {
     }
 
     /** Notes a confirmation, and returns those that the leader may see now. */
-    List<AppendEntriesSuccessResponse> confirm(AppendEntriesSuccessResponse response, Membership effective,
+    List<AppendEntriesSuccessResponse> confirm(AppendEntriesSuccessResponse response, Configuration effective,
             Member leader) {
         confirmed.merge(response.getSender(), response.getLastLogIndex(), Math::max);
         denials.remove(response.getSender());

@@ -87,12 +87,12 @@ final class Decoder {
         return new Member(text(), int64(), int64());
     }
 
-    Membership membership() {
-        return new Membership(int64(), list(this::member), list(this::member));
+    Configuration configuration() {
+        return new Configuration(int64(), list(this::member), list(this::member));
     }
 
     Group group() {
-        return new Group(int64(), membership(), bytes());
+        return new Group(int64(), configuration(), bytes());
     }
 
     Proposal proposal() {
@@ -128,7 +128,7 @@ final class Decoder {
         return MODELS.createSnapshotChunkBuilder()
                 .setIndex(int64())
                 .setTerm(int32())
-                .setGroupMembersView(membership().view())
+                .setGroupMembersView(configuration().view())
                 .setOperation(snapshot())
                 .setSnapshotChunkIndex(0)
                 .setSnapshotChunkCount(1)

@@ -67,12 +67,12 @@ final class Encoder {
         return text(member.name()).int64(member.token()).int64(member.admission());
     }
 
-    Encoder membership(Membership value) {
+    Encoder configuration(Configuration value) {
         return int64(value.index()).list(value.members(), this::member).list(value.voters(), this::member);
     }
 
     Encoder group(Group group) {
-        return int64(group.id()).membership(group.founders()).bytes(group.origin());
+        return int64(group.id()).configuration(group.founders()).bytes(group.origin());
     }
 
     Encoder proposal(Proposal proposal) {
@@ -101,7 +101,7 @@ final class Encoder {
 
     Encoder chunk(SnapshotChunk chunk) {
         return int64(chunk.getIndex()).int32(chunk.getTerm())
-                .membership(Membership.of(chunk.getGroupMembersView()))
+                .configuration(Configuration.of(chunk.getGroupMembersView()))
                 .snapshot((Message.Snapshot) chunk.getOperation());
     }
 }

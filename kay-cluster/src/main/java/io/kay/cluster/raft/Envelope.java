@@ -34,7 +34,7 @@ record Envelope(long group, long incarnation, Message message) {
         Encoder out = new Encoder().int8(VERSION).int64(group).int64(incarnation);
         switch (message) {
             case Status status -> write(status, out.int8(STATUS));
-            case Invitation offer -> out.int8(INVITATION).group(offer.group()).membership(offer.membership());
+            case Invitation offer -> out.int8(INVITATION).group(offer.group()).configuration(offer.configuration());
             case Message.Raft raft -> RaftMessageCodec.write(raft.content(), out.int8(RAFT).member(raft.recipient()));
             case Forward forward -> out.int8(FORWARD).proposal(forward.proposal());
             case Message.Entries(List<Committed> entries) -> out.int8(ENTRIES)
@@ -56,7 +56,7 @@ record Envelope(long group, long incarnation, Message message) {
         int kind = in.int8();
         Message message = switch (kind) {
             case STATUS -> status(in);
-            case INVITATION -> new Invitation(in.group(), in.membership());
+            case INVITATION -> new Invitation(in.group(), in.configuration());
             case RAFT -> new Message.Raft(in.member(), RaftMessageCodec.read(group, in));
             case FORWARD -> new Forward(in.proposal());
             case ENTRIES -> new Message.Entries(in.list(() -> new Committed(in.int64(), in.int64(), in.proposal())));
@@ -69,7 +69,7 @@ record Envelope(long group, long incarnation, Message message) {
 
     private static void write(Status status, Encoder out) {
         out.text(status.name()).int64(status.session()).int64(status.sequence()).text(status.phase().name());
-        out.int64(status.token()).int64(status.group()).membership(status.membership());
+        out.int64(status.token()).int64(status.group()).configuration(status.configuration());
         out.int32(status.leads()).int64(status.applied()).list(status.configured(), out::text);
         out.optional(status.former(), log -> {
             out.int64(log.term()).int64(log.index()).flag(log.intact());
@@ -79,7 +79,7 @@ record Envelope(long group, long incarnation, Message message) {
 
     private static Status status(Decoder in) {
         return new Status(in.text(), in.int64(), in.int64(), Phase.valueOf(in.text()), in.int64(), in.int64(),
-                in.membership(), in.int32(), in.int64(), in.list(in::text),
+                in.configuration(), in.int32(), in.int64(), in.list(in::text),
                 in.optional(() -> new FormerLog(in.int64(), in.int64(), in.flag(), in.list(in::text), in.bytes())));
     }
 }

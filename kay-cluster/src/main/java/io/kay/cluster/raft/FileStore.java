@@ -32,7 +32,7 @@ import io.microraft.persistence.RestoredRaftState;
  * are frequent. After a failed write the file's content is unknown, so all later writes fail too. One thread at a time.
  *
  * <pre>
- * | "kayR" | version: 4 | machine | token | group | membership | term | vote | snapshot | entries | CRC32C of all: 4 |
+ * | "kayR" | version: 4 | machine | token | group | configuration | term | vote | snapshot | entries | CRC32C of all: 4 |
  * </pre>
  */
 final class FileStore implements RaftStore {
@@ -48,7 +48,7 @@ final class FileStore implements RaftStore {
     private final NavigableMap<Long, LogEntry> log = new TreeMap<>();
     private long token;
     private Group group = Group.NONE;
-    private Membership membership = Membership.UNKNOWN;
+    private Configuration configuration = Configuration.UNKNOWN;
     private int term;
     private Optional<RaftEndpoint> vote = Optional.empty();
     private Optional<SnapshotChunk> snapshot = Optional.empty();
@@ -119,7 +119,7 @@ final class FileStore implements RaftStore {
         }
         token = in.int64();
         group = in.group();
-        membership = in.membership();
+        configuration = in.configuration();
         term = in.int32();
         vote = in.optional(in::member);
         snapshot = in.optional(in::chunk);
@@ -129,7 +129,7 @@ final class FileStore implements RaftStore {
 
     byte[] encode() {
         Encoder out = new Encoder().int32(MAGIC).int32(VERSION).text(machine).int64(token);
-        out.group(group).membership(membership).int32(term).optional(vote, out::member);
+        out.group(group).configuration(configuration).int32(term).optional(vote, out::member);
         out.optional(snapshot, out::chunk).list(log.values(), out::entry);
         return out.int32(checksum(ByteBuffer.wrap(out.toBytes()))).toBytes();
     }
@@ -162,25 +162,25 @@ final class FileStore implements RaftStore {
         return group;
     }
 
-    /** The newest committed membership that this machine has heard of, which may be ahead of its log. */
-    Membership membership() {
-        return membership;
+    /** The newest committed configuration that this machine has heard of, which may be ahead of its log. */
+    Configuration configuration() {
+        return configuration;
     }
 
     /** Whose term, vote and log these are; empty if this machine is outside Raft. */
     Optional<Member> self() {
-        return membership.find(machine, token);
+        return configuration.find(machine, token);
     }
 
-    void enter(Group entered, Membership current) {
+    void enter(Group entered, Configuration current) {
         group = entered;
         learn(current);
     }
 
-    /** Stores a newer committed membership. A member that it removes never returns, so its log goes. */
-    void learn(Membership newer) {
+    /** Stores a newer committed configuration. A member that it removes never returns, so its log goes. */
+    void learn(Configuration newer) {
         Optional<Member> before = self();
-        membership = newer;
+        configuration = newer;
         if (!self().equals(before)) {
             term = 0;
             vote = Optional.empty();
@@ -200,7 +200,7 @@ final class FileStore implements RaftStore {
 
     RestoredRaftState restored(Member self) {
         RaftModelFactory models = Decoder.MODELS;
-        Membership base = snapshot.map(chunk -> Membership.of(chunk.getGroupMembersView())).orElse(group.founders());
+        Configuration base = snapshot.map(chunk -> Configuration.of(chunk.getGroupMembersView())).orElse(group.founders());
         return new RestoredRaftState(
                 models.createRaftEndpointPersistentStateBuilder()
                         .setLocalEndpoint(self)

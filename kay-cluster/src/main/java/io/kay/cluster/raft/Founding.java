@@ -36,13 +36,13 @@ record Founding(Status self, List<Status> others, List<String> silent) {
             return Optional.empty();
         }
         List<Member> founders = voters().map(voter -> new Member(voter.name(), voter.token(), 0)).toList();
-        return Optional.of(new Group(random.nextLong() | 1, new Membership(0, founders, founders),
+        return Optional.of(new Group(random.nextLong() | 1, new Configuration(0, founders, founders),
                 newestLog().map(FormerLog::state).orElse(new byte[0])));
     }
 
     /** Only a founder enters a group without a leader: that group may be the remains of a lost majority. */
     boolean accepts(Invitation invitation) {
-        return invitation.membership().find(self.name(), self.token()).isPresent() || others.stream()
+        return invitation.configuration().find(self.name(), self.token()).isPresent() || others.stream()
                 .filter(status -> status.leads() > 0)
                 .map(Status::group)
                 .distinct()

@@ -7,9 +7,9 @@ package io.kay.cluster.raft;
  * @param origin the replica's state before the first entry; no bytes unless it was migrated
  */
 @SuppressWarnings("ArrayRecordComponent") // never changed or compared
-record Group(long id, Membership founders, byte[] origin) {
+record Group(long id, Configuration founders, byte[] origin) {
 
-    static final Group NONE = new Group(0, Membership.UNKNOWN, new byte[0]);
+    static final Group NONE = new Group(0, Configuration.UNKNOWN, new byte[0]);
 
     boolean exists() {
         return id != 0;

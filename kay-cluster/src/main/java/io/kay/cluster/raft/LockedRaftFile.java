@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class LockedRaftFile implements RaftFile, AutoCloseable {
      */
     public synchronized void lock() {
         try {
-            disk.createDirectories(directory);
+            create(directory);
             if (lock == null && !tryLock(directory.toRealPath().resolve(name + ".lock"))) {
                 throw new ClusterException(ClusterException.Reason.NAME, path() + " is used by another running machine"
                         + " of the same name. Stop that one, or set another kay.cluster.machine", null);
@@ -56,6 +57,16 @@ public final class LockedRaftFile implements RaftFile, AutoCloseable {
         } catch (IOException e) {
             throw new ClusterException(path() + " cannot be locked: " + e
                     + ". kay.cluster.directory must be writable, on a file system with file locks", e);
+        }
+    }
+
+    /** A vote is durable only if the names of all directories above it are. */
+    private void create(Path folder) throws IOException {
+        Path parent = folder.getParent();
+        if (parent != null && !Files.isDirectory(folder)) {
+            create(parent);
+            disk.createDirectories(folder);
+            disk.syncDirectory(parent);
         }
     }
 

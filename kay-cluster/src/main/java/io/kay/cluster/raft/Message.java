@@ -20,17 +20,17 @@ sealed interface Message {
      * @param sequence counts the statuses of the session
      * @param token see {@link Member#token()}
      * @param group the id of its group, 0 without one
-     * @param membership the newest committed one that it knows
+     * @param configuration the newest committed one that it knows
      * @param leads the term in which it leads, else 0
      * @param applied the index of the last entry that it has applied
      * @param configured its {@code kay.cluster.voters}, sorted
      * @param former what it has to migrate; empty once it has a group
      */
-    record Status(String name, long session, long sequence, Phase phase, long token, long group, Membership membership,
+    record Status(String name, long session, long sequence, Phase phase, long token, long group, Configuration configuration,
             int leads, long applied, List<String> configured, Optional<FormerLog> former) implements Message {}
 
     /** Offers the sender's group to a machine that has none. */
-    record Invitation(Group group, Membership membership) implements Message {}
+    record Invitation(Group group, Configuration configuration) implements Message {}
 
     /** A message of MicroRaft. */
     record Raft(Member recipient, RaftMessage content) implements Message {}
@@ -41,7 +41,7 @@ sealed interface Message {
     /**
      * A committed entry.
      *
-     * @param previous the index of the proposal before it; changes of the membership leave gaps
+     * @param previous the index of the proposal before it; changes of the configuration leave gaps
      */
     record Committed(long previous, long index, Proposal proposal) {}
 

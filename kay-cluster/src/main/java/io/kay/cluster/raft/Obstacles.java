@@ -18,16 +18,16 @@ final class Obstacles {
 
     private Obstacles() {}
 
-    /** Judges by the newest membership of this machine's group or, if it has none, of any group. */
+    /** Judges by the newest configuration of this machine's group or, if it has none, of any group. */
     static String of(ClusterSettings settings, Founding known) {
         Status self = known.self();
         List<Status> all = known.all().toList();
         Optional<Status> witness = all.stream()
                 .filter(status -> status.group() != 0 && (self.group() == 0 || status.group() == self.group()))
-                .max(Comparator.comparingLong(status -> status.membership().index()));
+                .max(Comparator.comparingLong(status -> status.configuration().index()));
         String reason = witness.map(status -> strangers(status, all) + voters(status, all, known.silent()))
                 .orElseGet(known::obstacle);
-        List<String> voters = witness.map(status -> status.membership().voterNames()).orElse(self.configured());
+        List<String> voters = witness.map(status -> status.configuration().voterNames()).orElse(self.configured());
         List<String> connected =
                 Stream.concat(known.others().stream().map(Status::name), known.silent().stream()).sorted().toList();
         return reason.isEmpty() ? "" : explain(settings, voters, connected, reason);
@@ -45,11 +45,11 @@ final class Obstacles {
     }
 
     private static String voters(Status witness, List<Status> all, List<String> silent) {
-        Membership membership = witness.membership();
+        Configuration configuration = witness.configuration();
         List<String> missing = new ArrayList<>();
         List<String> emptied = new ArrayList<>();
         List<String> failed = new ArrayList<>();
-        for (Member voter : membership.voters()) {
+        for (Member voter : configuration.voters()) {
             Optional<Status> status = all.stream().filter(each -> each.name().equals(voter.name())).findFirst();
             if (status.isEmpty()) {
                 missing.add(voter.name());
@@ -59,14 +59,14 @@ final class Obstacles {
                 failed.add(voter.name());
             }
         }
-        String voters = String.join(", ", membership.voterNames());
-        if (!membership.hasMajority(voter -> !emptied.contains(voter.name()))) {
+        String voters = String.join(", ", configuration.voterNames());
+        if (!configuration.hasMajority(voter -> !emptied.contains(voter.name()))) {
             return "The majority of the voters " + voters + " is lost: the kay.cluster.directory of "
                     + String.join(", ", emptied) + " is empty or not the one that voted. Start them with the"
                     + " directories that they had. If those are gone, " + REBUILD;
         }
         List<String> absent = Stream.of(missing, emptied, failed).flatMap(List::stream).toList();
-        if (membership.hasMajority(voter -> !absent.contains(voter.name()))) {
+        if (configuration.hasMajority(voter -> !absent.contains(voter.name()))) {
             return "A majority of the voters " + voters + " is connected, but no leader is known yet. If that lasts,"
                     + " check that they reach each other, and the speed of their kay.cluster.directory";
         }

@@ -30,7 +30,7 @@ import io.kay.cluster.raft.Message.Status;
  * {@link #view}. Its role follows from its store:
  *
  * <pre>
- * without a group --founds, or is invited--&gt; observer &lt;--a committed membership--&gt; learner, then voter
+ * without a group --founds, or is invited--&gt; observer &lt;--a committed configuration--&gt; learner, then voter
  * </pre>
  *
  * An observer is outside Raft, so there may be any number of them; the leader sends it the committed entries. All
@@ -50,13 +50,14 @@ final class Participant {
     private final FileStore store;
     private final Proposals proposals;
     private final Consensus.Replica replica;
-    private final Optional<FormerLog> former;
     private final Duration timeout;
     private final Peers peers;
     private final ReplicatedState state;
     private final CompletableFuture<Boolean> handedOver = new CompletableFuture<>();
 
     private Phase phase = Phase.RUNNING;
+    private Optional<FormerLog> former = Optional.empty();
+    private Runnable migrated = () -> {};
     private Optional<RaftServer> server = Optional.empty();
     /** The leader's first request precedes the news that this machine is a member, and is repeated only after 1 s. */
     private Optional<Message.Raft> early = Optional.empty();
@@ -72,20 +73,19 @@ final class Participant {
     private volatile View view = View.NONE; // written by the loop, read by any thread
 
     /** What other threads may know. The obstacle is put into words only on demand, from immutable values. */
-    record View(Optional<Consensus.Leader> leader, Membership membership, List<Node> failed, Supplier<String> obstacle) {
+    record View(Optional<Consensus.Leader> leader, Configuration configuration, List<Node> failed, Supplier<String> obstacle) {
 
-        static final View NONE = new View(Optional.empty(), Membership.UNKNOWN, List.of(), () -> "");
+        static final View NONE = new View(Optional.empty(), Configuration.UNKNOWN, List.of(), () -> "");
     }
 
     Participant(ClusterSettings settings, Network network, EventLoop loop, Random random, FileStore store,
-            Proposals proposals, Consensus.Replica replica, Optional<FormerLog> former) {
+            Proposals proposals, Consensus.Replica replica) {
         this.settings = settings;
         this.loop = new Steps(loop);
         this.random = random;
         this.store = store;
         this.proposals = proposals;
         this.replica = replica;
-        this.former = former;
         timeout = Duration.ofSeconds(Math.max(MIN_TIMEOUT_SECONDS, settings.detection().toSeconds() / 2));
         peers = new Peers(network, loop, settings.machine(), timeout.toMillis());
         state = new ReplicatedState(replica, proposals::answer);
@@ -99,10 +99,13 @@ final class Participant {
         loop.schedule(task, 0);
     }
 
-    void start() {
+    void start(Optional<FormerLog> toMigrate, Runnable whenMigrated) {
+        former = toMigrate;
+        migrated = whenMigrated;
         tick();
-        state.begin(store.group());
-        assumeRole(false);
+        if (store.group().exists()) {
+            begin(false);
+        }
     }
 
     private void tick() {
@@ -123,6 +126,8 @@ final class Participant {
             return;
         }
         switch (envelope.message()) {
+            case Status status when peers.isNamesake(from) -> catchUp(status);
+            case Message.Raft _ when peers.isNamesake(from) -> LOG.trace("{} has the name of another", from);
             case Status status -> hear(from, status);
             case Invitation invitation -> consider(invitation);
             case Message _ when envelope.group() != store.group().id() -> LOG.trace("{} has another group", from);
@@ -147,24 +152,29 @@ final class Participant {
         if (status.group() == 0) {
             invite(status);
         } else if (status.group() == store.group().id()) {
-            learn(status.membership());
-            if (status.phase() != Phase.FAILED && (status.applied() < owed || (leads() > 0 && !votes(status)))) {
-                state.after(status.applied()).ifPresent(lacking -> send(from.name(), lacking));
-            }
+            learn(status.configuration());
+            catchUp(status);
         } else if (before.filter(known -> known.group() == status.group()).isEmpty()) {
             LOG.warn("{}", Obstacles.strangers(status(), List.of(status)).strip());
         }
     }
 
+    private void catchUp(Status other) {
+        boolean follows = other.group() == store.group().id() && other.phase() != Phase.FAILED;
+        if (follows && (other.applied() < owed || (leads() > 0 && !votes(other)))) {
+            state.after(other.applied()).ifPresent(lacking -> send(other.name(), lacking));
+        }
+    }
+
     private void invite(Status other) {
         if (other.group() == 0 && (leads() > 0 || votes(other))) {
-            send(other.name(), new Invitation(store.group(), store.membership()));
+            send(other.name(), new Invitation(store.group(), store.configuration()));
         }
     }
 
     private void consider(Invitation invitation) {
         if (!store.group().exists() && founding().accepts(invitation)) {
-            enter(invitation.group(), invitation.membership(), true);
+            enter(invitation.group(), invitation.configuration(), true);
         }
     }
 
@@ -172,16 +182,22 @@ final class Participant {
         return new Founding(status(), peers.statuses(), peers.silent());
     }
 
-    private void enter(Group group, Membership membership, boolean invited) {
-        store.enter(group, membership);
+    private void enter(Group group, Configuration configuration, boolean invited) {
+        store.enter(group, configuration);
         LOG.info("{} {} a cluster with the voters {}{}", settings.machine(), invited ? "enters" : "founds",
-                membership.voterNames(), invited || group.origin().length == 0 ? "" : " and the migrated table");
-        state.begin(group);
+                configuration.voterNames(), invited || group.origin().length == 0 ? "" : " and the migrated table");
+        begin(invited);
+    }
+
+    private void begin(boolean invited) {
+        former = Optional.empty();
+        migrated.run();
+        state.begin(store.group());
         assumeRole(invited);
     }
 
-    private void learn(Membership committed) {
-        Membership before = store.membership();
+    private void learn(Configuration committed) {
+        Configuration before = store.configuration();
         if (committed.index() > before.index()) {
             store.learn(committed);
             if (!committed.voters().equals(before.voters())) {
@@ -236,7 +252,7 @@ final class Participant {
 
     void steer(List<String> wanted) {
         if (phase == Phase.RUNNING && leads() > 0) {
-            server.orElseThrow().steer(wanted.isEmpty() ? store.membership().names() : wanted, running());
+            server.orElseThrow().steer(wanted.isEmpty() ? store.configuration().names() : wanted, running());
         }
     }
 
@@ -260,7 +276,7 @@ final class Participant {
         }
         int leads = leads();
         if (announced.filter(last -> last.leads() == leads && last.phase() == phase
-                && last.membership().index() == store.membership().index()).isEmpty()) {
+                && last.configuration().index() == store.configuration().index()).isEmpty()) {
             announce();
             peers.statuses().forEach(this::invite);
         }
@@ -285,9 +301,9 @@ final class Participant {
      * ready, and an operator might take down the next voter.
      */
     private void forward(Consensus.Leader leader) {
-        Membership membership = store.membership();
-        admitted = admitted || membership.isVoter(settings.machine(), store.token())
-                || !membership.names().contains(settings.machine());
+        Configuration configuration = store.configuration();
+        admitted = admitted || configuration.isVoter(settings.machine(), store.token())
+                || !configuration.names().contains(settings.machine());
         if (!admitted) {
             return;
         }
@@ -334,7 +350,7 @@ final class Participant {
     }
 
     private boolean votes(Status other) {
-        return store.membership().isVoter(other.name(), other.token());
+        return store.configuration().isVoter(other.name(), other.token());
     }
 
     private Map<String, Long> running() {
@@ -347,8 +363,7 @@ final class Participant {
 
     private Status status() {
         return new Status(settings.machine(), proposals.session(), ++sequence, phase, store.token(), store.group().id(),
-                store.membership(), leads(), state.applied(), settings.voters().stream().sorted().toList(),
-                store.group().exists() ? Optional.empty() : former);
+                store.configuration(), leads(), state.applied(), settings.voters().stream().sorted().toList(), former);
     }
 
     private void announce() {
@@ -374,7 +389,7 @@ final class Participant {
             obstacle = () -> settings.machine() + " has a new Raft log, and waits until " + leader.get().name()
                     + " has made it a voter. Check that the other voters run";
         }
-        view = new View(leader, store.membership(), peers.failed(), obstacle);
+        view = new View(leader, store.configuration(), peers.failed(), obstacle);
     }
 
     /** From now on this machine only says that it has failed, so that the leader removes it. */
@@ -383,7 +398,7 @@ final class Participant {
                 .orElse(settings.machine() + " no longer follows the cluster: " + cause + ". Start it again");
         LOG.error("{}", reason, cause);
         phase = Phase.FAILED;
-        view = new View(Optional.empty(), store.membership(), List.of(), () -> reason);
+        view = new View(Optional.empty(), store.configuration(), List.of(), () -> reason);
         proposals.end(new ClusterException(reason, cause));
         server.ifPresent(RaftServer::stop);
         server = Optional.empty();

@@ -3,7 +3,9 @@ package io.kay.cluster.raft;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.kay.cluster.network.Network;
@@ -19,7 +21,8 @@ final class Peers {
     private final EventLoop loop;
     private final String self;
     private final long timeout;
-    private final Map<String, Node> connected = new TreeMap<>();
+    /** The incarnations of each name. After a partition there may be two; the one that was heard first counts. */
+    private final Map<String, Set<Long>> connected = new TreeMap<>();
     private final Map<String, Heard> heard = new TreeMap<>();
 
     private record Heard(Node node, Status status, long at) {}
@@ -37,7 +40,7 @@ final class Peers {
         connected.clear();
         for (Node node : network.reachable()) {
             if (!node.name().equals(self)) {
-                connected.put(node.name(), node);
+                connected.computeIfAbsent(node.name(), _ -> new TreeSet<>()).add(node.incarnation());
             }
         }
         long now = loop.millis();
@@ -45,7 +48,13 @@ final class Peers {
     }
 
     boolean isConnected(Node node) {
-        return node.equals(connected.get(node.name()));
+        return connected.getOrDefault(node.name(), Set.of()).contains(node.incarnation());
+    }
+
+    /** Whether another process with the same name counts. */
+    boolean isNamesake(Node node) {
+        Heard last = heard.get(node.name());
+        return last != null && !last.node().equals(node);
     }
 
     List<String> names() {
@@ -89,9 +98,8 @@ final class Peers {
     }
 
     void send(String name, Group group, Message message) {
-        Node node = connected.get(name);
-        if (node != null) {
-            network.send(name, Topic.CONSENSUS, new Envelope(group.id(), node.incarnation(), message).toBytes());
+        for (long incarnation : connected.getOrDefault(name, Set.of())) {
+            network.send(name, Topic.CONSENSUS, new Envelope(group.id(), incarnation, message).toBytes());
         }
     }
 }

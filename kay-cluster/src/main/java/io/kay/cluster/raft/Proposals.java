@@ -54,7 +54,7 @@ final class Proposals {
         }
     }
 
-    /** @param callbacks runs what waits for answers, so that it cannot hold up the next entry */
+    /** @param callbacks runs what waits for answers, so that it does not run in the middle of an entry */
     Proposals(long session, Executor callbacks) {
         this.session = session;
         this.callbacks = callbacks;

@@ -77,7 +77,7 @@ public final class RaftConsensus implements Consensus {
 
     @Override
     public void start(Replica replica) {
-        start(replica, Optional.empty());
+        start(replica, Optional.empty(), () -> {});
     }
 
     /**
@@ -85,16 +85,17 @@ public final class RaftConsensus implements Consensus {
      *
      * @param replica gets the entries
      * @param former its log of that time
+     * @param migrated runs when the machine durably has a group, so that the former log must not be used again
      */
-    public void start(Replica replica, Optional<FormerLog> former) {
+    public void start(Replica replica, Optional<FormerLog> former, Runnable migrated) {
         if (participant.isPresent()) {
             return; // a join is tried again
         }
         FileStore store = FileStore.load(file, settings.machine(), replica);
         store.identify(random);
         replica.clear();
-        Participant started = new Participant(settings, network, loop, random, store, proposals, replica, former);
-        started.execute(started::start);
+        Participant started = new Participant(settings, network, loop, random, store, proposals, replica);
+        started.execute(() -> started.start(former, migrated));
         participant = Optional.of(started);
         network.listen(Topic.CONSENSUS, this::receive);
     }
@@ -157,7 +158,7 @@ public final class RaftConsensus implements Consensus {
 
     @Override
     public List<String> voters() {
-        return view().membership().voterNames();
+        return view().configuration().voterNames();
     }
 
     @Override
@@ -168,7 +169,9 @@ public final class RaftConsensus implements Consensus {
 
     @Override
     public String obstacle() {
-        return view().obstacle().get();
+        String own = view().obstacle().get();
+        String below = network.obstacle();
+        return own.isEmpty() || below.isEmpty() ? own : own + ". " + below;
     }
 
     /**

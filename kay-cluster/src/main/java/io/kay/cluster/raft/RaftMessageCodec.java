@@ -62,7 +62,7 @@ final class RaftMessageCodec {
                     .int32(request.getTotalSnapshotChunkCount())
                     .optional(Optional.ofNullable(request.getSnapshotChunk()), out::chunk)
                     .list(request.getSnapshottedMembers(), out::member)
-                    .membership(Membership.of(request.getGroupMembersView()))
+                    .configuration(Configuration.of(request.getGroupMembersView()))
                     .int64(request.getQuerySequenceNumber())
                     .int64(request.getFlowControlSequenceNumber());
             case InstallSnapshotResponse response -> out.int8(SNAPSHOT_WANTED)
@@ -130,7 +130,7 @@ final class RaftMessageCodec {
                     .setTotalSnapshotChunkCount(in.int32())
                     .setSnapshotChunk(in.optional(in::chunk).orElse(null))
                     .setSnapshottedMembers(in.list(in::member))
-                    .setGroupMembersView(in.membership().view())
+                    .setGroupMembersView(in.configuration().view())
                     .setQuerySequenceNumber(in.int64())
                     .setFlowControlSequenceNumber(in.int64())
                     .build();

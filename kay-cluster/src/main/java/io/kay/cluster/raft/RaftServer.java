@@ -119,12 +119,12 @@ final class RaftServer {
         return self.equals(term.getLeaderEndpoint()) ? term.getTerm() : 0;
     }
 
-    Membership committed() {
-        return Membership.of(node.getCommittedMembers());
+    Configuration committed() {
+        return Configuration.of(node.getCommittedMembers());
     }
 
-    Membership effective() {
-        return Membership.of(node.getEffectiveMembers());
+    Configuration effective() {
+        return Configuration.of(node.getEffectiveMembers());
     }
 
     private Confirmations confirmations() {
@@ -184,10 +184,10 @@ final class RaftServer {
     }
 
     private VoterChanges changes(Map<String, Long> running) {
-        Membership membership = committed();
+        Configuration configuration = committed();
         Confirmations known = confirmations();
-        return new VoterChanges(membership, self, running,
-                member -> known.indexOf(member) >= Math.max(1, membership.index()), known::isForgetful);
+        return new VoterChanges(configuration, self, running,
+                member -> known.indexOf(member) >= Math.max(1, configuration.index()), known::isForgetful);
     }
 
     private boolean mayChange() {
@@ -203,7 +203,7 @@ final class RaftServer {
             if (step.member().equals(self)) {
                 transferTo(changes.successors().filter(voter -> wanted.contains(voter.name())));
             } else {
-                change = node.changeMembership(step.member(), step.mode(), changes.membership().index());
+                change = node.changeMembership(step.member(), step.mode(), changes.configuration().index());
             }
         });
     }
@@ -211,7 +211,7 @@ final class RaftServer {
     /** Tries to make another voter the leader. Returns false if the others have no majority without this member. */
     boolean resign(Map<String, Long> running) {
         VoterChanges changes = changes(running);
-        boolean possible = changes.membership().hasMajority(voter -> !voter.equals(self) && changes.runs(voter));
+        boolean possible = changes.configuration().hasMajority(voter -> !voter.equals(self) && changes.runs(voter));
         if (possible && mayChange()) {
             transferTo(changes.successors());
         }

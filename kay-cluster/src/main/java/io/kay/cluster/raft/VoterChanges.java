@@ -16,10 +16,10 @@ import io.microraft.report.RaftGroupMembers;
  * step leads to voters of which no majority is ready.
  *
  * @param running the token of each machine that runs, the leader included
- * @param caughtUp whether a member has the log up to the membership
+ * @param caughtUp whether a member has the log up to the configuration
  * @param forgetful whether a member lacks entries that it has confirmed
  */
-record VoterChanges(Membership membership, Member leader, Map<String, Long> running, Predicate<Member> caughtUp,
+record VoterChanges(Configuration configuration, Member leader, Map<String, Long> running, Predicate<Member> caughtUp,
         Predicate<Member> forgetful) {
 
     /** A removal of the leader means that it hands over, and its successor removes it. */
@@ -38,8 +38,8 @@ record VoterChanges(Membership membership, Member leader, Map<String, Long> runn
 
     private Stream<Member> useless(List<String> wanted) {
         return Stream.concat(
-                membership.learners().stream().filter(learner -> !runs(learner) || !wanted.contains(learner.name())),
-                membership.voters()
+                configuration.learners().stream().filter(learner -> !runs(learner) || !wanted.contains(learner.name())),
+                configuration.voters()
                         .stream()
                         .filter(voter -> forgetful.test(voter) || isSuperseded(voter, wanted))
                         .filter(this::isDispensable));
@@ -49,30 +49,30 @@ record VoterChanges(Membership membership, Member leader, Map<String, Long> runn
     private boolean isSuperseded(Member voter, List<String> wanted) {
         Long token = running.get(voter.name());
         return token != null && token != voter.token() && (!wanted.contains(voter.name())
-                || membership.find(voter.name(), token).filter(this::isReady).isPresent());
+                || configuration.find(voter.name(), token).filter(this::isReady).isPresent());
     }
 
     private Stream<Member> promotable() {
-        return membership.learners()
+        return configuration.learners()
                 .stream()
-                .filter(learner -> isReady(learner) && !membership.voterNames().contains(learner.name()));
+                .filter(learner -> isReady(learner) && !configuration.voterNames().contains(learner.name()));
     }
 
     private Stream<Member> newcomers(List<String> wanted) {
         return running.entrySet()
                 .stream()
-                .map(machine -> new Member(machine.getKey(), machine.getValue(), membership.index() + 1))
+                .map(machine -> new Member(machine.getKey(), machine.getValue(), configuration.index() + 1))
                 .filter(member -> wanted.contains(member.name()))
-                .filter(member -> membership.find(member.name(), member.token()).isEmpty())
-                .limit(RaftGroupMembers.MAX_LEARNER_COUNT - membership.learners().size());
+                .filter(member -> configuration.find(member.name(), member.token()).isEmpty())
+                .limit(RaftGroupMembers.MAX_LEARNER_COUNT - configuration.learners().size());
     }
 
     /** Those that do not run go first, the leader last. */
     private Stream<Member> surplus(List<String> wanted) {
-        if (!membership.voterNames().containsAll(wanted)) {
+        if (!configuration.voterNames().containsAll(wanted)) {
             return Stream.empty();
         }
-        return membership.voters()
+        return configuration.voters()
                 .stream()
                 .filter(voter -> !wanted.contains(voter.name()) && isDispensable(voter))
                 .sorted(Comparator.comparing(this::isReady).thenComparing(leader::equals));
@@ -80,12 +80,12 @@ record VoterChanges(Membership membership, Member leader, Map<String, Long> runn
 
     /** Who could lead in place of the leader. */
     Stream<Member> successors() {
-        return membership.voters().stream().filter(voter -> !voter.equals(leader) && isReady(voter));
+        return configuration.voters().stream().filter(voter -> !voter.equals(leader) && isReady(voter));
     }
 
     private boolean isDispensable(Member voter) {
-        long ready = membership.voters().stream().filter(other -> !other.equals(voter) && isReady(other)).count();
-        return ready > (membership.voters().size() - 1) / 2;
+        long ready = configuration.voters().stream().filter(other -> !other.equals(voter) && isReady(other)).count();
+        return ready > (configuration.voters().size() - 1) / 2;
     }
 
     boolean runs(Member member) {

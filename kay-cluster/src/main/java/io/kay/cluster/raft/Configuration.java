@@ -16,16 +16,16 @@ import io.microraft.report.RaftGroupMembers;
  * @param index of the log entry that made it; 0 for the founders
  * @param members the voters, and the learners that are about to vote
  */
-record Membership(long index, List<Member> members, List<Member> voters) {
+record Configuration(long index, List<Member> members, List<Member> voters) {
 
-    static final Membership UNKNOWN = new Membership(-1, List.of(), List.of());
+    static final Configuration UNKNOWN = new Configuration(-1, List.of(), List.of());
 
-    static Membership of(RaftGroupMembers group) {
-        return new Membership(group.getLogIndex(), cast(group.getMembers()), cast(group.getVotingMembers()));
+    static Configuration of(RaftGroupMembers group) {
+        return new Configuration(group.getLogIndex(), cast(group.getMembers()), cast(group.getVotingMembers()));
     }
 
-    static Membership of(RaftGroupMembersView view) {
-        return new Membership(view.getLogIndex(), cast(view.getMembers()), cast(view.getVotingMembers()));
+    static Configuration of(RaftGroupMembersView view) {
+        return new Configuration(view.getLogIndex(), cast(view.getMembers()), cast(view.getVotingMembers()));
     }
 
     private static List<Member> cast(Collection<RaftEndpoint> endpoints) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two machines in one process, connected by JGroups. Only a is a voter, so it leads. */
-class JGroupsConsensusTest {
+class NetworkConsensusTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -65,7 +65,7 @@ class JGroupsConsensusTest {
     }
 
     private Consensus consensus(String name, MemberProcesses ports) {
-        return new JGroupsConsensus(ClusterSettings.of(name, List.of("a"), "127.0.0.1", ports.port(name),
+        return new NetworkConsensus(ClusterSettings.of(name, List.of("a"), "127.0.0.1", ports.port(name),
                 Discovery.seeds(List.of("127.0.0.1:" + (ports.port("a") + 1))), directory.resolve(name)),
                 name.hashCode());
     }

@@ -5,27 +5,23 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import io.kay.cluster.network.Network;
 import io.kay.cluster.rehearsal.MoveRehearsal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
 import io.kay.inbox.BlockPool;
-import io.kay.link.DomainIdentity;
 import io.kay.link.LinkSettings;
 import io.kay.link.LinkView;
 import io.kay.link.Links;
@@ -46,37 +42,53 @@ import io.kay.store.ChunkStorage;
  */
 public final class ClusteredSystem implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
-
     /** Before the first cluster. */
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
     private static final int LINK_BLOCK_BYTES = 64 << 10;
-    private static final long RETRY_MILLIS = 10;
 
     private final ClusterSettings settings;
     private final ClusterMember member;
-    private final ChunkStorage memory;
+    private final Network network;
     private final Links links;
-    private final DomainHost host;
+    private final HostDriver driver;
     private final Engine system;
-    /** Follows the table. */
-    private final ExecutorService follower = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("kay-cluster-domains").factory());
-    private final boolean keepsState;
-    private volatile ClusterTable newest; // written by the cluster's thread, read by the one that follows it
+    /** How to end each part, the newest first. */
+    private final Deque<Runnable> endings = new ArrayDeque<>();
     private boolean started;
     private boolean closed;
 
-    private ClusteredSystem(ClusterSettings settings, ClusterMember member, ChunkStorage memory, Links links,
-            DomainHost host, Engine system, boolean keepsState) {
+    private ClusteredSystem(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
+            Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory,
+            String acceptLoss) {
         this.settings = settings;
-        this.member = member;
-        this.memory = memory;
-        this.links = links;
-        this.host = host;
-        this.system = system;
-        this.keepsState = keepsState;
-        this.newest = member.table();
+        DomainDirectories directories = new DomainDirectories(directory.orElse(null));
+        long incarnation = ThreadLocalRandom.current().nextLong();
+        AgreedNumbers names = names(types, guestTypes);
+        Supplier<HostEntry.Arrive> arrival =
+                () -> directories.arrival(settings, incarnation, names, acceptLoss, secondsSinceBeginning());
+        var _ = arrival.get(); // refuses the state of a newer version before anything is written
+        try {
+            ChunkStorage memory = new ChunkStorage(ChunkStorage.CHUNK_BYTES);
+            endings.push(memory::close);
+            links = links(settings, messages(types, guestTypes), incarnation, memory);
+            endings.push(links::close);
+            NetworkConsensus consensus = new NetworkConsensus(settings, incarnation);
+            network = consensus.network();
+            member = new ClusterMember(settings, incarnation, consensus);
+            endings.push(member::close); // a domain that is not released by then counts as crashed
+            CompletableFuture<Void> rehearsal = // while this thread waits for the other machines
+                    settings.failover() ? MoveRehearsal.begin() : CompletableFuture.completedFuture(null);
+            endings.push(rehearsal::join);
+            ClusterDomain home = member.join(arrival);
+            rehearsal.join();
+            driver = new HostDriver(settings, incarnation, member, network, home,
+                    wake -> new EngineRuntime(member, directories, links, factory, drainTimeout, wake));
+            endings.push(driver::stop);
+            system = driver.awaitHome();
+        } catch (RuntimeException | Error e) {
+            endAfter(e);
+            throw e;
+        }
     }
 
     /**
@@ -94,33 +106,27 @@ public final class ClusteredSystem implements AutoCloseable {
      */
     public static ClusteredSystem join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
             Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory) {
-        DomainDirectories directories = new DomainDirectories(directory.orElse(null));
-        long incarnation = ThreadLocalRandom.current().nextLong();
-        ChunkStorage memory = new ChunkStorage(ChunkStorage.CHUNK_BYTES);
-        Links links = links(settings, messages(types, guestTypes), incarnation, memory);
-        ClusterMember member = new ClusterMember(settings, incarnation);
-        CompletableFuture<Void> rehearsal = // while this thread waits for the other machines
-                settings.failover() ? MoveRehearsal.begin() : CompletableFuture.completedFuture(null);
-        boolean joined = false;
-        try {
-            ClusterDomain home =
-                    member.join(
-                            luggage(types, guestTypes, directories.find(settings.machine()), directory.isPresent()));
-            rehearsal.join();
-            DomainHost host = new DomainHost(settings.machine(),
-                    domain -> build(domain, member, directories, factory), directories, member, links, drainTimeout);
-            Engine system = home.owner().equals(settings.machine()) && home.isRunning()
-                    ? build(home, member, directories, factory)
-                    : awaitHome(home.number(), settings, member, host);
-            joined = true;
-            return new ClusteredSystem(settings, member, memory, links, host, system, directory.isPresent());
-        } finally {
-            if (!joined) {
-                member.close();
-                links.close();
-                memory.close();
-            }
-        }
+        return join(settings, types, guestTypes, directory, drainTimeout, factory, "");
+    }
+
+    /**
+     * Joins a cluster although state is missing or older, for which an earlier attempt was refused.
+     *
+     * @param settings how the machine takes part
+     * @param types the actor types of the application
+     * @param guestTypes the actor types and traits whose instances live in pages of browsers
+     * @param directory where domains keep their state, empty if nowhere
+     * @param drainTimeout how long a domain drains its inboxes before it moves
+     * @param factory builds the systems of domains
+     * @param acceptLoss the tokens that the refusal names for {@code kay.cluster.accept-loss}, separated by commas; empty
+     *     for none. Each accepts that one loss only
+     * @return this machine's part of the cluster
+     * @throws ClusterException if the cluster refuses the machine or cannot be reached
+     */
+    public static ClusteredSystem join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
+            Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory,
+            String acceptLoss) {
+        return new ClusteredSystem(settings, types, guestTypes, directory, drainTimeout, factory, acceptLoss);
     }
 
     /** Those of the systems: their tags travel. */
@@ -136,15 +142,13 @@ public final class ClusteredSystem implements AutoCloseable {
             return new Links(new LinkSettings(settings.cluster(), settings.machine(), incarnation, address, messages,
                     new BlockPool(memory, LINK_BLOCK_BYTES), settings.tls()));
         } catch (IOException e) {
-            memory.close();
             throw new ClusterException(ClusterException.Reason.ADDRESS, "No links can be accepted at " + address + ": "
                     + e.getMessage()
                     + ". Set kay.cluster.host to an address of this machine, and kay.cluster.port to a free port", e);
         }
     }
 
-    private static ClusterMember.Luggage luggage(Collection<ActorTypeDefinition<?>> types,
-            Collection<GuestType> guestTypes, Optional<StoredDomain> stored, boolean keepsState) {
+    private static AgreedNumbers names(Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes) {
         Map<String, Integer> typeNumbers = new TreeMap<>();
         Map<String, Integer> traitNumbers = new TreeMap<>();
         types.forEach(type -> {
@@ -152,13 +156,7 @@ public final class ClusteredSystem implements AutoCloseable {
             type.traits().forEach(trait -> traitNumbers.put(trait.getName(), AgreedNumbers.ANY));
         });
         guestTypes.forEach(type -> traitNumbers.put(type.type().getName(), AgreedNumbers.ANY));
-        stored.ifPresent(domain -> {
-            typeNumbers.putAll(domain.numbers().types());
-            traitNumbers.putAll(domain.numbers().traits());
-        });
-        return new ClusterMember.Luggage(new AgreedNumbers(typeNumbers, traitNumbers),
-                stored.map(StoredDomain::number).orElse(keepsState ? ClusterEntry.NO_DOMAIN : ClusterEntry.NO_STATE),
-                stored.map(domain -> Math.max(domain.incarnation(), secondsSinceBeginning())).orElse(0));
+        return new AgreedNumbers(typeNumbers, traitNumbers);
     }
 
     /**
@@ -169,116 +167,52 @@ public final class ClusteredSystem implements AutoCloseable {
         return Math.toIntExact(Instant.now().getEpochSecond() - BEGINNING.getEpochSecond());
     }
 
-    private static Engine build(ClusterDomain domain, ClusterMember member, DomainDirectories directories,
-            DomainFactory factory) {
-        AgreedNumbers agreed = member.table().numbers();
-        Map<String, Integer> numbers = new TreeMap<>(agreed.types());
-        numbers.putAll(agreed.traits());
-        if (domain.isRunning()) {
-            directories.begin(new StoredDomain(domain.number(), domain.home(), domain.incarnation(), agreed));
-        }
-        directories.rollBackIfAgreed(domain.number(), member);
-        int incarnation = domain.incarnation() + (domain.state() == ClusterDomain.State.RECOVERING ? 1 : 0);
-        return factory.build(
-                new DomainIdentity(domain.number(), incarnation, ThreadLocalRandom.current().nextLong(), numbers,
-                        directories.read(domain.number())),
-                directories.of(domain.number()));
-    }
-
-    /** Another machine has run the domain meanwhile. The leader gives it back. */
-    private static Engine awaitHome(int domain, ClusterSettings settings, ClusterMember member, DomainHost host) {
-        long deadline = System.nanoTime() + settings.joinTimeout().toNanos();
-        member.up();
-        LOG.info("{} waits for its domain {}, which another machine runs", settings.machine(), domain);
-        while (System.nanoTime() - deadline < 0) {
-            ClusterDomain now = member.table().domains().get(domain);
-            Optional<Engine> resumed = now != null && host.isOurs(now) ? host.resume(now) : Optional.empty();
-            if (resumed.isPresent()) {
-                return resumed.get();
-            }
-            if (member.self().unfit().contains(domain)) {
-                throw new ClusterException("Domain " + domain + " cannot resume on " + settings.machine()
-                        + "; the error before this one tells why. It stays where it runs");
-            }
-            pause(settings);
-        }
-        throw new ClusterException("Domain " + domain + " did not come back to " + settings.machine() + " within "
-                + settings.joinTimeout() + "; it is " + member.table().domains().get(domain)
-                + ". Set a longer kay.cluster.join-timeout");
-    }
-
-    /** Starts the system and lets the others reach it. Does nothing if it was started before. */
+    /**
+     * Starts the system and lets the others reach it. Does nothing if it was started before. If it fails, this machine
+     * has left the cluster, as by {@link #close}.
+     *
+     * @throws ClusterException if the cluster has removed the machine or cannot be reached
+     */
     public synchronized void start() {
         if (started || closed) {
             return;
         }
         started = true;
-        awaitOthers();
-        member.up();
-        newest = member.table();
-        host.start(system, newest);
-        member.addListener(new Cluster.Listener() {
-
-            @Override
-            public void changed(ClusterTable table) {
-                newest = table;
-                execute(ClusteredSystem.this::follow);
-            }
-
-            @Override
-            public void removed(String reason) {
-                LOG.error("{}. Its actors stop now", reason);
-                execute(() -> host.running().values().forEach(HostedDomain::isolate));
-            }
-        });
+        try {
+            driver.start();
+        } catch (RuntimeException | Error e) {
+            endAfter(e);
+            throw e;
+        }
     }
 
     /**
-     * When a cluster begins, lets all voters join before the first handler runs, so that they share the keys of instances
-     * evenly. They are about to do so, as none of them could join alone.
+     * Tells whether the application can use its {@link #system() system}. Never blocks.
+     *
+     * @return empty if it can, else the reason and the way out: the machine has not started, is drained, was removed or
+     *     leaves, its consensus has failed, its own domain has moved, or the system was stopped
      */
-    private void awaitOthers() {
-        long deadline = System.nanoTime() + settings.detection().toNanos();
-        while (KeyShares.of(member.table()).isEmpty()
-                && !member.table().machines().keySet().containsAll(settings.voters())
-                && System.nanoTime() - deadline < 0) {
-            pause(settings);
-        }
+    public Optional<String> whyNotServing() {
+        return driver.host().whyNotServing();
     }
 
-    private static void pause(ClusterSettings settings) {
-        try {
-            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClusterException("Interrupted while " + settings.machine() + " waited for the cluster", e);
-        }
+    /**
+     * Adds a listener for the domains of this machine.
+     *
+     * @param listener is first told of those that run already
+     */
+    public void addDomainListener(DomainListener listener) {
+        driver.runtime().running().addListener(listener);
     }
 
-    private void execute(Runnable task) {
-        try {
-            follower.execute(task);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{} has left the cluster", settings.machine(), e);
-        }
+    /** {@return the newest table that this machine knows} */
+    public ClusterTable table() {
+        return member.table();
     }
 
-    private void follow() {
-        ClusterTable table = newest;
-        try {
-            if (host.follow(table)) {
-                TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-                execute(this::follow);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            LOG.error("{} could not follow version {} of the cluster's table", settings.machine(), table.version(), e);
-        }
-    }
-
-    private void stopAll() {
-        host.running().values().forEach(domain -> domain.engine().stop(Duration.ZERO));
+    /** {@return what carries kay's own messages between machines; not for applications} */
+    public Network network() {
+        return network;
     }
 
     /** {@return the system of this machine's own domain} */
@@ -303,17 +237,19 @@ public final class ClusteredSystem implements AutoCloseable {
 
     /** {@return the systems of all domains that run on this machine} */
     public List<Engine> systems() {
-        return host.running().values().stream().map(HostedDomain::engine).toList();
+        return driver.runtime().running().all();
     }
 
     /**
      * Stops all domains of this machine and leaves the cluster. The others resume them if they reach their state. Stop the
      * {@link #system() system} first to choose how long its inboxes are drained. If a handler calls this, another thread
-     * does it after the handler has returned.
+     * does it after the handler has returned. A domain without a complete last snapshot resumes as after a crash.
      */
     @Override
     public void close() {
-        Stream.concat(Stream.of(system), systems().stream())
+        driver.runtime()
+                .built()
+                .stream()
                 .filter(Engine::isInHandler)
                 .findFirst()
                 .ifPresentOrElse(caller -> {
@@ -326,24 +262,31 @@ public final class ClusteredSystem implements AutoCloseable {
             return;
         }
         closed = true;
-        follower.shutdown();
-        stopAll();
-        system.close();
-        member.close(keepsState);
-        awaitFollower();
-        stopAll();
-        links.close();
-        memory.close();
+        endParts();
     }
 
-    /** It may have been resuming a domain that another machine left. Without the cluster's answer it soon ends. */
-    private void awaitFollower() {
+    /** Ends all of them, even if one throws or the thread was interrupted. */
+    private void endParts() {
+        Runnable ending = endings.poll();
+        if (ending == null) {
+            return;
+        }
+        boolean interrupted = Thread.interrupted();
         try {
-            if (!follower.awaitTermination(settings.detection().toNanos(), TimeUnit.NANOSECONDS)) {
-                LOG.warn("{} has left the cluster, but still resumes or stops a domain", settings.machine());
+            ending.run();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            endParts();
+        }
+    }
+
+    private void endAfter(Throwable failure) {
+        try {
+            end();
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
         }
     }
 }

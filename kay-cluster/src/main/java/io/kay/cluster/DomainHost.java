@@ -1,156 +1,205 @@
 package io.kay.cluster;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
-import io.kay.DirectoryInUseException;
-import io.kay.engine.Engine;
-import io.kay.link.Links;
+import io.kay.cluster.ClusterEntry.Leave;
+import io.kay.cluster.LocalDomain.Goal;
+import io.kay.cluster.LocalDomain.State;
 
 /**
- * Runs the domains that the table gives to this machine, and stops those that it gives to others. The directory of a domain
- * is locked while a machine runs it, so the next one resumes exactly where this one has stopped. One thread at a time.
+ * Runs the domains that the table gives to this machine, and stops those that it gives to others. It has no thread and
+ * no clock, and never waits for the cluster. One thread at a time calls {@link #step} and asks about the home domain;
+ * any thread may call the other methods.
+ *
+ * <p>The application uses the first engine of the home domain. Once that has stopped, only a new start makes the machine
+ * serve again, although it may go on running domains for the others.
  */
 final class DomainHost {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
-
+    private final ClusterSettings settings;
     private final String machine;
-    private final Function<ClusterDomain, Engine> systems;
-    private final DomainDirectories directories;
-    private final ClusterMember member;
-    private final Links links;
-    private final Duration patience;
-    /** By number. Other threads read it. */
-    private final Map<Integer, HostedDomain> running = new ConcurrentHashMap<>();
-    /** Version of the last table. Following it again would only take time from a domain that moves here. */
+    private final long incarnation;
+    private final int homeNumber;
+    private final LocalDomain home;
+    private final DomainRuntime runtime;
+    private final PendingEntries entries;
+    private final Map<Integer, LocalDomain> domains = new TreeMap<>();
     private long followed = -1;
+    /** Whether the application's engine has stopped for another reason than a move. */
+    private boolean abandoned;
+
+    // Volatile: written by any thread, read by the steps.
+    private volatile boolean started;
+    private volatile boolean stopping;
+    private volatile String isolation = "";
+
+    // Volatile: written by the steps, read by any thread.
+    private volatile @Nullable DomainEngine application;
+    private volatile boolean served;
+    private volatile String departure = "";
+    private volatile boolean drained;
+    private volatile boolean stopped;
+    private volatile boolean reported;
 
     /**
-     * The domains of this machine.
+     * The domains of a machine that has joined.
      *
-     * @param systems builds and restores the system of a domain
-     * @param patience how long a domain drains its inboxes when it stops
+     * @param incarnation of this start of the machine
+     * @param homeNumber its own domain
+     * @param propose repeats an entry until it is answered or cancelled; the answer is a refusal, or empty
      */
-    DomainHost(String machine, Function<ClusterDomain, Engine> systems, DomainDirectories directories,
-            ClusterMember member, Links links,
-            Duration patience) {
-        this.machine = machine;
-        this.systems = systems;
-        this.directories = directories;
-        this.member = member;
-        this.links = links;
-        this.patience = patience;
+    DomainHost(ClusterSettings settings, long incarnation, int homeNumber, DomainRuntime runtime,
+            Function<ClusterEntry, CompletableFuture<String>> propose) {
+        this.settings = settings;
+        this.machine = settings.machine();
+        this.incarnation = incarnation;
+        this.homeNumber = homeNumber;
+        this.runtime = runtime;
+        this.entries = new PendingEntries(propose);
+        this.home = new LocalDomain(homeNumber, settings, runtime, entries);
+        domains.put(homeNumber, home);
     }
 
-    /** The domains that run here. Any thread. */
-    Map<Integer, HostedDomain> running() {
-        return running;
+    /** Lets handlers run, once the machine is up. Before, the steps only build and take the home domain. */
+    void start() {
+        started = true;
     }
 
-    /** Starts a domain that was built for this machine. */
-    void start(Engine engine, ClusterTable table) {
-        HostedDomain domain = new HostedDomain(engine, links, patience);
-        running.put(engine.domain(), domain);
-        domain.follow(table);
-        domain.start();
+    /** Lets the next steps stop and release all domains. */
+    void stop() {
+        stopping = true;
+    }
+
+    /** Lets the next steps stop all domains, as the machine was removed or its consensus has failed. */
+    void isolate(String reason) {
+        isolation = reason;
     }
 
     /**
-     * Does what a table asks of this machine.
+     * Does what the newest table asks of this machine.
      *
-     * @return whether to try again soon, as another machine has not yet stopped a domain
+     * @param now in nanoseconds
+     * @return whether a domain has changed its state, so that the next step may follow at once
      */
-    boolean follow(ClusterTable table) {
-        if (table.version() != followed) {
-            links.update(table.topology());
-            running.values().forEach(domain -> domain.follow(table));
+    boolean step(ClusterTable table, long now) {
+        Optional<ClusterMachine> self = table.machine(machine, incarnation);
+        if (self.isEmpty() && !stopping && isolation.isEmpty()) {
+            isolation = machine + " was removed from the cluster. Start it again";
+        }
+        Goal goal = self.isEmpty() || !isolation.isEmpty() ? Goal.ISOLATE
+                : stopping ? Goal.STOP : started ? Goal.RUN : Goal.PREPARE;
+        if (started && table.version() != followed) {
+            runtime.follow(table);
             followed = table.version();
         }
-        running.values().forEach(domain -> domain.participate(table.snapshots(), member));
-        boolean waits = false;
+        boolean changed = false;
         for (ClusterDomain domain : table.domains().values()) {
-            if (isOurs(domain) && !running.containsKey(domain.number())) {
-                Optional<Engine> resumed = resume(domain);
-                // With an older table it could spawn an instance whose key it has passed on before.
-                resumed.ifPresent(engine -> start(engine, member.table()));
-                waits |= resumed.isEmpty();
-                continue;
-            }
-            directories.forget(domain.number());
-            if (domain.state() == ClusterDomain.State.MOVING && domain.owner().equals(machine)) {
-                release(domain);
-            }
+            changed |= step(new LocalDomain.Step(table, domain, goalOf(domain, goal), now));
         }
-        return waits;
+        watchApplication(table);
+        if (goal != Goal.ISOLATE && (stopping || abandoned) && self.orElseThrow().state() == ClusterMachine.State.UP) {
+            entries.want(new Leave(machine, incarnation), now);
+        }
+        entries.endStep();
+        drained = table.isDrained(machine);
+        stopped = (goal == Goal.STOP || goal == Goal.ISOLATE)
+                && domains.values().stream().allMatch(domain -> domain.engine().isEmpty());
+        reported = stopped && (goal == Goal.ISOLATE || domains.values().stream().allMatch(LocalDomain::isIdle));
+        return changed;
     }
 
-    /** Whether this machine is to run a domain. If the next machine could not, it comes back to this one. */
-    boolean isOurs(ClusterDomain domain) {
-        return domain.target().equals(machine)
-                || (domain.state() == ClusterDomain.State.RUNNING && domain.owner().equals(machine));
+    private Goal goalOf(ClusterDomain domain, Goal ofMachine) {
+        return abandoned && domain.number() == homeNumber && ofMachine != Goal.ISOLATE ? Goal.STOP : ofMachine;
     }
 
-    /**
-     * Resumes a domain that was given to this machine, and tells the others. Its handlers do not run before.
-     *
-     * @return its system, not started; empty if another machine still runs it or this one must not
-     */
-    Optional<Engine> resume(ClusterDomain domain) {
-        if (directories.readAhead(domain.number())) {
-            return Optional.empty();
+    private boolean step(LocalDomain.Step step) {
+        ClusterDomain domain = step.domain();
+        if (step.goal() == Goal.RUN && served && (domain.owner().equals(machine) || domain.target().equals(machine))) {
+            domains.computeIfAbsent(domain.number(), number -> new LocalDomain(number, settings, runtime, entries));
         }
-        Engine engine;
-        try {
-            engine = systems.apply(domain);
-        } catch (DirectoryInUseException e) {
-            LOG.debug("Another machine has just locked domain {}", domain.number(), e);
-            return Optional.empty();
-        } catch (RuntimeException e) { // whatever the application threw: another machine may succeed
-            LOG.error("Domain {} cannot resume on {}; another machine may try", domain.number(), machine, e);
-            decline(domain);
-            return Optional.empty();
+        LocalDomain local = domains.get(domain.number());
+        if (local == null) {
+            return false;
         }
-        boolean taken = false;
-        try {
-            member.taken(domain);
-            taken = true;
-            LOG.info("Domain {} resumes on {}", domain.number(), machine);
-            return Optional.of(engine);
-        } catch (ClusterException e) {
-            LOG.warn("Domain {} does not resume on {}: {}", domain.number(), machine, e.getMessage());
-            return Optional.empty();
-        } finally {
-            if (!taken) {
-                engine.stop(Duration.ZERO);
-            }
+        State before = local.state();
+        local.step(step);
+        return local.state() != before;
+    }
+
+    private void watchApplication(ClusterTable table) {
+        if (application == null && home.state() == State.TAKEN) {
+            application = home.engine().orElseThrow();
+        }
+        if (home.state() == State.RUNNING) {
+            served = true;
+        }
+        if (application != null && departure.isEmpty() && home.state() == State.STOPPING) {
+            ClusterDomain domain = table.domains().get(homeNumber);
+            abandoned = !home.moves();
+            departure = abandoned || domain == null ? systemStopped()
+                    : "The actor system of " + machine + " has stopped, as its domain " + homeNumber + " was moved to "
+                            + domain.target() + ". Start " + machine + " again";
         }
     }
 
-    /** If the cluster does not answer, the domain is still meant for this machine, which tries again. */
-    private void decline(ClusterDomain domain) {
-        try {
-            member.declined(domain);
-        } catch (ClusterException e) {
-            LOG.warn("Domain {} is not given back yet: {}", domain.number(), e.getMessage());
-        }
+    private String systemStopped() {
+        return "The actor system of " + machine + " has stopped. Start " + machine + " again";
     }
 
-    /** Stops a domain, which saves its state for the next machine: most of it while its handlers still run. */
-    private void release(ClusterDomain domain) {
-        HostedDomain hosted = running.remove(domain.number());
-        if (hosted != null) {
-            hosted.engine().snapshots().ifPresent(snapshots -> {
-                var _ = snapshots.prepareLast().handle((_, _) -> domain).join();
-            });
-            hosted.engine().stop(patience);
-            LOG.info("Domain {} has stopped on {} and moves to {}", domain.number(), machine, domain.target());
+    /** Whether the home domain is built and belongs to this machine, or once did. */
+    boolean hasHome() {
+        return application != null;
+    }
+
+    /** Whether the home domain has started, or will never start. */
+    boolean hasStarted() {
+        return served || !departure.isEmpty();
+    }
+
+    /** Why the last attempt to resume the home domain failed. */
+    Optional<Throwable> homeFailure() {
+        return home.failure();
+    }
+
+    /** Why the cluster no longer hears this machine. */
+    Optional<String> isolation() {
+        return Optional.of(isolation).filter(reason -> !reason.isEmpty());
+    }
+
+    /** Whether all engines have ended, after {@link #stop} or {@link #isolate}. */
+    boolean hasStopped() {
+        return stopped;
+    }
+
+    /** Whether the table also knows how they ended, or cannot be told. The machine may now have itself removed. */
+    boolean hasReported() {
+        return reported;
+    }
+
+    /** As {@link ClusteredSystem#whyNotServing}. */
+    Optional<String> whyNotServing() {
+        DomainEngine engine = application;
+        if (!isolation.isEmpty()) {
+            return Optional.of(isolation);
         }
+        if (stopping) {
+            return Optional.of(machine + " is leaving the cluster, or has left it");
+        }
+        if (drained) {
+            return Optional.of(machine + " is drained. Stop it; if it starts again, it gets a new domain");
+        }
+        if (!departure.isEmpty()) {
+            return Optional.of(departure);
+        }
+        if (engine == null || !served) {
+            return Optional.of(machine + " has not started yet");
+        }
+        return engine.isStopping() ? Optional.of(systemStopped()) : Optional.empty();
     }
 }

@@ -24,6 +24,12 @@ interface DomainRuntime {
      */
     DomainEngine build(ClusterDomain domain, int incarnation, ClusterTable table);
 
-    /** Notes in a domain's locked directory what the table says, from before its first handler runs. May throw. */
-    void record(ClusterDomain domain, ClusterTable table);
+    /** As {@link DomainDirectories#record}. May throw. */
+    Optional<HostEntry.Stored> record(int domain, ClusterTable table);
+
+    /** As {@link DomainDirectories#mark}. May throw. */
+    StateMark mark(int domain);
+
+    /** As {@link DomainDirectories#notShared}. */
+    String notShared(ClusterDomain domain);
 }

@@ -1,27 +1,40 @@
 package io.kay.cluster;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.engine.Engine;
 import io.kay.ingress.DomainGate;
+import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.Links;
+import io.kay.persistence.Snapshots;
 
-/** A domain that this machine runs. Only the thread that follows the table uses it, unless a method says otherwise. */
-final class HostedDomain {
+/** The real system of a domain, and its connection to the others. */
+final class HostedDomain implements DomainEngine {
 
     private final Engine engine;
     private final Links links;
+    private final ClusterMember member;
     private final Duration patience;
+    private final Runnable wake;
+    private final Runnable onStart;
+    /** Completes when the directory is unlocked, with whether the last snapshot is complete. */
+    private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+    /** Whether it may no longer be connected. Guarded by this. */
+    private boolean disconnected;
     /** The other domains that it can reach. */
     private final Set<Integer> reached;
+    private long reachedVersion;
     /** Volatile: set by the thread that follows the table, read by the one that stops the system. */
     private volatile boolean isolated;
-    /** The epochs at which others failed, so that each failure is told once. */
-    private final Set<ClusterDomain> crashed = new HashSet<>();
+    /** By number: the incarnations in which the others run or will resume, so that each failure is told once. */
+    private final Map<Integer, Integer> incarnations = new HashMap<>();
     /** In the last snapshot of the cluster. */
     private @Nullable SnapshotParticipant participant;
 
@@ -29,21 +42,51 @@ final class HostedDomain {
      * A domain that is built.
      *
      * @param patience how long it waits at its end until the others have confirmed its messages
+     * @param wake asks for a step of the host
+     * @param onStart runs when it has started, before the others reach it
      */
-    HostedDomain(Engine engine, Links links, Duration patience) {
+    HostedDomain(Engine engine, Links links, ClusterMember member, Duration patience, Runnable wake, Runnable onStart) {
         this.engine = engine;
         this.links = links;
+        this.member = member;
         this.patience = patience;
+        this.wake = wake;
+        this.onStart = onStart;
         this.reached = new HashSet<>(engine.gate().others()); // a restored one knows those of its snapshot
         engine.gate().onStop(this::disconnect);
+        engine.snapshots().ifPresent(snapshots -> {
+            var _ = snapshots.closed().thenAccept(stopped::complete);
+        });
+        var _ = stopped.thenRun(wake);
     }
 
     Engine engine() {
         return engine;
     }
 
+    @Override
+    public void start(ClusterTable table) {
+        reach(member.table()); // with an older table it could spawn an instance whose key it has passed on before
+        engine.start();
+        onStart.run();
+        synchronized (this) {
+            if (!disconnected) {
+                links.add(engine.streams());
+            }
+        }
+    }
+
+    @Override
+    public void follow(ClusterTable table) {
+        if (table.version() > reachedVersion) {
+            reach(table);
+        }
+        participate(table.snapshots());
+    }
+
     /** Lets it reach the domains of a table, and tells it which ones failed or ended. */
-    void follow(ClusterTable table) {
+    private void reach(ClusterTable table) {
+        reachedVersion = table.version();
         DomainGate gate = engine.gate();
         Set<Integer> living = new HashSet<>();
         for (ClusterDomain domain : table.domains().values()) {
@@ -52,7 +95,7 @@ final class HostedDomain {
                 if (reached.add(domain.number())) {
                     gate.add(domain.number());
                 }
-                if (domain.state() == ClusterDomain.State.CRASHED && crashed.add(domain)) {
+                if (hasFailed(domain)) {
                     gate.interrupted(domain.number());
                 }
             }
@@ -67,27 +110,65 @@ final class HostedDomain {
         });
     }
 
+    /** Tables may be skipped, so a failure shows in the incarnation rather than in a state. */
+    private boolean hasFailed(ClusterDomain domain) {
+        int next = domain.runBy(domain.owner()).incarnation();
+        Integer known = incarnations.put(domain.number(), next);
+        return next > (known == null ? domain.incarnation() : known);
+    }
+
     /** Does its part of the snapshot that is under way, once it is started. */
-    void participate(ClusterSnapshots agreed, ClusterMember member) {
+    private void participate(ClusterSnapshots agreed) {
         if (participant != null) {
             participant.follow(agreed);
         }
-        if (agreed.isUnderWay() && !isolated && (participant == null || !agreed.isUnderWay(participant.number()))) {
+        if (agreed.isUnderWay() && (participant == null || !agreed.isUnderWay(participant.number()))) {
             participant = new SnapshotParticipant(engine, links, member, agreed);
             participant.start();
         }
     }
 
-    /** Starts it and connects it to the others. */
-    void start() {
-        engine.start();
-        links.add(engine.streams());
+    @Override
+    public CompletableFuture<?> prepareMove() {
+        CompletableFuture<?> prepared = engine.snapshots()
+                .map(Snapshots::prepareLast)
+                .orElseGet(() -> CompletableFuture.failedFuture(new ClusterException(
+                        "Its system takes no snapshots. Let the DomainFactory use the directory that it is given")));
+        var _ = prepared.whenComplete((_, _) -> wake.run());
+        return prepared;
     }
 
-    /** Stops it at once, as the others no longer hear this machine. It keeps what they have not confirmed. */
-    void isolate() {
+    @Override
+    public void stop(boolean moves) {
+        if (participant != null) {
+            participant.cancel();
+        }
+        if (moves) {
+            engine.snapshots().ifPresent(Snapshots::requireLast);
+        }
+        var _ = engine.stopInBackground(moves ? patience : Duration.ZERO)
+                .whenComplete((_, _) -> stopped.complete(false));
+    }
+
+    @Override
+    public void isolate() {
         isolated = true;
-        engine.stop(Duration.ZERO);
+        stop(false);
+    }
+
+    @Override
+    public boolean isStopping() {
+        return engine.phase().compareTo(Phase.STOPPING) >= 0;
+    }
+
+    @Override
+    public boolean hasStopped() {
+        return stopped.isDone();
+    }
+
+    @Override
+    public boolean isSaved() {
+        return stopped.getNow(false);
     }
 
     /**
@@ -96,6 +177,10 @@ final class HostedDomain {
      * The thread that stops the system.
      */
     private void disconnect() {
+        synchronized (this) {
+            disconnected = true;
+        }
+        wake.run();
         boolean saved = engine.snapshots().filter(snapshots -> snapshots.savesAtEnd()).isPresent();
         try {
             var _ = links.drain(engine.domain(), isolated ? Duration.ZERO : patience, !saved);

@@ -74,13 +74,18 @@ final class SnapshotParticipant implements AtCut {
 
     void follow(ClusterSnapshots agreed) {
         if (!agreed.isUnderWay(number)) {
-            allReady.cancel(false);
-            allCut.cancel(false);
+            cancel();
         } else if (agreed.attempt().hasReached(Step.CUT)) {
             allCut.complete(Step.CUT);
         } else if (agreed.attempt().hasReached(Step.READY)) {
             allReady.complete(Step.READY);
         }
+    }
+
+    /** Stops waiting for the others, which would delay the domain's next snapshot. */
+    void cancel() {
+        allReady.cancel(false);
+        allCut.cancel(false);
     }
 
     // The thread that takes the snapshot

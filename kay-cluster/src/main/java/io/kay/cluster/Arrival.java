@@ -123,8 +123,9 @@ final class Arrival {
 
     /** Whether a label without an id claims for this machine a number that began on another one. */
     private boolean isImpostor(DomainFolder folder) {
-        String origin = table.facts().of(folder.number()).origin();
-        return folder.cluster() == ClusterFacts.NO_ID && !origin.isEmpty() && !origin.equals(name)
+        DomainFacts facts = table.facts().of(folder.number());
+        return folder.cluster() == ClusterFacts.NO_ID && facts.knowledge() != Knowledge.UNRECORDED
+                && !facts.origin().equals(name)
                 && folder.label().filter(label -> label.home().equals(name)).isPresent();
     }
 

@@ -77,7 +77,10 @@ record DirectoryVerdict(Kind kind, int domain, String finding, StateMark found, 
             return plain(Kind.FOREIGN, number, path + " has the state of domain " + label.number());
         }
         if (label == null || label.cluster() == ClusterFacts.NO_ID) {
-            return domain == null && !folder.isEmpty() ? unknown(root, number) : plain(Kind.INTACT, number, "");
+            DomainFacts facts = table.facts().of(number);
+            boolean hasRun = facts.knowledge() == Knowledge.UNRECORDED || facts.mark().epoch() > 0;
+            boolean unknown = domain == null ? !folder.isEmpty() : hasRun && label != null && label.isOfSingleSystem();
+            return unknown ? unknown(root, number) : plain(Kind.INTACT, number, "");
         }
         if (label.cluster() != table.facts().id()) {
             return plain(Kind.FOREIGN, number, path + " belongs to another cluster: its id is "

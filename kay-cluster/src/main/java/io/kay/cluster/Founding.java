@@ -1,6 +1,7 @@
 package io.kay.cluster;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,12 +43,12 @@ final class Founding {
 
     /** A table of format 2 calls a domain saved even if its last snapshot has failed. */
     private static ClusterTable upgraded(ClusterTable table, long id) {
-        return table.with(table.facts().founded(id, false, table.voters()))
-                .withDomains(table.living()
-                        .stream()
-                        .filter(domain -> !domain.isRunning())
-                        .map(domain -> domain.vacant(false))
-                        .toList());
+        ClusterTable next = table.with(table.facts().founded(id, false, table.voters()));
+        for (ClusterDomain domain : table.living()) {
+            next = next.with(domain.number(), DomainFacts.of(domain.home(), Knowledge.UNRECORDED))
+                    .with(domain.isRunning() ? domain : domain.vacant(false));
+        }
+        return next;
     }
 
     /** The id that most machines have, so that one foreign volume does not decide. */
@@ -67,6 +68,7 @@ final class Founding {
         List<StoredDomain> labels = folders.stream()
                 .filter(folder -> folder.cluster() == table.facts().id() || folder.cluster() == ClusterFacts.NO_ID)
                 .flatMap(folder -> folder.label().filter(label -> label.number() == folder.number()).stream())
+                .sorted(Comparator.comparing(StoredDomain::isOfSingleSystem))
                 .toList();
         ClusterTable next = table;
         for (Other other : labels.stream().flatMap(label -> label.others().stream()).toList()) {
@@ -74,7 +76,7 @@ final class Founding {
         }
         for (StoredDomain label : labels) {
             boolean hasId = label.cluster() != ClusterFacts.NO_ID;
-            if (fits(next, label) && (hasId || !next.domains().containsKey(label.number()))) {
+            if (numbersFit(next, label) && (hasId || hasRoom(next, label))) {
                 // Without a recorded order, domains began to share the keys in the order of their numbers.
                 Other own = new Other(label.number(), label.home(), label.mark().epoch(), label.incarnation(),
                         hasId ? label.sharesKeysSince() : label.number() + 1, false);
@@ -85,12 +87,23 @@ final class Founding {
         return next;
     }
 
+    /** A label without an id is believed only while all domains share the keys in the order of their numbers. */
+    private static boolean hasRoom(ClusterTable table, StoredDomain label) {
+        if (label.isOfSingleSystem()) {
+            return table.domains().isEmpty(); // it may have an instance for any key
+        }
+        int number = label.number();
+        return !table.domains().containsKey(number)
+                && !table.pageShares().contains(PageIncarnations.shareOfDomain(number))
+                && table.living().stream().allMatch(domain -> domain.sharesKeysSince() == domain.number() + 1
+                        || domain.sharesKeysSince() == ClusterDomain.NOT_YET);
+    }
+
     /** The machine of a label that does not fit is refused when it asks for its domain. */
-    private static boolean fits(ClusterTable table, StoredDomain label) {
+    private static boolean numbersFit(ClusterTable table, StoredDomain label) {
         try {
             var _ = table.numbers().with(label.numbers());
-            return table.domains().containsKey(label.number()) || label.cluster() != ClusterFacts.NO_ID
-                    || !table.pageShares().contains(PageIncarnations.shareOfDomain(label.number()));
+            return true;
         } catch (AgreedNumbers.ConflictException e) {
             return false;
         }

@@ -103,6 +103,11 @@ record StoredDomain(int number, String home, int incarnation, AgreedNumbers numb
                 facts.of(domain.number()).origin(), mark, domain.sharesKeysSince(), others);
     }
 
+    /** Whether the state comes from a system without a cluster, and has not run in one since. */
+    boolean isOfSingleSystem() {
+        return incarnation == 0;
+    }
+
     /**
      * Reads it.
      *

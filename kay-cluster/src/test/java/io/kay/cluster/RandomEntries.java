@@ -3,6 +3,7 @@ package io.kay.cluster;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 
 import io.kay.cluster.ClusterEntry.Abort;
@@ -15,6 +16,15 @@ import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.ClusterEntry.Restored;
 import io.kay.cluster.ClusterEntry.Up;
+import io.kay.cluster.HostEntry.Arrive;
+import io.kay.cluster.HostEntry.Blocked;
+import io.kay.cluster.HostEntry.CallOff;
+import io.kay.cluster.HostEntry.Ready;
+import io.kay.cluster.HostEntry.Released;
+import io.kay.cluster.HostEntry.Stored;
+import io.kay.cluster.OperatorEntry.Assign;
+import io.kay.cluster.OperatorEntry.Drain;
+import io.kay.cluster.OperatorEntry.GiveUp;
 
 /** Entries by a seed: most of them fit the table, some do not. */
 final class RandomEntries {
@@ -40,7 +50,7 @@ final class RandomEntries {
                 : any(List.copyOf(table.domains().values()));
         int epoch = domain.epoch() - (rarely() ? 1 : 0);
         String target = domain.target().isEmpty() || rarely() ? machine : domain.target();
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(21)) {
             case 0, 1 -> new Join(machine, incarnation, "127.0.0.1", 1 + random.nextInt(9), VOTERS, numbers(),
                     ownDomain(table, machine), random.nextInt(3));
             case 2, 3 -> new Up(machine, incarnation);
@@ -51,8 +61,29 @@ final class RandomEntries {
             case 8 -> new Abort(domain.number(), epoch);
             case 9 -> new Restore(domain.number(), epoch, machine);
             case 10 -> new Restored(domain.number(), epoch, target);
+            case 11, 12 -> new Arrive(machine, incarnation, "127.0.0.1", 1, VOTERS, numbers(), rarely() ? "" : "/state",
+                    folders(table), "", 0);
+            case 13 -> new Stored(domain.number(), mark(epoch));
+            case 14 -> new Released(domain.number(), epoch, domain.owner(), random.nextBoolean(), mark(epoch));
+            case 15 -> rarely() ? new Drain(machine) : new Ready(domain.number(), epoch, target);
+            case 16 -> rarely() ? new GiveUp(domain.number(), epoch) : new Blocked(domain.number(), epoch, "locked");
+            case 17 -> new CallOff(domain.number(), epoch, target, "missing");
+            case 18, 19 -> new Assign(domain.number(), epoch, machine);
             default -> rarely() ? new Lost(domain.number(), epoch) : new Up(machine, incarnation);
         };
+    }
+
+    private StateMark mark(int epoch) {
+        return new StateMark(epoch, random.nextInt(3), random.nextBoolean());
+    }
+
+    private List<DomainFolder> folders(ClusterTable table) {
+        return table.living()
+                .stream()
+                .filter(_ -> !rarely())
+                .map(domain -> new DomainFolder(domain.number(),
+                        Optional.of(StoredDomain.of(table, domain, mark(domain.epoch()))), random.nextInt(5), true))
+                .toList();
     }
 
     private int ownDomain(ClusterTable table, String machine) {

@@ -319,6 +319,17 @@ public final class Inspector {
         return watch;
     }
 
+    /** Inspectors of the same system are equal. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Inspector that && inspection.equals(that.inspection);
+    }
+
+    @Override
+    public int hashCode() {
+        return inspection.hashCode();
+    }
+
     private static Duration requireTime(Duration within) {
         return Durations.requirePositive("time", within, LONGEST);
     }

@@ -48,6 +48,10 @@ public final class KayClusterMetrics implements MeterBinder {
         Gauge.builder("kay.cluster.domains", clustered, all -> all.systems().size())
                 .description("Domains that this machine runs")
                 .register(registry);
+        Gauge.builder("kay.cluster.domains.unavailable", clustered,
+                all -> all.cluster().domains().stream().filter(domain -> !domain.isRunning()).count())
+                .description("Domains that no machine runs")
+                .register(registry);
         Gauge.builder("kay.cluster.majority", clustered, all -> all.cluster().leader().isPresent() ? 1 : 0)
                 .description("1 while a majority of the voters is connected, else 0")
                 .register(registry);

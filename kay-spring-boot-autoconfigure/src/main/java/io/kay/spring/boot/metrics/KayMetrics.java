@@ -1,8 +1,6 @@
 package io.kay.spring.boot.metrics;
 
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 import io.micrometer.core.instrument.FunctionCounter;
@@ -16,6 +14,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.TypeView;
 import io.kay.inspect.TypeView.Counters;
+import io.kay.spring.boot.metrics.MeteredSystems.Total;
 
 /**
  * Meters of an actor system: of its actor types, tagged with the type, and of its snapshots if it takes any. They read
@@ -27,6 +26,7 @@ public final class KayMetrics implements MeterBinder {
     private static final String NOBODY = "nobody";
 
     private final Inspector inspector;
+    private final MeteredSystems systems = new MeteredSystems();
 
     /**
      * Creates the meters of a system.
@@ -35,11 +35,32 @@ public final class KayMetrics implements MeterBinder {
      */
     public KayMetrics(Inspector inspector) {
         this.inspector = inspector;
+        systems.add(inspector);
+    }
+
+    /**
+     * Lets the meters cover a further system, such as a domain that this machine has taken over. Counts and sizes are
+     * sums; ages and durations are the highest. Any thread.
+     *
+     * @param system inspects a system with the same actor types and persistence; it counts once if added twice
+     */
+    public void add(Inspector system) {
+        systems.add(system);
+    }
+
+    /**
+     * Takes a system out of the gauges. Counters keep what it has counted. Any thread.
+     *
+     * @param system inspects the system; nothing changes if it is not covered
+     */
+    public void remove(Inspector system) {
+        systems.remove(system);
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        FunctionCounter.builder("kay.messages.dead", inspector, _ -> inspector.system().deadToNobody())
+        Total toNobody = systems.total(one -> one.system().deadToNobody());
+        FunctionCounter.builder("kay.messages.dead", inspector, _ -> toNobody.get())
                 .description("Messages to ids that belong to no actor type of this system")
                 .tag("type", NOBODY)
                 .register(registry);
@@ -47,7 +68,7 @@ public final class KayMetrics implements MeterBinder {
             new TypeMeters(registry, type.name()).register();
         }
         if (inspector.persistence().isPresent()) {
-            new PersistenceMeters(inspector, registry).register();
+            new PersistenceMeters(inspector, systems, registry).register();
         }
     }
 
@@ -72,7 +93,7 @@ public final class KayMetrics implements MeterBinder {
                     .baseUnit(BaseUnits.BYTES)
                     .register(registry);
             TimeGauge.builder("kay.inbox.oldest.message.age", inspector, TimeUnit.NANOSECONDS,
-                    value(counters -> counters.oldestMessageAge().toNanos()))
+                    _ -> systems.each(one -> counters(one).oldestMessageAge().toNanos()).max().orElse(0))
                     .description("Age of the oldest queued message")
                     .tag("type", type)
                     .register(registry);
@@ -83,54 +104,55 @@ public final class KayMetrics implements MeterBinder {
                     Counters::rejected);
             counter("kay.births.refused", "Births refused by their handlers", Counters::refusedBirths);
             counter("kay.panics", "Handlers that threw", Counters::panics);
-            FunctionCounter.builder("kay.handlers.slow", inspector, _ -> inspector.slowCalls(type))
+            Total slow = systems.total(one -> one.slowCalls(type));
+            FunctionCounter.builder("kay.handlers.slow", inspector, _ -> slow.get())
                     .description("Calls of handlers and continuations that have exceeded kay.slow-handler")
                     .tag("type", type)
                     .register(registry);
-            Gauge.builder("kay.handlers.slow.active", inspector, _ -> slowCalls())
+            Gauge.builder("kay.handlers.slow.active", inspector, _ -> systems.each(this::slowCalls).sum())
                     .description("Running calls that have exceeded kay.slow-handler")
                     .tag("type", type)
                     .register(registry);
-            Gauge.builder("kay.panics.unresolved", inspector, _ -> unresolved())
+            Gauge.builder("kay.panics.unresolved", inspector, _ -> systems.each(this::unresolved).sum())
                     .description("Unresolved panics")
                     .tag("type", type)
                     .register(registry);
-            FunctionTimer.builder("kay.turns", inspector, _ -> counters().turns(), _ -> nanos(counters().turnTime()),
-                    TimeUnit.NANOSECONDS)
+            Total turns = total(Counters::turns);
+            Total nanos = total(counters -> counters.turnTime().toNanos());
+            FunctionTimer.builder("kay.turns", inspector, _ -> turns.get(), _ -> nanos.get(), TimeUnit.NANOSECONDS)
                     .description("Turns of the workers")
                     .tag("type", type)
                     .register(registry);
         }
 
         private Gauge.Builder<Inspector> gauge(String name, String description, ToLongFunction<Counters> value) {
-            return Gauge.builder(name, inspector, value(value)).description(description).tag("type", type);
+            return Gauge.builder(name, inspector, _ -> systems.each(one -> value.applyAsLong(counters(one))).sum())
+                    .description(description)
+                    .tag("type", type);
         }
 
         private void counter(String name, String description, ToLongFunction<Counters> value) {
-            FunctionCounter.builder(name, inspector, value(value))
+            Total total = total(value);
+            FunctionCounter.builder(name, inspector, _ -> total.get())
                     .description(description)
                     .tag("type", type)
                     .register(registry);
         }
 
-        private ToDoubleFunction<Inspector> value(ToLongFunction<Counters> value) {
-            return _ -> value.applyAsLong(counters());
+        private Total total(ToLongFunction<Counters> value) {
+            return systems.total(one -> value.applyAsLong(counters(one)));
         }
 
-        private Counters counters() {
-            return inspector.type(type).orElseThrow().counters();
+        private Counters counters(Inspector system) {
+            return system.type(type).orElseThrow().counters();
         }
 
-        private double slowCalls() {
-            return inspector.slowCalls().stream().filter(call -> call.type().equals(type)).count();
+        private double slowCalls(Inspector system) {
+            return system.slowCalls().stream().filter(call -> call.type().equals(type)).count();
         }
 
-        private double unresolved() {
-            return inspector.panics().stream().filter(panic -> panic.type().equals(type)).count();
-        }
-
-        private static double nanos(Duration duration) {
-            return duration.toNanos();
+        private double unresolved(Inspector system) {
+            return system.panics().stream().filter(panic -> panic.type().equals(type)).count();
         }
     }
 }

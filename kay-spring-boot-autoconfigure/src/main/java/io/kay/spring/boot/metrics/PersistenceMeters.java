@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.DoubleStream;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -17,9 +19,10 @@ import io.kay.JournalStatistics;
 import io.kay.Snapshot;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.PersistenceView;
+import io.kay.spring.boot.metrics.MeteredSystems.Total;
 
-/** Meters of the snapshots and the journal of a system. Without a snapshot, the figures of the last one are NaN. */
-record PersistenceMeters(Inspector inspector, MeterRegistry registry) {
+/** Meters of the snapshots and the journal of systems. Without a snapshot, the figures of the last one are NaN. */
+record PersistenceMeters(Inspector inspector, MeteredSystems systems, MeterRegistry registry) {
 
     void register() {
         time("kay.snapshot.age", "Age of the last snapshot",
@@ -30,23 +33,33 @@ record PersistenceMeters(Inspector inspector, MeterRegistry registry) {
         bytes("kay.snapshot.written", "Bytes written for the last snapshot", last(Snapshot::written));
         counter("kay.snapshot.taken", "Snapshots taken", PersistenceView::taken);
         counter("kay.snapshot.failures", "Failed snapshots", PersistenceView::failures);
-        if (view().journal().isPresent()) {
+        if (view(inspector).journal().isPresent()) {
             bytes("kay.journal.bytes", "Bytes of the journal that a restart would read",
-                    _ -> journal().bytes());
-            counter("kay.journal.records", "Messages written to the journal", _ -> journal().records());
-            FunctionTimer.builder("kay.journal.syncs", inspector, _ -> journal().syncs(),
-                    _ -> journal().syncTime().toNanos(), TimeUnit.NANOSECONDS)
+                    view -> journal(view).bytes());
+            counter("kay.journal.records", "Messages written to the journal", view -> journal(view).records());
+            Total syncs = total(view -> journal(view).syncs());
+            Total nanos = total(view -> journal(view).syncTime().toNanos());
+            FunctionTimer.builder("kay.journal.syncs", inspector, _ -> syncs.get(), _ -> nanos.get(),
+                    TimeUnit.NANOSECONDS)
                     .description("Fsyncs of the journal")
                     .register(registry);
         }
     }
 
-    private PersistenceView view() {
-        return inspector.persistence().orElseThrow();
+    private DoubleStream each(ToDoubleFunction<PersistenceView> figure) {
+        return systems.each(one -> figure.applyAsDouble(view(one)));
     }
 
-    private JournalStatistics journal() {
-        return view().journal().orElseThrow();
+    private Total total(ToLongFunction<PersistenceView> count) {
+        return systems.total(one -> count.applyAsLong(view(one)));
+    }
+
+    private static PersistenceView view(Inspector system) {
+        return system.persistence().orElseThrow();
+    }
+
+    private static JournalStatistics journal(PersistenceView view) {
+        return view.journal().orElseThrow();
     }
 
     private static ToDoubleFunction<PersistenceView> last(ToDoubleFunction<Snapshot> figure) {
@@ -55,20 +68,21 @@ record PersistenceMeters(Inspector inspector, MeterRegistry registry) {
 
     private void time(String name, String description, Function<Snapshot, Duration> time) {
         ToDoubleFunction<PersistenceView> value = last(snapshot -> time.apply(snapshot).toNanos());
-        TimeGauge.builder(name, inspector, TimeUnit.NANOSECONDS, _ -> value.applyAsDouble(view()))
+        TimeGauge.builder(name, inspector, TimeUnit.NANOSECONDS, _ -> each(value).max().orElse(Double.NaN))
                 .description(description)
                 .register(registry);
     }
 
     private void bytes(String name, String description, ToDoubleFunction<PersistenceView> value) {
-        Gauge.builder(name, inspector, _ -> value.applyAsDouble(view()))
+        Gauge.builder(name, inspector, _ -> each(value).reduce(Double::sum).orElse(Double.NaN))
                 .description(description)
                 .baseUnit(BaseUnits.BYTES)
                 .register(registry);
     }
 
-    private void counter(String name, String description, ToDoubleFunction<PersistenceView> value) {
-        FunctionCounter.builder(name, inspector, _ -> value.applyAsDouble(view()))
+    private void counter(String name, String description, ToLongFunction<PersistenceView> value) {
+        Total total = total(value);
+        FunctionCounter.builder(name, inspector, _ -> total.get())
                 .description(description)
                 .register(registry);
     }

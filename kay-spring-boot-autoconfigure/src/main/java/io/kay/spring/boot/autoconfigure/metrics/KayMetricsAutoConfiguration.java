@@ -1,6 +1,8 @@
 package io.kay.spring.boot.autoconfigure.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -12,6 +14,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import io.kay.cluster.ClusteredSystem;
+import io.kay.cluster.DomainListener;
+import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
@@ -45,6 +49,22 @@ public final class KayMetricsAutoConfiguration {
         @ConditionalOnMissingBean
         KayClusterMetrics kayClusterMetrics(ClusteredSystem clustered) {
             return new KayClusterMetrics(clustered);
+        }
+
+        @Bean
+        SmartInitializingSingleton kayDomainMetrics(ClusteredSystem clustered, ObjectProvider<KayMetrics> metrics) {
+            return () -> metrics.ifUnique(meters -> clustered.addDomainListener(new DomainListener() {
+
+                @Override
+                public void started(Engine system) {
+                    meters.add(system.inspector());
+                }
+
+                @Override
+                public void stopped(Engine system) {
+                    meters.remove(system.inspector());
+                }
+            }));
         }
     }
 

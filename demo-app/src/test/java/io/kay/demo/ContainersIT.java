@@ -58,8 +58,10 @@ class ContainersIT {
     private static void assertGoOn(List<CityContainer> machines) {
         List<String> names = machines.stream().map(CityContainer::name).toList();
         List<String> missing = NAMES.stream().filter(Predicate.not(names::contains)).toList();
+        // Without shared storage, the domain of a missing machine runs nowhere.
+        String status = missing.isEmpty() ? "\"status\":\"UP\"" : "\"status\":\"DEGRADED\"";
         for (CityContainer city : machines) {
-            city.await(() -> city.machines().equals(names) && city.health().contains("\"status\":\"UP\""));
+            city.await(() -> city.machines().equals(names) && city.health().contains(status));
             city.await(() -> city.shared().law().get("$.missing").equals(missing));
             city.shared().awaitCrossings();
         }

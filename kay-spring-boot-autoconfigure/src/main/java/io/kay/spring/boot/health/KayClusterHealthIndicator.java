@@ -1,71 +1,98 @@
 package io.kay.spring.boot.health;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 
+import io.kay.PanicScope;
 import io.kay.cluster.Cluster;
+import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterMachine;
+import io.kay.cluster.ClusterTable;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
-import io.kay.link.LinkView;
+import io.kay.guard.Durations;
 
 /**
- * The health of a machine as a part of its cluster. It is down while no majority of the voters is connected, after the
- * cluster has removed this machine, and while a domain of another machine that runs here is panicked. It is out of service
- * while the machine is joining or leaving.
+ * The health of a machine as a part of its cluster. The detail {@code reason} names all that is wrong, the worst first.
+ * <ul>
+ * <li>It is down while no majority of the voters is connected, after the cluster has removed this machine, and while a
+ * domain that it has taken over is panicked or cannot save its state.</li>
+ * <li>It is out of service while the machine joins or leaves, and while its own domain does not run on it.</li>
+ * <li>It is {@link #DEGRADED} while any domain does not run, or a link of this machine is not connected.</li>
+ * </ul>
  */
 public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
 
+    /** This machine serves, but some instances cannot be reached. Restarting it would not help. */
+    public static final Status DEGRADED = ClusterFindings.DEGRADED;
+
     private final ClusteredSystem clustered;
+    private final @Nullable Duration oldestSnapshot;
+    private final StatusAggregator aggregator;
+
+    /**
+     * Creates an indicator for Spring's default order of statuses, so it is down instead of degraded.
+     *
+     * @param clustered this machine's part of the cluster
+     */
+    public KayClusterHealthIndicator(ClusteredSystem clustered) {
+        this(clustered, null, StatusAggregator.getDefault());
+    }
 
     /**
      * Creates an indicator.
      *
      * @param clustered this machine's part of the cluster
+     * @param oldestSnapshot the age above which the last snapshot of a domain that was taken over is too old, more than
+     *     zero; null for any age
+     * @param aggregator that of the application. If it ignores {@link #DEGRADED}, the indicator is down instead
      */
-    public KayClusterHealthIndicator(ClusteredSystem clustered) {
+    public KayClusterHealthIndicator(ClusteredSystem clustered, @Nullable Duration oldestSnapshot,
+            StatusAggregator aggregator) {
         super("kay cluster health check failed");
         this.clustered = clustered;
+        this.oldestSnapshot =
+                oldestSnapshot == null ? null : Durations.requirePositive("oldestSnapshot", oldestSnapshot);
+        this.aggregator = aggregator;
     }
 
     @Override
     protected void doHealthCheck(Health.Builder builder) {
         Cluster cluster = clustered.cluster();
-        List<ClusterMachine> machines = cluster.machines();
-        Optional<ClusterMachine> self =
-                machines.stream().filter(machine -> machine.name().equals(clustered.machine())).findFirst();
-        Optional<String> leader = cluster.leader();
-        List<Integer> panicked = clustered.systems()
-                .stream()
-                .filter(system -> !system.equals(clustered.system()) && system.isPanicked())
-                .map(Engine::domain)
-                .toList();
-        if (leader.isEmpty()) {
-            down(builder, "No majority of the voters is connected");
-        } else if (self.isEmpty()) {
-            down(builder, "The cluster has removed this machine; start it again");
-        } else if (self.get().state() != ClusterMachine.State.UP) {
-            builder.outOfService();
-        } else if (!panicked.isEmpty()) {
-            down(builder, "Domains of other machines are panicked here: " + panicked);
-        } else {
-            builder.up();
+        ClusterTable table = clustered.table();
+        Optional<ClusterMachine.State> state = state(cluster);
+        ClusterFindings findings = new ClusterFindings();
+        findings.leader(cluster.leader(), cluster.obstacle());
+        findings.self(state, clustered.whyNotServing());
+        for (Engine system : clustered.systems()) {
+            if (!system.equals(clustered.system())) {
+                findings.takenOver(system.domain(),
+                        new KayHealthIndicator(system.inspector(), oldestSnapshot, PanicScope.INSTANCE).health());
+            }
+        }
+        if (state.isPresent()) { // a removed machine's table is out of date
+            findings.domains(table);
+            findings.links(clustered.links());
+            findings.voters(cluster.voters(), table);
         }
         builder.withDetail("machine", clustered.machine())
-                .withDetail("state", self.map(machine -> machine.state().name()).orElse("REMOVED"))
-                .withDetail("machines", machines.stream().map(ClusterMachine::name).toList());
-        leader.ifPresent(name -> builder.withDetail("leader", name));
-        List<String> disconnected =
-                clustered.links().stream().filter(link -> !link.connected()).map(LinkView::machine).toList();
-        if (!disconnected.isEmpty()) {
-            builder.withDetail("disconnected", disconnected);
-        }
+                .withDetail("machines", List.copyOf(table.machines().keySet()));
+        findings.report(builder, aggregator);
     }
 
-    private static void down(Health.Builder builder, String reason) {
-        builder.down().withDetail("reason", reason);
+    /** The name alone could be that of a later start of this machine. */
+    private static Optional<ClusterMachine.State> state(Cluster cluster) {
+        try {
+            return Optional.of(cluster.self().state());
+        } catch (ClusterException _) {
+            return Optional.empty();
+        }
     }
 }

@@ -1,15 +1,22 @@
 package io.kay.spring.boot.autoconfigure.health;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
+import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.autoconfigure.contributor.HealthContributorAutoConfiguration;
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 import io.kay.cluster.ClusteredSystem;
 import io.kay.inspect.Inspector;
@@ -19,7 +26,8 @@ import io.kay.spring.boot.health.KayClusterHealthIndicator;
 import io.kay.spring.boot.health.KayHealthIndicator;
 
 /** Auto-configuration for {@link KayHealthIndicator}. */
-@AutoConfiguration(after = KayAutoConfiguration.class, before = HealthContributorAutoConfiguration.class)
+@AutoConfiguration(after = KayAutoConfiguration.class,
+        before = {HealthContributorAutoConfiguration.class, HealthEndpointAutoConfiguration.class})
 @ConditionalOnClass(Health.class)
 @ConditionalOnEnabledHealthIndicator("kay")
 @ConditionalOnBean(Inspector.class)
@@ -39,10 +47,23 @@ public final class KayHealthContributorAutoConfiguration {
     @ConditionalOnBean(ClusteredSystem.class)
     static class Clustered {
 
+        /** As Spring's own, but its default order has {@code DEGRADED}. */
+        @Bean
+        @ConditionalOnMissingBean
+        StatusAggregator kayStatusAggregator(Environment environment) {
+            return Binder.get(environment)
+                    .bind("management.endpoint.health.status.order", Bindable.listOf(String.class))
+                    .map(order -> StatusAggregator.of(order))
+                    .orElseGet(() -> StatusAggregator.of(Status.DOWN, Status.OUT_OF_SERVICE,
+                            KayClusterHealthIndicator.DEGRADED, Status.UP, Status.UNKNOWN));
+        }
+
         @Bean
         @ConditionalOnMissingBean(name = "kayClusterHealthIndicator")
-        KayClusterHealthIndicator kayClusterHealthIndicator(ClusteredSystem clustered) {
-            return new KayClusterHealthIndicator(clustered);
+        KayClusterHealthIndicator kayClusterHealthIndicator(ClusteredSystem clustered, KayProperties properties,
+                ObjectProvider<StatusAggregator> aggregator) {
+            return new KayClusterHealthIndicator(clustered, properties.snapshot().oldest(),
+                    aggregator.getIfUnique(StatusAggregator::getDefault));
         }
     }
 }

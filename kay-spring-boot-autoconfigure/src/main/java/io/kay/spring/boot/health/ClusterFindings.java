@@ -1,0 +1,113 @@
+package io.kay.spring.boot.health;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
+
+import io.kay.cluster.ClusterMachine;
+import io.kay.cluster.ClusterTable;
+import io.kay.link.LinkView;
+
+/** Judges what one health check has found, and puts it in words. */
+final class ClusterFindings {
+
+    static final Status DEGRADED = new Status("DEGRADED");
+
+    private final List<String> down = new ArrayList<>();
+    private final List<String> outOfService = new ArrayList<>();
+    private final List<String> degraded = new ArrayList<>();
+    private final Map<String, Object> details = new LinkedHashMap<>();
+
+    void leader(Optional<String> leader, String obstacle) {
+        leader.ifPresentOrElse(name -> details.put("leader", name),
+                () -> down.add("No majority of the voters is connected" + (obstacle.isEmpty() ? "" : ". " + obstacle)));
+    }
+
+    /** The state is empty if this machine was removed. */
+    void self(Optional<ClusterMachine.State> state, Optional<String> whyNotServing) {
+        details.put("state", state.map(Enum::name).orElse("REMOVED"));
+        if (state.isEmpty()) {
+            down.addFirst("The cluster has removed this machine; start it again");
+        } else if (whyNotServing.isPresent()) {
+            outOfService.add(whyNotServing.get());
+        } else if (state.get() != ClusterMachine.State.UP) {
+            outOfService.add("This machine is " + state.get().name().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /** Takes the result of a {@link KayHealthIndicator}. */
+    void takenOver(int domain, Health health) {
+        if (!health.getStatus().equals(Status.DOWN)) {
+            return;
+        }
+        Map<String, Object> found = health.getDetails();
+        StringBuilder reason = new StringBuilder("Domain " + domain + ", which this machine has taken over, is down");
+        if (found.containsKey("panics")) {
+            reason.append(". It is panicked; see cluster/domains/" + domain + "/panics of the endpoint kay");
+        }
+        Stream.of("reason", "error").filter(found::containsKey).forEach(key -> reason.append(". " + found.get(key)));
+        down.add(reason.toString());
+    }
+
+    void domains(ClusterTable table) {
+        List<Integer> unavailable = new ArrayList<>();
+        for (int domain : table.domains().keySet()) {
+            table.whyNotRunning(domain).ifPresent(reason -> {
+                unavailable.add(domain);
+                degraded.add(reason);
+            });
+        }
+        list("unavailableDomains", unavailable);
+    }
+
+    void links(List<LinkView> links) {
+        List<LinkView> dead = links.stream().filter(link -> !link.connected()).toList();
+        for (LinkView link : dead) {
+            degraded.add("The link to " + link.machine() + " is not connected"
+                    + (link.problem().isEmpty() ? "" : ": " + link.problem())
+                    + ". Check that it runs, and that both machines reach each other's kay.cluster.port");
+        }
+        list("disconnected", dead.stream().map(LinkView::machine).toList());
+    }
+
+    /** Only a detail: while a majority is left, every request is served. */
+    void voters(List<String> voters, ClusterTable table) {
+        list("missingVoters", voters.stream().filter(voter -> !table.machines().containsKey(voter)).toList());
+    }
+
+    private void list(String name, List<?> values) {
+        if (!values.isEmpty()) {
+            details.put(name, values);
+        }
+    }
+
+    void report(Health.Builder builder, StatusAggregator aggregator) {
+        builder.status(status(aggregator)).withDetails(details);
+        List<String> reasons = Stream.of(down, outOfService, degraded).flatMap(List::stream).toList();
+        if (!reasons.isEmpty()) {
+            builder.withDetail("reason", String.join(". ", reasons));
+        }
+    }
+
+    private Status status(StatusAggregator aggregator) {
+        if (!down.isEmpty()) {
+            return Status.DOWN;
+        }
+        if (!outOfService.isEmpty()) {
+            return Status.OUT_OF_SERVICE;
+        }
+        if (degraded.isEmpty()) {
+            return Status.UP;
+        }
+        // Spring ignores a status that its order lacks, and would call the whole application up.
+        return aggregator.getAggregateStatus(Status.UP, DEGRADED).equals(Status.UP) ? Status.DOWN : DEGRADED;
+    }
+}

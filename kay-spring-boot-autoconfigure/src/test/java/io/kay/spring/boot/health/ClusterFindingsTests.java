@@ -1,0 +1,117 @@
+package io.kay.spring.boot.health;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
+
+import io.kay.SnapshotException;
+import io.kay.SnapshotSettings;
+import io.kay.city.Road;
+import io.kay.cluster.AgreedNumbers;
+import io.kay.cluster.ClusterEntry;
+import io.kay.cluster.ClusterMachine;
+import io.kay.cluster.ClusterTable;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.link.LinkView;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+class ClusterFindingsTests {
+
+    private static final Status DEGRADED = KayClusterHealthIndicator.DEGRADED;
+
+    private final ClusterFindings findings = new ClusterFindings();
+
+    private static ClusterTable afterACrashOfB() {
+        ClusterTable table = ClusterTable.EMPTY;
+        for (String name : List.of("a", "b")) {
+            table = table.apply(new ClusterEntry.Join(name, 1, "127.0.0.1", 7400, List.of("a"), AgreedNumbers.NONE,
+                    ClusterEntry.NO_DOMAIN, 0)).table().apply(new ClusterEntry.Up(name, 1)).table();
+        }
+        return table.apply(new ClusterEntry.Remove("b", 1, false)).table();
+    }
+
+    private Health health(StatusAggregator aggregator) {
+        Health.Builder builder = new Health.Builder();
+        findings.report(builder, aggregator);
+        return builder.build();
+    }
+
+    private Map<String, Object> is(Status status, String... reasons) {
+        Health health = health(StatusAggregator.of(Status.DOWN, DEGRADED, Status.UP));
+        assertThat(health.getStatus()).isEqualTo(status);
+        assertThat((String) health.getDetails().get("reason")).containsSubsequence(reasons);
+        return health.getDetails();
+    }
+
+    @Test
+    void aDomainThatDoesNotRunIsNamed() {
+        findings.domains(afterACrashOfB());
+
+        assertThat(is(DEGRADED, "omain 1")).containsEntry("unavailableDomains", List.of(1));
+    }
+
+    @Test
+    void aStatusThatSpringWouldIgnoreBecomesDown() {
+        findings.domains(afterACrashOfB());
+
+        assertThat(health(StatusAggregator.getDefault()).getStatus()).isEqualTo(Status.DOWN);
+    }
+
+    @Test
+    void aDeadLinkIsNamedWithItsReason() {
+        findings.links(List.of(new LinkView("b", true, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+                new LinkView("c", false, 0, 0, 0, 0, 0, 0, 0, 0, 0, "Connection refused")));
+
+        assertThat(is(DEGRADED, "link to c", "Connection refused", "kay.cluster.port")).containsEntry("disconnected",
+                List.of("c"));
+    }
+
+    @Test
+    void aMissingVoterIsADetail() {
+        findings.voters(List.of("a", "b"), afterACrashOfB());
+
+        assertThat(health(StatusAggregator.getDefault()))
+                .isEqualTo(Health.up().withDetail("missingVoters", List.of("b")).build());
+    }
+
+    @Test
+    void theWorstFindingDecidesAndHidesNoOther() {
+        findings.domains(afterACrashOfB());
+        findings.self(Optional.of(ClusterMachine.State.UP), Optional.of("It is drained"));
+        is(Status.OUT_OF_SERVICE, "It is drained", "omain 1");
+
+        findings.leader(Optional.empty(), "Start b");
+        is(Status.DOWN, "No majority of the voters is connected. Start b", "It is drained", "omain 1");
+    }
+
+    @Test
+    void aTakenOverDomainThatCannotSaveIsDown(@TempDir Path directory) throws IOException {
+        Path state = directory.resolve("state");
+        try (Engine system = new ActorSystemBuilder().workers(1)
+                .actorType(Road.class)
+                .snapshots(SnapshotSettings.in(state).onShutdown(false))
+                .start()) {
+            Files.move(state, directory.resolve("away"));
+            Files.createFile(state);
+            assertThatThrownBy(system.snapshot()::join).hasCauseInstanceOf(SnapshotException.class);
+            await().until(() -> system.inspector().persistence().orElseThrow().failure().isPresent());
+
+            findings.takenOver(4, new KayHealthIndicator(system.inspector()).health());
+        }
+
+        is(Status.DOWN, "Domain 4", "The last snapshot failed");
+    }
+}

@@ -12,7 +12,7 @@ import io.kay.cluster.ClusterMachine;
 import io.kay.cluster.ClusterSnapshots;
 import io.kay.cluster.ClusterTable;
 
-/** Logs one line for each change of the cluster. */
+/** Logs one line for each change of the cluster, and a warning for what holds a domain back. */
 final class ClusterLog implements Cluster.Listener {
 
     private static final Log logger = LogFactory.getLog(Cluster.class);
@@ -27,7 +27,24 @@ final class ClusterLog implements Cluster.Listener {
         } else if (!change.isEmpty()) {
             logger.info(change);
         }
+        problems(last, table).forEach(logger::warn);
         last = table;
+    }
+
+    /** New reasons why domains do not run or move, whichever machine has found them. */
+    static List<String> problems(ClusterTable before, ClusterTable now) {
+        List<String> problems = new ArrayList<>();
+        now.domains().forEach((number, domain) -> {
+            ClusterDomain same = before.domains().get(number);
+            // A new state has its line among the changes, and is no cause for alarm.
+            if (domain.equals(same) && !now.whyNotRunning(number).equals(before.whyNotRunning(number))) {
+                now.whyNotRunning(number).ifPresent(problems::add);
+            }
+            if (same != null && !now.whyNotMoved(number).equals(before.whyNotMoved(number))) {
+                now.whyNotMoved(number).ifPresent(reason -> problems.add("domain " + number + " did not move. " + reason));
+            }
+        });
+        return problems;
     }
 
     /** What has changed, in words. */
@@ -55,7 +72,24 @@ final class ClusterLog implements Cluster.Listener {
                 changes.add("domain " + number + describe(domain));
             }
         });
+        changes.addAll(orders(before, now));
         changes.addAll(changes(before.snapshots(), now.snapshots()));
+        return changes;
+    }
+
+    /** What operators have asked for. */
+    private static List<String> orders(ClusterTable before, ClusterTable now) {
+        List<String> changes = new ArrayList<>();
+        if (!before.voters().isEmpty() && !before.voters().equals(now.voters())) {
+            changes.add("the voters change to " + String.join(", ", now.voters()));
+        }
+        for (String name : now.machines().keySet()) {
+            if (now.isDrained(name) && !before.isDrained(name)) {
+                changes.add(name + " is drained");
+            } else if (now.isDraining(name) != before.isDraining(name)) {
+                changes.add(name + (now.isDraining(name) ? " is being drained" : " could not be drained"));
+            }
+        }
         return changes;
     }
 
@@ -75,7 +109,7 @@ final class ClusterLog implements Cluster.Listener {
             case RUNNING -> " runs on " + domain.owner();
             case MOVING -> " moves from " + domain.owner() + " to " + domain.target();
             case SAVED -> " waits for a machine; its state is saved";
-            case CRASHED -> " waits for a machine; changes since its last snapshot are lost";
+            case CRASHED -> " waits for a machine; it resumes from its last snapshot, and its journal if any";
             case RESTORING, RECOVERING -> " is being restored by " + domain.target();
             case LOST -> " and its instances are gone for good";
         };

@@ -2,12 +2,15 @@ package io.kay.spring.boot.autoconfigure;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundles;
 
@@ -16,6 +19,10 @@ import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.cluster.Discovery;
 import io.kay.cluster.Recovery;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.link.DomainIdentity;
+import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
 
 /** Joins the cluster that the properties describe. */
 final class ClusterJoining {
@@ -23,11 +30,14 @@ final class ClusterJoining {
     private final KayClusterProperties cluster;
     private final KayProperties properties;
     private final ActorSystemFactory factory;
+    private final @Nullable RecentDeadLetters deadLetters;
 
-    ClusterJoining(KayClusterProperties cluster, KayProperties properties, ActorSystemFactory factory) {
+    ClusterJoining(KayClusterProperties cluster, KayProperties properties, ActorSystemFactory factory,
+            @Nullable RecentDeadLetters deadLetters) {
         this.cluster = cluster;
         this.properties = properties;
         this.factory = factory;
+        this.deadLetters = deadLetters;
     }
 
     ClusteredSystem join(ObjectProvider<SslBundles> bundles, ObjectProvider<DataSource> dataSource) {
@@ -45,10 +55,18 @@ final class ClusterJoining {
         try {
             return ClusteredSystem.join(settings, factory.builder(null).actorTypes(), factory.inBrowser(),
                     Optional.ofNullable(properties.snapshot().directory()), properties.shutdown().drainTimeout(),
-                    (identity, directory) -> factory.builder(directory.orElse(null)).domain(identity).build());
+                    this::build, Objects.requireNonNullElse(cluster.acceptLoss(), ""));
         } catch (ClusterException e) {
             throw explained(e);
         }
+    }
+
+    private Engine build(DomainIdentity identity, Optional<Path> directory) {
+        ActorSystemBuilder builder = factory.builder(directory.orElse(null)).domain(identity);
+        if (deadLetters != null) {
+            builder.deadLetters(deadLetters.begin(identity.number()));
+        }
+        return builder.build();
     }
 
     private void checkSnapshots() {
@@ -70,12 +88,16 @@ final class ClusterJoining {
                 "Set kay.cluster.host to an address of this machine, and kay.cluster.port to a free port whose"
                         + " next one is free, too.";
             case NAME -> "Set kay.cluster.machine to a name that no other machine has, or stop the other one.";
-            case MAJORITY ->
-                "Start a majority of kay.cluster.voters, at the first start all of them. If they are running,"
-                        + " check kay.cluster.discovery, kay.cluster.name and kay.cluster.ssl-bundle. If they are slow, set a"
-                        + " longer kay.cluster.join-timeout.";
-            case REFUSED -> "Set the same kay.cluster.voters on all machines. If the saved state does not fit, set"
-                    + " kay.snapshot.directory to the directory that this machine had before, or to an empty one.";
+            case MAJORITY -> "Follow the description above, if it names a way out. Start a majority of"
+                    + " kay.cluster.voters, at the first start all of them. If they are running, check"
+                    + " kay.cluster.discovery, kay.cluster.name and kay.cluster.ssl-bundle. If they are slow, set a"
+                    + " longer kay.cluster.join-timeout.";
+            case REFUSED -> String.valueOf(failure.getMessage()).contains("kay.cluster.accept-loss")
+                    ? "Mount the volume with the newest state of this machine at kay.snapshot.directory, and start"
+                            + " again. Only if that state is gone for good, set kay.cluster.accept-loss as described"
+                            + " above; that cannot be undone."
+                    : "Follow the description above, and start again. Keep what is in kay.snapshot.directory and"
+                            + " kay.cluster.directory until the machine runs.";
             case OTHER ->
                 "Follow the description above. kay.cluster.directory must be a directory that this machine can"
                         + " write and that no other machine uses.";
@@ -127,7 +149,7 @@ final class ClusterJoining {
             return Optional.empty();
         }
         try {
-            return Optional.of(new ClusterCertificates(bundles.getObject(), bundle));
+            return Optional.of(new ClusterCertificates(bundles.getObject(), bundle, cluster.host()));
         } catch (RuntimeException e) {
             throw new ClusterStartException("The SSL bundle " + bundle + " is unusable: " + e.getMessage(),
                     "Set kay.cluster.ssl-bundle to a bundle in spring.ssl.bundle that has a certificate with its private"

@@ -8,6 +8,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationEventPublisher;
@@ -18,6 +20,7 @@ import io.kay.ActorSystem;
 import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
+import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
 
 /**
  * Auto-configuration for an application that is one machine of a cluster. The actor system is then that of the machine's
@@ -37,8 +40,10 @@ public final class KayClusterAutoConfiguration {
 
         @Bean(destroyMethod = "close")
         ClusteredSystem kayClusteredSystem(KayClusterProperties cluster, KayProperties properties,
-                ActorSystemFactory factory, ObjectProvider<SslBundles> bundles, ObjectProvider<DataSource> dataSource) {
-            return new ClusterJoining(cluster, properties, factory).join(bundles, dataSource);
+                ActorSystemFactory factory, ObjectProvider<SslBundles> bundles, ObjectProvider<DataSource> dataSource,
+                ObjectProvider<RecentDeadLetters> deadLetters) {
+            return new ClusterJoining(cluster, properties, factory, deadLetters.getIfAvailable())
+                    .join(bundles, dataSource);
         }
 
         @Bean(name = KayAutoConfiguration.SYSTEM_BEAN_NAME, destroyMethod = "close")
@@ -54,6 +59,13 @@ public final class KayClusterAutoConfiguration {
         @Bean
         ClusterLifecycle kayClusterLifecycle(ClusteredSystem clustered, ApplicationEventPublisher events) {
             return new ClusterLifecycle(clustered, events);
+        }
+
+        @Bean
+        ClusterReadiness kayClusterReadiness(ClusteredSystem clustered, ApplicationEventPublisher events,
+                ObjectProvider<ApplicationAvailability> availability) {
+            return new ClusterReadiness(clustered::whyNotServing,
+                    availability.getIfAvailable(ApplicationAvailabilityBean::new), events);
         }
     }
 

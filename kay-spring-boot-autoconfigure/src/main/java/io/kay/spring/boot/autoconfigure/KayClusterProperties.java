@@ -36,6 +36,8 @@ import io.kay.cluster.Recovery;
  *     they are taken only on request. Needs kay.snapshot.directory.
  * @param recovery What goes back to a snapshot when a machine fails: its domain, or the whole cluster. After the whole
  *     cluster went back, all machines must be started again.
+ * @param acceptLoss Token from a refused start. With it, the machine starts although state is missing or older than the
+ *     cluster knows. It accepts that one loss only.
  */
 @ConfigurationProperties("kay.cluster")
 record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValue("kay") String name,
@@ -44,7 +46,8 @@ record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValu
         @DefaultValue("false") boolean insecure, @DefaultValue("kay-cluster") Path directory,
         @DefaultValue("60s") Duration joinTimeout, @DefaultValue("8s") Duration detection,
         @DefaultValue("2s") Duration patience, @DefaultValue("false") boolean failover,
-        @DefaultValue("0") Duration snapshotInterval, @DefaultValue("domain") Recovery recovery) implements Validator {
+        @DefaultValue("0") Duration snapshotInterval, @DefaultValue("domain") Recovery recovery,
+        @Nullable String acceptLoss) implements Validator {
 
     private static final int MAX_PORT = 65_534;
     private static final int MOST_VOTERS = 5;

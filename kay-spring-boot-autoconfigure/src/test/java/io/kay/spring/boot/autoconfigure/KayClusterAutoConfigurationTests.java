@@ -47,6 +47,12 @@ class KayClusterAutoConfigurationTests {
                 "spring.ssl.bundle.jks.machines.truststore.password=" + Keys.PASSWORD,
                 "management.endpoint.kay.access=unrestricted", "management.endpoint.health.show-details=always");
         cities = cluster.cities();
+        for (RunningCity city : cities) { // links connect, and news of the last machine arrives, after a start
+            await().atMost(SLOW).untilAsserted(() -> {
+                assertThat(city.json("/actuator/kay/cluster").get("links")).hasSize(2);
+                assertThat(city.json("/actuator/health/kayCluster").get("status").asString()).isEqualTo("UP");
+            });
+        }
     }
 
     @AfterAll
@@ -93,7 +99,9 @@ class KayClusterAutoConfigurationTests {
                 .asInt();
 
         assertThat(cities.get(1).json("/actuator/kay/cluster/domains/" + own + "/types").get("types")).hasSize(2);
-        assertThat(cities.get(0).get("/actuator/kay/cluster/domains/" + own).body())
+        assertThat(cities.get(0).json("/actuator/kay/cluster/domains/" + own).get("started"))
+                .isEqualTo(cities.get(1).json("/actuator/kay").get("started"));
+        assertThat(cities.get(0).post("/actuator/kay/cluster/domains/" + own + "/snapshots", "{}").body())
                 .contains("This machine does not run a domain with this number");
     }
 

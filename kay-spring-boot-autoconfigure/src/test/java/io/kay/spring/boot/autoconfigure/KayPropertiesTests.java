@@ -166,7 +166,8 @@ class KayPropertiesTests {
             assertThat(property.path("type").asString("")).isNotEmpty();
         }
         names.removeAll(names("kay.browser.")); // the guide for pages has them
-        assertThat(names).containsExactly("kay.ask.timeout", "kay.block-size", "kay.cluster.detection",
+        assertThat(names).containsExactly("kay.ask.timeout", "kay.block-size", "kay.cluster.accept-loss",
+                "kay.cluster.detection",
                 "kay.cluster.directory", "kay.cluster.discovery.dns", "kay.cluster.discovery.jdbc",
                 "kay.cluster.discovery.seeds", "kay.cluster.enabled", "kay.cluster.failover", "kay.cluster.host",
                 "kay.cluster.insecure", "kay.cluster.join-timeout", "kay.cluster.machine", "kay.cluster.name",

@@ -1,42 +1,104 @@
 package io.kay.spring.boot.actuate.endpoint;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
+import io.kay.Panic;
 import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterException;
+import io.kay.cluster.ClusterMachine;
 import io.kay.cluster.ClusterSnapshot;
 import io.kay.cluster.ClusterSnapshots;
+import io.kay.cluster.ClusterTable;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.guard.Durations;
-import io.kay.inspect.TypeView;
 
 /** Shows and changes a cluster for {@link KayEndpoint}. Only applications in a cluster have one. */
 public final class ClusterOperations {
 
     private final ClusteredSystem clustered;
+    private final RecentDeadLetters deadLetters;
+    private final DomainViews views;
 
-    /** Creates the operations of a machine. */
+    /** Creates the operations of a machine, which count its dead letters but list none. */
     public ClusterOperations(ClusteredSystem clustered) {
+        this(clustered, new RecentDeadLetters());
+    }
+
+    /**
+     * Creates the operations of a machine.
+     *
+     * @param clustered this machine's part of the cluster
+     * @param deadLetters listens to the systems of its domains
+     */
+    public ClusterOperations(ClusteredSystem clustered, RecentDeadLetters deadLetters) {
         this.clustered = clustered;
+        this.deadLetters = deadLetters;
+        this.views = new DomainViews(clustered);
+    }
+
+    /**
+     * Finds where a panic of this machine happened. Any thread.
+     *
+     * @param panic the panic
+     * @return the number of its domain; empty if it has no instance, and no running domain has it
+     */
+    public Optional<Integer> domainOf(Panic panic) {
+        if (!panic.id().isNone() && !panic.id().isAll()) {
+            return Optional.of(Id.domain(panic.id().bits()));
+        }
+        return clustered.systems()
+                .stream()
+                .filter(system -> system.panics()
+                        .stream()
+                        .anyMatch(one -> one.number() == panic.number() && one.time().equals(panic.time())))
+                .map(Engine::domain)
+                .findFirst();
+    }
+
+    DomainViews views() {
+        return views;
     }
 
     ClusterDescriptor cluster() {
         Cluster cluster = clustered.cluster();
+        ClusterTable table = clustered.table();
+        Map<Object, CountsDescriptor> counts = new HashMap<>();
+        clustered.systems().forEach(one -> counts.put(one.domain(), CountsDescriptor.of(one.inspector().system())));
+        List<ClusterDomain> domains =
+                table.domains().values().stream().filter(one -> one.state() != ClusterDomain.State.LOST).toList();
+        DomainsDescriptor others =
+                views.many(domains.stream().filter(one -> !counts.containsKey(one.number())).toList(),
+                        domain -> new ViewRequest(domain, List.of("counts"), Query.NONE, Viewer.ANONYMOUS),
+                        DomainViews.BRIEFLY);
+        others.domains().forEach(view -> counts.put(view.get("domain"), CountsDescriptor.of(view)));
+        List<String> voters = cluster.voters();
+        String obstacle = cluster.obstacle();
         return new ClusterDescriptor(clustered.machine(), cluster.leader().orElse(null),
-                cluster.machines()
-                        .stream()
-                        .map(one -> new ClusterDescriptor.Machine(one.name(), one.host(), one.port(),
-                                one.voter(), one.state().name()))
-                        .toList(),
-                cluster.domains().stream().map(this::describe).toList(), clustered.links(),
-                describe(cluster.snapshots()));
+                obstacle.isEmpty() ? null : obstacle, voters,
+                Set.copyOf(voters).equals(Set.copyOf(table.voters())) ? null : table.voters(),
+                voters.stream().filter(voter -> !table.machines().containsKey(voter)).toList(),
+                table.machines().values().stream().map(one -> describe(one, table, voters)).toList(),
+                domains.stream().map(one -> describe(one, table, counts.get(one.number()))).toList(),
+                others.unanswered(), clustered.links(), describe(table.snapshots()));
+    }
+
+    private static ClusterDescriptor.Machine describe(ClusterMachine machine, ClusterTable table, List<String> voters) {
+        String name = machine.name();
+        String drain = table.isDrained(name) ? "DRAINED" : table.isDraining(name) ? "DRAINING" : null;
+        return new ClusterDescriptor.Machine(name, machine.host(), machine.port(), voters.contains(name),
+                machine.state().name(), drain);
     }
 
     private static ClusterDescriptor.Snapshots describe(ClusterSnapshots snapshots) {
@@ -45,21 +107,41 @@ public final class ClusterOperations {
                 snapshots.rollingBack());
     }
 
-    private ClusterDescriptor.Domain describe(ClusterDomain domain) {
-        Engine here = running(domain.number()).orElse(null);
+    private static ClusterDescriptor.Domain describe(ClusterDomain domain, ClusterTable table,
+            @Nullable CountsDescriptor counts) {
         return new ClusterDescriptor.Domain(domain.number(), domain.home(), domain.owner(),
                 domain.target().isEmpty() ? null : domain.target(), domain.state().name(), domain.epoch(),
-                domain.incarnation(), here == null ? null : instances(here),
-                here == null ? null : here.panics().size());
+                domain.incarnation(), table.whyNotRunning(domain.number()).orElse(null),
+                table.whyNotMoved(domain.number()).orElse(null), counts == null ? null : counts.instances(),
+                counts == null ? null : counts.panics(), counts == null ? null : counts.deadLetters());
     }
 
-    private static long instances(Engine system) {
-        return system.inspector()
-                .types()
-                .stream()
-                .map(TypeView::counters)
-                .mapToLong(TypeView.Counters::instances)
-                .sum();
+    CountsDescriptor counts(int domain) {
+        return CountsDescriptor.of(system(domain).inspector().system());
+    }
+
+    DeadLettersDescriptor deadLetters(int domain, int limit) {
+        List<DeadLettersDescriptor.Letter> last = deadLetters.of(domain).stream().limit(limit).toList();
+        return new DeadLettersDescriptor(counts(domain).deadLetters(), last);
+    }
+
+    List<ClusterDomain> domains() {
+        return clustered.cluster().domains();
+    }
+
+    /** All domains that the application's own system does not run. */
+    List<ClusterDomain> otherDomains() {
+        return domains().stream()
+                .filter(domain -> !running(domain.number()).equals(Optional.of(clustered.system())))
+                .toList();
+    }
+
+    boolean isOtherDomain(int number) {
+        return otherDomains().stream().anyMatch(domain -> domain.number() == number);
+    }
+
+    boolean runsHere(int domain) {
+        return running(domain).isPresent();
     }
 
     private Optional<Engine> running(int domain) {
@@ -68,29 +150,47 @@ public final class ClusterOperations {
 
     /** The system of a domain that this machine runs. */
     Engine system(int domain) {
-        return running(domain).orElseThrow(() -> KayEndpointException
-                .notFound("This machine does not run a domain with this number; see cluster for who does"));
+        return running(domain).orElseThrow(() -> {
+            ClusterDomain known = views.require(domain);
+            return KayEndpointException.notFound("This machine does not run a domain with this number; "
+                    + (known.isRunning() && !known.owner().equals(clustered.machine())
+                            ? "send the request to " + known.owner()
+                            : "it starts, moves or waits for a machine, see cluster"));
+        });
     }
 
-    ClusterDescriptor move(int domain, @Nullable String to) {
-        if (clustered.cluster().domains().stream().noneMatch(known -> known.number() == domain)) {
-            throw KayEndpointException.notFound("There is no domain with this number; see cluster");
+    ClusterDescriptor changeDomain(int domain, @Nullable String action, @Nullable String to) {
+        views.require(domain);
+        boolean giveUp = "give-up".equals(action);
+        if (to != null && !giveUp) {
+            change(() -> clustered.cluster().move(domain, to));
+        } else if (to == null && giveUp) {
+            change(() -> clustered.cluster().giveUp(domain));
+        } else {
+            throw new IllegalArgumentException("machine must name the machine that is to run the domain. Or, without a"
+                    + " machine, action must be give-up, which loses its instances for good");
         }
-        if (to == null) {
-            throw new IllegalArgumentException("machine must name the machine that is to run the domain");
-        }
-        change(() -> clustered.cluster().move(domain, to));
         return cluster();
     }
 
-    ClusterDescriptor remove(String name, @Nullable String action) {
-        if (clustered.cluster().machines().stream().noneMatch(known -> known.name().equals(name))) {
+    ClusterDescriptor changeMachine(String name, @Nullable String action) {
+        boolean member = clustered.table().machines().containsKey(name);
+        if (!member && !("drain".equals(action) && domains().stream().anyMatch(one -> one.home().equals(name)))) {
             throw KayEndpointException.notFound("There is no machine with this name; see cluster");
         }
-        if (!"remove".equals(action)) {
-            throw new IllegalArgumentException("action must be remove");
+        switch (action) {
+            case "remove" -> change(() -> clustered.cluster().remove(name));
+            case "drain" -> change(() -> clustered.cluster().drain(name));
+            case null, default -> throw new IllegalArgumentException("action must be remove or drain");
         }
-        change(() -> clustered.cluster().remove(name));
+        return cluster();
+    }
+
+    ClusterDescriptor changeVoters(String names, @Nullable String action) {
+        if (!"change".equals(action)) {
+            throw new IllegalArgumentException("action must be change");
+        }
+        change(() -> clustered.cluster().changeVoters(List.of(names.split(",", -1))));
         return cluster();
     }
 

@@ -22,7 +22,7 @@ import io.kay.web.KeyAddressConverter;
 /** Reads and watches instances for {@link KayEndpoint}. */
 final class InstanceOperations {
 
-    private static final int DEFAULT_SECONDS = 5;
+    static final int DEFAULT_SECONDS = 5;
     private static final int DEFAULT_EVENTS = 100;
 
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -64,10 +64,14 @@ final class InstanceOperations {
                 .map(instance -> sanitizer.describe(type, instance, showUnsanitized));
     }
 
-    InstanceDescriptor withKey(String type, String text, boolean showUnsanitized) {
-        Id<?> id = handles(type).findFirst()
+    Id<?> idWithKey(String type, String text) {
+        return handles(type).findFirst()
                 .<Id<?>>flatMap(handle -> waiting.await(system.find(keys.parse(handle.type(), text))))
                 .orElseThrow(() -> KayEndpointException.notFound("No instance has this key"));
+    }
+
+    InstanceDescriptor withKey(String type, String text, boolean showUnsanitized) {
+        Id<?> id = idWithKey(type, text);
         return find(type, id, showUnsanitized)
                 .orElseThrow(() -> KayEndpointException.notFound("The instance with this key is "
                         + id + ". It lives in domain " + Id.domain(id.bits()) + ", so ask the machine that runs that"));

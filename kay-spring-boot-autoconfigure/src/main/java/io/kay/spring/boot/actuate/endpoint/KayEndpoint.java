@@ -13,6 +13,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
 import io.kay.ActorSystem;
+import io.kay.Id;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
 import io.kay.guard.Durations;
@@ -241,9 +242,21 @@ public class KayEndpoint {
         return others.apply(requireCluster().system(number));
     }
 
+    Id<?> idWithKey(String type, String key) {
+        return instances.idWithKey(requireType(type).name(), key);
+    }
+
+    Duration timeout() {
+        return timeout;
+    }
+
+    boolean isClustered() {
+        return cluster != null;
+    }
+
     ClusterOperations requireCluster() {
         if (cluster == null) {
-            throw KayEndpointException.notFound("This system is not part of a cluster; set kay.cluster.enabled");
+            throw KayEndpointException.noCluster();
         }
         return cluster;
     }

@@ -30,6 +30,10 @@ public final class KayEndpointException extends RuntimeException {
         return notFound("There is no such instance on this machine, or it has died");
     }
 
+    static KayEndpointException noCluster() {
+        return notFound("This system is not part of a cluster; set kay.cluster.enabled");
+    }
+
     static KayEndpointException forbidden(String message) {
         return new KayEndpointException(Reason.FORBIDDEN, message);
     }

@@ -1,10 +1,12 @@
 package io.kay.spring.boot.actuate.endpoint;
 
 import java.security.Principal;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.Show;
@@ -34,16 +36,18 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * resolves that panic, or at {@code /panics} all, filtered by {@code type} and {@code exception} if given</li>
  * <li>{@code /snapshots}: the snapshots and the journal, POST takes a snapshot; {@code /snapshots/…}: one snapshot</li>
  * <li>{@code /cluster}: the machines and domains of the cluster. POST takes the {@code action} snapshot or roll-back.
- * POST with a {@code machine} at
- * {@code /cluster/domains/1} moves that domain there; POST with the {@code action} remove at
- * {@code /cluster/machines/city-1} removes that machine</li>
- * <li>{@code /cluster/domains/1} and all of the above below it: the same for another domain that this machine runs</li>
+ * POST at {@code /cluster/domains/1} takes a {@code machine} to move it to, or the {@code action} give-up; at
+ * {@code /cluster/machines/city-1} the action remove or drain; at {@code /cluster/voters/a,b,c} the action change</li>
+ * <li>{@code /cluster/domains/1}, and below it all of the above, {@code /counts} and {@code /dead-letters}: the same for
+ * any domain. Only the machine that runs it accepts a POST below it</li>
+ * <li>{@code /cluster/panics}, {@code /cluster/dead-letters}, {@code /cluster/snapshots}, {@code /cluster/types},
+ * {@code /cluster/types/Car} and its {@code /instances}: that view of each domain</li>
  * </ul>
  * A request that cannot be answered gets a status and, as JSON, a {@code title} and a {@code detail}. Values are shown
  * only to authorized users.
  */
 @EndpointWebExtension(endpoint = KayEndpoint.class)
-public class KayEndpointWebExtension {
+public class KayEndpointWebExtension implements SmartInitializingSingleton {
 
     private static final int STATUS_ACCEPTED = 202;
 
@@ -62,6 +66,17 @@ public class KayEndpointWebExtension {
         this.roles = Set.copyOf(roles);
     }
 
+    /** In a cluster, begins to show the domains of this machine to the endpoints of the others. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (delegate.isClustered()) {
+            ClusterOperations cluster = delegate.requireCluster();
+            ClusterRoutes routes = new ClusterRoutes(delegate, cluster);
+            cluster.views()
+                    .serve(request -> attempt(() -> routes.answer(request, request.viewer().sees(showValues, roles))));
+        }
+    }
+
     /** The system. */
     @ReadOperation
     public SystemDescriptor system(SecurityContext securityContext) {
@@ -75,8 +90,10 @@ public class KayEndpointWebExtension {
             @Nullable String buckets, @Nullable String k, @Nullable String order, @Nullable String messages,
             @Nullable String seconds, @Nullable String events) {
         Query query = new Query(cursor, limit, buckets, k, order, messages, seconds, events);
-        boolean show = showValues.isShown(securityContext, roles);
-        return respond(() -> read(delegate, Target.parse(path), query, show));
+        Viewer viewer = Viewer.of(securityContext, showValues, roles);
+        return respond(() -> delegate.isClustered()
+                ? new ClusterRoutes(delegate, delegate.requireCluster()).read(List.of(path), query, viewer)
+                : SystemRoutes.read(delegate, Target.parse(path), query, viewer.shown()));
     }
 
     /**
@@ -90,37 +107,6 @@ public class KayEndpointWebExtension {
         Principal principal = securityContext.getPrincipal();
         return respond(() -> PanicAuditListener.callAs(principal == null ? "" : principal.getName(),
                 () -> write(delegate, Target.parse(path), new Change(action, type, exception, machine))));
-    }
-
-    private static OperationResponseBody read(KayEndpoint delegate, Target target, Query query, boolean show) {
-        if (target instanceof Target.OfType part) {
-            delegate.requireType(part.type()); // tells of an unknown type before it tells of a wrong parameter
-        }
-        return switch (target) {
-            case Target.Types() -> delegate.types();
-            case Target.Type(String type) -> delegate.type(type);
-            case Target.Instances(String type) -> delegate.instances(type, query.cursor(), query.limitNumber(), show);
-            case Target.Instance(String type, String id) -> delegate.instance(type, id, show);
-            case Target.Keyed(String type, String key) -> delegate.instanceWithKey(type, key, show);
-            case Target.Watch(String type, String id) ->
-                delegate.watch(type, id, query.secondsNumber(), query.eventsNumber(), show);
-            case Target.Statistics(String type, String field) ->
-                delegate.statistics(type, field, query.bucketsNumber(), query.secondsNumber(), show);
-            case Target.Top(String type, String field) ->
-                delegate.top(type, field, query.kNumber(), query.orderName(), query.secondsNumber(), show);
-            case Target.Queue(String type, String partition) ->
-                delegate.queues(type, number(partition), query.messagesNumber(), show);
-            case Target.Panics() -> delegate.panics(show);
-            case Target.Panic(long number) -> delegate.panic(number, show);
-            case Target.Snapshots() -> delegate.snapshots();
-            case Target.Snapshot(String name) -> delegate.snapshot(name);
-            case Target.Cluster() -> delegate.cluster();
-            case Target.Domain(int number) -> delegate.domain(number).system(show);
-            case Target.OfDomain(int number, Target below) -> read(delegate.domain(number), below, query, show);
-            case Target.Machine(String _) -> throw nothingToRead();
-            case Target.Nothing() -> throw nothingToRead();
-            case Target.NothingOfType(String _) -> throw nothingToRead();
-        };
     }
 
     /** What a request asks to change. */
@@ -137,43 +123,34 @@ public class KayEndpointWebExtension {
                 yield delegate.resolvePanic(number, PanicOperations.action(change.action));
             }
             case Target.Cluster() -> delegate.changeCluster(change.action);
-            case Target.Domain(int number) -> delegate.requireCluster().move(number, change.machine);
-            case Target.Machine(String name) -> delegate.requireCluster().remove(name, change.action);
+            case Target.Domain(int number) ->
+                delegate.requireCluster().changeDomain(number, change.action, change.machine);
+            case Target.Machine(String name) -> delegate.requireCluster().changeMachine(name, change.action);
+            case Target.Voters(String names) -> delegate.requireCluster().changeVoters(names, change.action);
             case Target.OfDomain(int number, Target below) -> write(delegate.domain(number), below, change);
             default -> throw KayEndpointException
                     .notFound("There is nothing to change at this path; try panics, panics/{number}, snapshots,"
-                            + " cluster, cluster/domains/{number} or cluster/machines/{name}");
+                            + " cluster, cluster/domains/{number}, cluster/machines/{name} or cluster/voters/{names}");
         };
     }
 
-    private static int number(String partition) {
-        try {
-            return Integer.parseInt(partition);
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("partition must be a number", e);
-        }
-    }
-
-    private static KayEndpointException nothingToRead() {
-        return KayEndpointException.notFound("There is nothing at this path; try types, types/{type},"
-                + " types/{type}/instances, types/{type}/instances/{id}, types/{type}/instances/{id}/watch,"
-                + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field}, types/{type}/partitions/{n}/queue,"
-                + " panics, panics/{number}, snapshots, snapshots/{name}, cluster or cluster/domains/{number}");
-    }
-
     private static WebEndpointResponse<OperationResponseBody> respond(Supplier<OperationResponseBody> operation) {
-        try {
-            OperationResponseBody body = operation.get();
-            return new WebEndpointResponse<>(body, body instanceof SnapshotUnderWayDescriptor ? STATUS_ACCEPTED
-                    : WebEndpointResponse.STATUS_OK);
-        } catch (KayEndpointException e) {
-            return problem(ProblemDescriptor.of(e));
-        } catch (IllegalArgumentException e) {
-            return problem(ProblemDescriptor.of(e));
-        }
+        OperationResponseBody body = attempt(operation);
+        return new WebEndpointResponse<>(body, switch (body) {
+            case ProblemDescriptor problem -> problem.status();
+            case SnapshotUnderWayDescriptor _ -> STATUS_ACCEPTED;
+            case null, default -> WebEndpointResponse.STATUS_OK;
+        });
     }
 
-    private static WebEndpointResponse<OperationResponseBody> problem(ProblemDescriptor problem) {
-        return new WebEndpointResponse<>(problem, problem.status());
+    /** The result, or a {@link ProblemDescriptor}. */
+    private static OperationResponseBody attempt(Supplier<OperationResponseBody> operation) {
+        try {
+            return operation.get();
+        } catch (KayEndpointException e) {
+            return ProblemDescriptor.of(e);
+        } catch (IllegalArgumentException e) {
+            return ProblemDescriptor.of(e);
+        }
     }
 }

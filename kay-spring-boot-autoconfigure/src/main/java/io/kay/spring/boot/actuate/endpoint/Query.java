@@ -12,6 +12,8 @@ import io.kay.inspect.Order;
 record Query(@Nullable String cursor, @Nullable String limit, @Nullable String buckets, @Nullable String k,
         @Nullable String order, @Nullable String messages, @Nullable String seconds, @Nullable String events) {
 
+    static final Query NONE = new Query(null, null, null, null, null, null, null, null);
+
     @Nullable
     Integer limitNumber() {
         return NumberParameter.LIMIT.parse(limit);

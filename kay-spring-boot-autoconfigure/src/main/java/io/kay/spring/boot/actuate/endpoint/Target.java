@@ -53,10 +53,22 @@ sealed interface Target {
     /** One machine of the cluster. */
     record Machine(String name) implements Target {}
 
-    /** The system of a domain that this machine runs. */
+    /** The machines that are to vote, separated by commas. */
+    record Voters(String names) implements Target {}
+
+    /** One view of each domain of the cluster. */
+    record OfAll() implements Target {}
+
+    /** Only of a domain of a cluster. */
+    record Counts() implements Target {}
+
+    /** Only of a domain of a cluster. */
+    record DeadLetters() implements Target {}
+
+    /** The system of a domain. */
     record Domain(int number) implements Target {}
 
-    /** Anything below the system of a domain that this machine runs. */
+    /** Anything below the system of a domain. */
     record OfDomain(int number, Target target) implements Target {}
 
     record Nothing() implements Target {}
@@ -76,6 +88,8 @@ sealed interface Target {
                 case 2 -> new Snapshot(path[1]);
                 default -> new Nothing();
             };
+            case "counts" -> path.length == 1 ? new Counts() : new Nothing();
+            case "dead-letters" -> path.length == 1 ? new DeadLetters() : new Nothing();
             case "cluster" -> path.length == 1 ? new Cluster() : ofCluster(path);
             default -> new Nothing();
         };
@@ -85,7 +99,16 @@ sealed interface Target {
         if (path.length == 3 && path[1].equals("machines")) {
             return new Machine(path[2]);
         }
-        if (path.length < 3 || !path[1].equals("domains") || !path[2].matches("0|[1-9][0-9]{0,3}")) {
+        if (path.length == 3 && path[1].equals("voters")) {
+            return new Voters(path[2]);
+        }
+        if (!path[1].equals("domains")) {
+            return switch (parse(Arrays.copyOfRange(path, 1, path.length))) {
+                case Types _, Type _, Instances _, Panics _, DeadLetters _, Snapshots _ -> new OfAll();
+                default -> new Nothing();
+            };
+        }
+        if (path.length < 3 || !path[2].matches("0|[1-9][0-9]{0,3}")) {
             return new Nothing();
         }
         int domain = Integer.parseInt(path[2]);

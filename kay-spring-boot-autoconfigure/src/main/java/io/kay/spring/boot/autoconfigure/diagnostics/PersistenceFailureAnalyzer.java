@@ -25,6 +25,11 @@ final class PersistenceFailureAnalyzer extends AbstractFailureAnalyzer<KayExcept
         if (!(cause instanceof SnapshotException) && !(cause instanceof JournalException)) {
             return null;
         }
+        if (environment != null && "true".equalsIgnoreCase(environment.getProperty("kay.cluster.enabled"))) {
+            return new FailureAnalysis(String.valueOf(cause.getMessage()), "Follow the description above. The cluster"
+                    + " knows that this machine has state, so it refuses an empty " + DIRECTORY + " or an older copy,"
+                    + " unless kay.cluster.accept-loss has the token of that refusal.", cause);
+        }
         String directory = environment == null ? null : environment.getProperty(DIRECTORY);
         String other = directory == null ? "" : " than " + directory;
         return new FailureAnalysis(String.valueOf(cause.getMessage()), "Follow the description above. To start without"

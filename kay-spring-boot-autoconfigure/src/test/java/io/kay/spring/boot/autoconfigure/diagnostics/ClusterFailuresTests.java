@@ -1,30 +1,39 @@
 package io.kay.spring.boot.autoconfigure.diagnostics;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
+import io.kay.ActorSystem;
 import io.kay.city.City;
+import io.kay.city.Enter;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** Why an application does not become a machine of its cluster, each by its real cause. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -50,15 +59,49 @@ class ClusterFailuresTests {
                         "kay.cluster.port=" + at, "kay.cluster.directory=" + directory.resolve("agreed-" + at));
     }
 
-    private static void fails(ApplicationContextRunner machine, String description, String action) {
-        machine.run(context -> {
-            Throwable failure = context.getStartupFailure();
-            assertThat(failure).isNotNull();
-            FailureAnalysis analysis = new ClusterStartFailureAnalyzer().analyze(failure);
-            assertThat(analysis).as(String.valueOf(failure)).isNotNull();
-            assertThat(analysis.getDescription()).contains(description);
-            assertThat(analysis.getAction()).contains(action);
-        });
+    private static FailureAnalysis fails(ApplicationContextRunner machine, String description, String action) {
+        Throwable failure = failure(machine);
+        FailureAnalysis analysis = new ClusterStartFailureAnalyzer().analyze(failure);
+        assertThat(analysis).as(String.valueOf(failure)).isNotNull();
+        assertThat(analysis.getDescription()).contains(description);
+        assertThat(analysis.getAction()).contains(action);
+        return analysis;
+    }
+
+    /** Also checks that the start leaves no thread that would keep its process. Threads inherit their group. */
+    private static Throwable failure(ApplicationContextRunner machine) {
+        ThreadGroup group = new ThreadGroup("failed-start");
+        AtomicReference<Throwable> failure = new AtomicReference<>();
+        CompletableFuture.runAsync(() -> machine.run(context -> failure.set(context.getStartupFailure())),
+                Thread.ofPlatform().group(group).daemon(false)::start).join();
+        assertThat(failure.get()).isNotNull();
+        await().atMost(Duration.ofMinutes(1))
+                .dontCatchUncaughtExceptions()
+                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                        .filteredOn(thread -> !thread.isDaemon() && group.parentOf(thread.getThreadGroup()))
+                        .isEmpty());
+        return failure.get();
+    }
+
+    @Test
+    void aBeanFailsAfterTheMachineHasJoined() {
+        assertThat(failure(runner.withBean(SmartInitializingSingleton.class, () -> () -> {
+            throw new IllegalStateException("broken");
+        }))).hasMessage("broken");
+    }
+
+    @Test
+    void theVolumeIsMissingUntilItsLossIsAccepted() {
+        runner.withPropertyValues("kay.snapshot.directory=" + directory.resolve("volume"))
+                .run(context -> context.getBean(ActorSystem.class).spawn(Enter.at(1)));
+        ApplicationContextRunner bare = runner.withPropertyValues("kay.snapshot.directory=" + directory.resolve("bare"));
+
+        String refusal = fails(bare, directory.resolve("bare").toString(), "Mount the volume").getDescription();
+
+        Matcher property = Pattern.compile("kay.cluster.accept-loss=[\\w-]+").matcher(refusal);
+        assertThat(property.find()).as(refusal).isTrue();
+        bare.withPropertyValues(property.group())
+                .run(context -> assertThat(context.getBean(ActorSystem.class).domain()).isOne());
     }
 
     @Test

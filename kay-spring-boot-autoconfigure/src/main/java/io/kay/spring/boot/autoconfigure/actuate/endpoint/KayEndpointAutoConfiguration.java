@@ -23,6 +23,7 @@ import io.kay.spring.boot.actuate.endpoint.ClusterOperations;
 import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointJmxExtension;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
+import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.web.KeyAddressConverter;
 
@@ -56,8 +57,9 @@ public final class KayEndpointAutoConfiguration {
 
     @Bean
     @ConditionalOnBean(KayEndpointWebExtension.class)
-    PanicListener kayPanicHint(ObjectProvider<PathMappedEndpoints> endpoints, EndpointAccessResolver access) {
-        return new PanicHint(endpoints::getIfAvailable, access);
+    PanicListener kayPanicHint(ObjectProvider<PathMappedEndpoints> endpoints, EndpointAccessResolver access,
+            ObjectProvider<ClusterOperations> cluster) {
+        return new PanicHint(endpoints::getIfAvailable, access, cluster.getIfAvailable());
     }
 
     @Bean
@@ -75,8 +77,14 @@ public final class KayEndpointAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        ClusterOperations kayClusterOperations(ClusteredSystem clustered) {
-            return new ClusterOperations(clustered);
+        RecentDeadLetters kayRecentDeadLetters() {
+            return new RecentDeadLetters();
+        }
+
+        @Bean
+        @ConditionalOnMissingBean
+        ClusterOperations kayClusterOperations(ClusteredSystem clustered, RecentDeadLetters deadLetters) {
+            return new ClusterOperations(clustered, deadLetters);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.kay.spring.boot.autoconfigure.actuate.endpoint;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,9 @@ import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.ResumeAction;
+import io.kay.spring.boot.actuate.endpoint.ClusterOperations;
 
-/** Logs the request that resolves a panic. After that it is silent until somebody resolves one. */
+/** Logs the request that resolves a panic. After that it is silent about that domain until somebody resolves one. */
 final class PanicHint implements PanicListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(PanicHint.class);
@@ -23,19 +25,23 @@ final class PanicHint implements PanicListener {
 
     private final Supplier<@Nullable PathMappedEndpoints> endpoints;
     private final EndpointAccessResolver access;
-    /** Accessed as a volatile. No other data depends on it. */
-    private final AtomicBoolean told = new AtomicBoolean();
+    private final @Nullable ClusterOperations cluster;
+    /** The paths of the systems whose request is in the log. */
+    private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-    PanicHint(Supplier<@Nullable PathMappedEndpoints> endpoints, EndpointAccessResolver access) {
+    PanicHint(Supplier<@Nullable PathMappedEndpoints> endpoints, EndpointAccessResolver access,
+            @Nullable ClusterOperations cluster) {
         this.endpoints = endpoints;
         this.access = access;
+        this.cluster = cluster;
     }
 
     @Override
     public void onPanic(Panic panic) {
         PathMappedEndpoints served = endpoints.get();
-        String path = served == null ? null : served.getPath(ENDPOINT);
-        if (path == null || told.getAndSet(true)) {
+        String root = served == null ? null : served.getPath(ENDPOINT);
+        String path = root == null ? null : path(root, panic);
+        if (path == null || !told.add(path)) {
             return;
         }
         if (access.accessFor(ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED) {
@@ -47,8 +53,14 @@ final class PanicHint implements PanicListener {
         }
     }
 
+    /** Each domain numbers its panics from 1, so a path without the domain could resolve another panic. */
+    private @Nullable String path(String root, Panic panic) {
+        return cluster == null ? root
+                : cluster.domainOf(panic).map(domain -> root + "/cluster/domains/" + domain).orElse(null);
+    }
+
     @Override
     public void onResume(Panic panic, ResumeAction action) {
-        told.set(false);
+        told.clear();
     }
 }

@@ -1,0 +1,102 @@
+package io.kay.spring.boot.actuate.endpoint;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+import io.kay.Id;
+
+/** Leads a request that reads to the domains that it concerns, on whatever machine. */
+record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
+
+    /** Those of other domains stand apart, as {@code panics/1} means a panic of the machine's own domain. */
+    record OwnPanics(List<PanicDescriptor> panics, DomainsDescriptor elsewhere) implements OperationResponseBody {}
+
+    /** The oldest panics of a domain, which may have more than fit in an answer. */
+    record OldestPanics(int total, List<PanicDescriptor> panics) implements OperationResponseBody {}
+
+    OperationResponseBody read(List<String> path, Query query, Viewer viewer) {
+        Target target = parse(path);
+        return switch (target) {
+            case Target.Domain(int number) -> ofDomain(new ViewRequest(number, List.of(), query, viewer));
+            case Target.OfDomain(int number, Target _) ->
+                ofDomain(new ViewRequest(number, path.subList(3, path.size()), query, viewer));
+            case Target.OfAll() -> ofAll(path.subList(1, path.size()), query, viewer);
+            case Target.Panics() -> new OwnPanics(own.panics(viewer.shown()).panics(), cluster.views()
+                    .many(cluster.otherDomains(), domain -> new ViewRequest(domain, path, query, viewer),
+                            DomainViews.BRIEFLY));
+            case Target.Instance(String type, String id) -> ofInstance(type, id, path, query, viewer);
+            case Target.Watch(String type, String id) -> ofInstance(type, id, path, query, viewer);
+            case Target.Keyed(String type, String key) -> {
+                Id<?> id = own.idWithKey(type, key);
+                int domain = Id.domain(id.bits());
+                yield cluster.isOtherDomain(domain)
+                        ? ofDomain(new ViewRequest(domain, List.of("types", type, "instances", id.toString()), query,
+                                viewer))
+                        : own.instanceWithKey(type, key, viewer.shown());
+            }
+            default -> SystemRoutes.read(own, target, query, viewer.shown());
+        };
+    }
+
+    /** Answers the request of a machine. It is never passed on, also if the domain has left. */
+    OperationResponseBody answer(ViewRequest request, boolean show) {
+        OperationResponseBody view = here(request, show);
+        if (view instanceof PanicsDescriptor(List<PanicDescriptor> panics)) {
+            return new OldestPanics(panics.size(), panics.stream().limit(limit(request.query())).toList());
+        }
+        return view;
+    }
+
+    private OperationResponseBody ofInstance(String type, String id, List<String> path, Query query, Viewer viewer) {
+        own.requireType(type);
+        int domain = Id.domain(Id.parse(id).bits());
+        return cluster.isOtherDomain(domain) ? ofDomain(new ViewRequest(domain, path, query, viewer))
+                : SystemRoutes.read(own, parse(path), query, viewer.shown());
+    }
+
+    private OperationResponseBody ofDomain(ViewRequest request) {
+        return cluster.runsHere(request.domain()) ? here(request, request.viewer().shown())
+                : cluster.views().one(request, timeout(request.path(), request.query()));
+    }
+
+    private OperationResponseBody ofAll(List<String> path, Query query, Viewer viewer) {
+        if (parse(path) instanceof Target.OfType part) {
+            own.requireType(part.type());
+        }
+        int _ = limit(query); // a bad request, and no failure of each domain
+        if (query.cursor() != null) {
+            throw new IllegalArgumentException(
+                    "A cursor belongs to one domain; use it at cluster/domains/{number}/types/{type}/instances");
+        }
+        return cluster.views()
+                .many(cluster.domains(), domain -> new ViewRequest(domain, path, query, viewer), timeout(path, query));
+    }
+
+    private OperationResponseBody here(ViewRequest request, boolean show) {
+        if (request.path().isEmpty()) {
+            return own.domain(request.domain()).system(show);
+        }
+        return switch (parse(request.path())) {
+            case Target.Counts() -> cluster.counts(request.domain());
+            case Target.DeadLetters() -> cluster.deadLetters(request.domain(), limit(request.query()));
+            case Target below -> SystemRoutes.read(own.domain(request.domain()), below, request.query(), show);
+        };
+    }
+
+    /** Longer than the other machine waits for its workers, as its answer then names the handler that is stuck. */
+    private Duration timeout(List<String> path, Query query) {
+        int seconds = NumberParameter.SECONDS.orDefault(query.secondsNumber(),
+                parse(path) instanceof Target.Watch ? InstanceOperations.DEFAULT_SECONDS : 0);
+        return own.timeout().plusSeconds(seconds).plus(DomainViews.BRIEFLY);
+    }
+
+    private static int limit(Query query) {
+        return NumberParameter.LIMIT.orDefault(query.limitNumber(), KayEndpoint.DEFAULT_LIMIT);
+    }
+
+    private static Target parse(List<String> path) {
+        return Target.parse(path.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,55 @@
+package io.kay.spring.boot.actuate.endpoint;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+/** Leads a request that reads to the operation of one system. */
+final class SystemRoutes {
+
+    private SystemRoutes() {}
+
+    static OperationResponseBody read(KayEndpoint delegate, Target target, Query query, boolean show) {
+        if (target instanceof Target.OfType part) {
+            delegate.requireType(part.type()); // tells of an unknown type before it tells of a wrong parameter
+        }
+        return switch (target) {
+            case Target.Types() -> delegate.types();
+            case Target.Type(String type) -> delegate.type(type);
+            case Target.Instances(String type) -> delegate.instances(type, query.cursor(), query.limitNumber(), show);
+            case Target.Instance(String type, String id) -> delegate.instance(type, id, show);
+            case Target.Keyed(String type, String key) -> delegate.instanceWithKey(type, key, show);
+            case Target.Watch(String type, String id) ->
+                delegate.watch(type, id, query.secondsNumber(), query.eventsNumber(), show);
+            case Target.Statistics(String type, String field) ->
+                delegate.statistics(type, field, query.bucketsNumber(), query.secondsNumber(), show);
+            case Target.Top(String type, String field) ->
+                delegate.top(type, field, query.kNumber(), query.orderName(), query.secondsNumber(), show);
+            case Target.Queue(String type, String partition) ->
+                delegate.queues(type, number(partition), query.messagesNumber(), show);
+            case Target.Panics() -> delegate.panics(show);
+            case Target.Panic(long number) -> delegate.panic(number, show);
+            case Target.Snapshots() -> delegate.snapshots();
+            case Target.Snapshot(String name) -> delegate.snapshot(name);
+            case Target.Cluster() -> delegate.cluster();
+            case Target.Domain _, Target.OfDomain _, Target.OfAll _ -> throw KayEndpointException.noCluster();
+            case Target.Machine _, Target.Voters _, Target.Counts _, Target.DeadLetters _ -> throw nothingToRead();
+            case Target.Nothing() -> throw nothingToRead();
+            case Target.NothingOfType(String _) -> throw nothingToRead();
+        };
+    }
+
+    private static int number(String partition) {
+        try {
+            return Integer.parseInt(partition);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("partition must be a number", e);
+        }
+    }
+
+    private static KayEndpointException nothingToRead() {
+        return KayEndpointException.notFound("There is nothing at this path; try types, types/{type},"
+                + " types/{type}/instances, types/{type}/instances/{id}, types/{type}/instances/{id}/watch,"
+                + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field},"
+                + " types/{type}/partitions/{n}/queue, panics, panics/{number}, snapshots, snapshots/{name}, cluster,"
+                + " cluster/panics, cluster/dead-letters, cluster/types/{type}/instances or cluster/domains/{number}");
+    }
+}

@@ -1,0 +1,10 @@
+package io.kay.spring.boot.actuate.endpoint;
+
+import java.util.List;
+
+/**
+ * Asks for a view of a domain. It travels as JSON, also between versions of kay.
+ *
+ * @param path what follows {@code cluster/domains/1}
+ */
+record ViewRequest(int domain, List<String> path, Query query, Viewer viewer) {}

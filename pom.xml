@@ -73,7 +73,6 @@
         <javapoet.version>0.22.0</javapoet.version>
         <jcstress.version>0.16</jcstress.version>
         <jgroups.version>5.5.7.Final</jgroups.version>
-        <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
         <jctools.version>4.0.7</jctools.version>
         <jspecify.version>1.0.1</jspecify.version>
         <microraft.version>0.9</microraft.version>
@@ -219,16 +218,10 @@
                 <artifactId>microraft</artifactId>
                 <version>${microraft.version}</version>
             </dependency>
-            <!-- Newer than the one that jgroups-raft asks for. -->
             <dependency>
                 <groupId>org.jgroups</groupId>
                 <artifactId>jgroups</artifactId>
                 <version>${jgroups.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.jgroups</groupId>
-                <artifactId>jgroups-raft</artifactId>
-                <version>${jgroups-raft.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jspecify</groupId>

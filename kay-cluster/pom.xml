@@ -16,7 +16,7 @@
     <properties>
         <java.module.name>io.kay.cluster</java.module.name>
         <javadoc.internal.packages>io.kay.cluster.*</javadoc.internal.packages>
-        <!-- Javadoc reads JGroups from the class path: jgroups-raft does not export a package that this module uses. -->
+        <!-- Javadoc reads JGroups and MicroRaft from the class path, as the compiler does. -->
         <legacyMode>true</legacyMode>
     </properties>
 
@@ -32,10 +32,6 @@
         <dependency>
             <groupId>org.jgroups</groupId>
             <artifactId>jgroups</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.jgroups</groupId>
-            <artifactId>jgroups-raft</artifactId>
         </dependency>
         <dependency>
             <groupId>org.jspecify</groupId>

@@ -31,6 +31,7 @@ import io.kay.guard.Interrupts;
 import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
 import io.kay.persistence.Persistence;
+import io.kay.persistence.StateLocation;
 import io.kay.route.GuestType;
 import io.kay.route.OtherDomains;
 import io.kay.store.ChunkStorage;
@@ -475,7 +476,9 @@ public final class ActorSystemBuilder {
         Persistence persistence = null;
         boolean built = false;
         try {
-            persistence = Persistence.open(snapshots, journal, opening, identity == null ? Set.of() : identity.read());
+            persistence = identity == null
+                    ? Persistence.open(StateLocation.ofSingleSystem(snapshots), journal, opening, Set.of())
+                    : Persistence.open(snapshots, journal, opening, identity.read());
             if (identity == null || !identity.isRehearsal()) {
                 persistence.warnIfEmpty();
             }

@@ -176,6 +176,30 @@ public final class JournalContents implements AutoCloseable {
     }
 
     /**
+     * {@return what the numbers mean, for each file of a directory that need not be open} Reads no records.
+     *
+     * @param directory where the files are
+     * @param from number of the first file
+     * @throws JournalException if a header is damaged or unreadable, or has a newer format
+     */
+    public static List<JournalTables> tables(Path directory, long from) {
+        List<JournalTables> tables = new ArrayList<>();
+        try {
+            for (Path file : JournalFiles.list(Disk.REAL, directory)) {
+                long number = SnapshotDirectory.journalNumber(file).getAsLong();
+                if (number >= from) {
+                    try (JournalReader reader = JournalReader.open(Disk.REAL, file, number)) {
+                        tables.add(reader.tables());
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw new JournalException("The journal in " + directory + " cannot be read: " + e, e);
+        }
+        return tables;
+    }
+
+    /**
      * Passes all records to a visitor, in order.
      *
      * @param visitor receives each record

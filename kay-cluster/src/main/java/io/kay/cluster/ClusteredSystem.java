@@ -21,6 +21,7 @@ import io.kay.cluster.network.Network;
 import io.kay.cluster.rehearsal.MoveRehearsal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
+import io.kay.file.Disk;
 import io.kay.inbox.BlockPool;
 import io.kay.link.LinkSettings;
 import io.kay.link.LinkView;
@@ -63,7 +64,11 @@ public final class ClusteredSystem implements AutoCloseable {
         this.settings = settings;
         DomainDirectories directories = new DomainDirectories(directory.orElse(null));
         long incarnation = ThreadLocalRandom.current().nextLong();
-        AgreedNumbers names = names(types, guestTypes);
+        AgreedNumbers declared = names(types, guestTypes);
+        Optional<SingleSystemState> single =
+                directory.map(root -> new SingleSystemState(root.toAbsolutePath(), declared, Disk.REAL));
+        Optional<SingleSystemImport> importing = single.map(state -> new SingleSystemImport(state, settings));
+        AgreedNumbers names = single.map(SingleSystemState::namesToJoin).orElse(declared);
         Supplier<HostEntry.Arrive> arrival =
                 () -> directories.arrival(settings, incarnation, names, acceptLoss, secondsSinceBeginning());
         var _ = arrival.get(); // refuses the state of a newer version before anything is written
@@ -79,7 +84,7 @@ public final class ClusteredSystem implements AutoCloseable {
             CompletableFuture<Void> rehearsal = // while this thread waits for the other machines
                     settings.failover() ? MoveRehearsal.begin() : CompletableFuture.completedFuture(null);
             endings.push(rehearsal::join);
-            ClusterDomain home = member.join(arrival);
+            ClusterDomain home = member.join(() -> importing.flatMap(first -> first.step(table())).orElseGet(arrival));
             rehearsal.join();
             driver = new HostDriver(settings, incarnation, member, network, home,
                     wake -> new EngineRuntime(member, directories, links, factory, drainTimeout, wake));

@@ -87,7 +87,7 @@ final class DomainDirectories {
     void label(int number, ClusterTable table) {
         ClusterDomain domain = table.domains().get(number);
         if (domain != null && folder(number).isEmpty()) {
-            begin(StoredDomain.of(table, domain, StateMark.NONE));
+            of(number).ifPresent(StoredDomain.of(table, domain, StateMark.NONE)::write);
         }
     }
 
@@ -115,18 +115,6 @@ final class DomainDirectories {
     /** What the folder of a domain has now. */
     StateMark mark(int domain) {
         return folder(domain).mark();
-    }
-
-    /**
-     * Notes that a domain begins on its own machine, so that this one finds it again. It writes only what has changed, as
-     * handlers of a domain that returns wait for this.
-     */
-    void begin(StoredDomain domain) {
-        of(domain.number()).filter(directory -> !StoredDomain.read(directory).equals(Optional.of(domain)))
-                .ifPresent(directory -> {
-                    StoredFormats.requireKnown(directory);
-                    domain.write(directory);
-                });
     }
 
     /**
@@ -164,16 +152,6 @@ final class DomainDirectories {
     /** Forgets what was read ahead: the files may be damaged by the time that the domain comes here again. */
     void forget(int domain) {
         awaited.remove(domain);
-    }
-
-    /** The domain that belongs to a machine. Refuses one of a newer version, before the machine joins. */
-    Optional<StoredDomain> find(String machine) {
-        Optional<StoredDomain> found = folders().stream()
-                .flatMap(folder -> folder.label().stream())
-                .filter(domain -> domain.home().equals(machine))
-                .findFirst();
-        found.flatMap(domain -> of(domain.number())).ifPresent(StoredFormats::requireKnown);
-        return found;
     }
 
     private String rootName() {

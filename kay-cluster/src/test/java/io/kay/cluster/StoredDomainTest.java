@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,26 +23,27 @@ class StoredDomainTest {
 
     @Test
     void aMachineFindsItsDomainAgainBeforeAnythingWasSaved() {
-        DomainDirectories directories = new DomainDirectories(directory);
-        assertThat(directories.find("city-2")).isEmpty();
-        directories.begin(new StoredDomain(0, "city-1", 1, NUMBERS));
-        directories.begin(new StoredDomain(1, "city-2", 1, NUMBERS));
+        TableOnDisks cluster = new TableOnDisks(directory, 0);
+        assertThat(cluster.arrival("city-2").folders()).isEmpty();
+        new StoredDomain(0, "city-1", 1, NUMBERS).write(cluster.folder("city-1", 0));
+        new StoredDomain(1, "city-2", 1, NUMBERS).write(cluster.folder("city-2", 1));
         StoredDomain again = new StoredDomain(1, "city-2", 2, NUMBERS);
-        directories.begin(again);
+        again.write(cluster.folder("city-2", 1));
 
-        assertThat(directories.find("city-2")).contains(again);
-        assertThat(directories.find("city-3")).isEmpty();
+        assertThat(cluster.arrival("city-2").folders())
+                .containsExactly(new DomainFolder(1, Optional.of(again), 0, false));
+        assertThat(cluster.arrival("city-3").folders()).isEmpty();
     }
 
     @Test
     void whatHasNotChangedIsNotWrittenAgain() throws IOException {
-        DomainDirectories directories = new DomainDirectories(directory);
-        directories.begin(new StoredDomain(0, "city-1", 1, NUMBERS));
-        Path file = directory.resolve("domain-0").resolve("domain.properties");
+        TableOnDisks cluster = new TableOnDisks(directory, 0);
+        cluster.start("a", "b", "c");
+        Path file = cluster.folder("a", 0).resolve("domain.properties");
         FileTime longAgo = FileTime.from(Instant.EPOCH);
         Files.setLastModifiedTime(file, longAgo);
 
-        directories.begin(new StoredDomain(0, "city-1", 1, NUMBERS));
+        assertThat(cluster.directories("a").record(0, cluster.table)).isEmpty();
         assertThat(Files.getLastModifiedTime(file)).isEqualTo(longAgo);
     }
 

@@ -55,7 +55,7 @@ final class Confirmations {
         return denies;
     }
 
-    /** Whether a follower runs with an older copy of its file. MicroRaft would never send it the rest again. */
+    /** Whether a follower runs with an older copy of its file. This leader would never send it the rest again. */
     boolean isForgetful(Member follower) {
         return denials.getOrDefault(follower, 0) >= DENIALS;
     }

@@ -199,6 +199,10 @@ final class RaftServer {
             return;
         }
         VoterChanges changes = changes(running);
+        if (changes.configuration().voters().stream().anyMatch(changes.forgetful())) {
+            transferTo(changes.successors()); // a new leader finds out anew what each follower has
+            return;
+        }
         changes.next(wanted).ifPresent(step -> {
             if (step.member().equals(self)) {
                 transferTo(changes.successors().filter(voter -> wanted.contains(voter.name())));

@@ -41,7 +41,7 @@ record VoterChanges(Configuration configuration, Member leader, Map<String, Long
                 configuration.learners().stream().filter(learner -> !runs(learner) || !wanted.contains(learner.name())),
                 configuration.voters()
                         .stream()
-                        .filter(voter -> forgetful.test(voter) || isSuperseded(voter, wanted))
+                        .filter(voter -> isSuperseded(voter, wanted))
                         .filter(this::isDispensable));
     }
 

@@ -12,9 +12,9 @@ import io.microraft.model.message.AppendEntriesSuccessResponse;
 /**
  * What followers have confirmed to the leader of one term. Only the thread of the loop.
  *
- * <p>With four or six voters, as between three and five, MicroRaft 0.9 commits what half of them have. But the other half
- * can elect a leader if one of them has an uncommitted change of the voters. So confirmations are delayed, as any network
- * may do, until a majority has the entry.
+ * <p>With four or six voters, as between three and five, MicroRaft 0.9 commits what half of them have. But the other
+ * half can elect a leader if one of them has an uncommitted change of the voters. So confirmations are delayed, as
+ * any network may do, until a majority has the entry.
  */
 final class Confirmations {
 

@@ -32,7 +32,7 @@ import io.microraft.persistence.RestoredRaftState;
  * are frequent. After a failed write the file's content is unknown, so all later writes fail too. One thread at a time.
  *
  * <pre>
- * | "kayR" | version: 4 | machine | token | group | configuration | term | vote | snapshot | entries | CRC32C of all: 4 |
+ * | "kayR" | version: 4 | machine | token | group | configuration | term | vote | snapshot | entries | CRC32C: 4 |
  * </pre>
  */
 final class FileStore implements RaftStore {
@@ -200,7 +200,8 @@ final class FileStore implements RaftStore {
 
     RestoredRaftState restored(Member self) {
         RaftModelFactory models = Decoder.MODELS;
-        Configuration base = snapshot.map(chunk -> Configuration.of(chunk.getGroupMembersView())).orElse(group.founders());
+        Configuration base =
+                snapshot.map(chunk -> Configuration.of(chunk.getGroupMembersView())).orElse(group.founders());
         return new RestoredRaftState(
                 models.createRaftEndpointPersistentStateBuilder()
                         .setLocalEndpoint(self)

@@ -83,7 +83,8 @@ record Founding(Status self, List<Status> others, List<String> silent) {
     }
 
     private String migrationObstacle() {
-        List<String> voted = newestLog().map(FormerLog::voters).filter(names -> !names.isEmpty()).orElse(self.configured());
+        List<String> voted =
+                newestLog().map(FormerLog::voters).filter(names -> !names.isEmpty()).orElse(self.configured());
         List<String> intact = all().filter(status -> status.former().filter(FormerLog::intact).isPresent())
                 .map(Status::name)
                 .filter(voted::contains)

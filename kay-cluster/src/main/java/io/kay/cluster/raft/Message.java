@@ -26,8 +26,9 @@ sealed interface Message {
      * @param configured its {@code kay.cluster.voters}, sorted
      * @param former what it has to migrate; empty once it has a group
      */
-    record Status(String name, long session, long sequence, Phase phase, long token, long group, Configuration configuration,
-            int leads, long applied, List<String> configured, Optional<FormerLog> former) implements Message {}
+    record Status(String name, long session, long sequence, Phase phase, long token, long group,
+            Configuration configuration, int leads, long applied, List<String> configured,
+            Optional<FormerLog> former) implements Message {}
 
     /** Offers the sender's group to a machine that has none. */
     record Invitation(Group group, Configuration configuration) implements Message {}

@@ -83,8 +83,10 @@ final class Obstacles {
     }
 
     /** Says who was seen, as that tells where to look. */
-    private static String explain(ClusterSettings settings, List<String> voters, List<String> connected, String reason) {
-        boolean complete = voters.stream().allMatch(name -> name.equals(settings.machine()) || connected.contains(name));
+    private static String explain(ClusterSettings settings, List<String> voters, List<String> connected,
+            String reason) {
+        boolean complete =
+                voters.stream().allMatch(name -> name.equals(settings.machine()) || connected.contains(name));
         return "The cluster does not answer " + settings.machine() + ". Connected: " + listed(connected, "nobody")
                 + ". " + reason + (complete ? "" : ". If a machine runs but is not connected, check "
                         + settings.discovery() + ", the membership port " + (settings.port() + 1)

@@ -73,7 +73,8 @@ final class Participant {
     private volatile View view = View.NONE; // written by the loop, read by any thread
 
     /** What other threads may know. The obstacle is put into words only on demand, from immutable values. */
-    record View(Optional<Consensus.Leader> leader, Configuration configuration, List<Node> failed, Supplier<String> obstacle) {
+    record View(Optional<Consensus.Leader> leader, Configuration configuration, List<Node> failed,
+            Supplier<String> obstacle) {
 
         static final View NONE = new View(Optional.empty(), Configuration.UNKNOWN, List.of(), () -> "");
     }

@@ -14,8 +14,8 @@ import io.kay.cluster.raft.Message.Committed;
 /**
  * Hands each committed proposal to the replica once. Only the thread of the loop.
  *
- * <p>Entries come from this machine's Raft node or, while it does not vote, from the leader. So the state may be ahead of
- * the node. That is safe: a snapshot names its own index, and whoever has it skips the entries up to there.
+ * <p>Entries come from this machine's Raft node or, while it does not vote, from the leader. So the state may be
+ * ahead of the node. That is safe: a snapshot names its own index, and its reader skips the entries up to there.
  */
 final class ReplicatedState {
 

@@ -12,9 +12,9 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import io.kay.engine.Engine;
 import io.kay.file.SnapshotDirectory;
-import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.DomainIdentity;
 import io.kay.link.Links;
+import io.kay.persistence.Snapshots;
 
 /** Real directories, systems and links. */
 final class EngineRuntime implements DomainRuntime {
@@ -27,7 +27,7 @@ final class EngineRuntime implements DomainRuntime {
     private final Runnable wake;
     private final RunningSystems running = new RunningSystems();
     /** By number, also those that have not started. */
-    private final Map<Integer, Engine> built = new ConcurrentHashMap<>();
+    private final Map<Integer, HostedDomain> built = new ConcurrentHashMap<>();
 
     /**
      * Builds nothing yet.
@@ -51,22 +51,22 @@ final class EngineRuntime implements DomainRuntime {
 
     /** The systems that have not ended. Any thread. */
     List<Engine> built() {
-        return List.copyOf(built.values());
+        return built.values().stream().map(HostedDomain::engine).toList();
     }
 
     Engine built(int domain) {
-        return Objects.requireNonNull(built.get(domain));
+        return Objects.requireNonNull(built.get(domain)).engine();
     }
 
     /** Lets go of the systems that have stopped, and tells the listeners. */
     void sweep() {
         running.removeStopped();
-        built.values()
-                .removeIf(engine -> engine.phase() == Phase.STOPPED && engine.stopInBackground(Duration.ZERO).isDone());
+        built.values().removeIf(HostedDomain::hasEnded);
     }
 
     @Override
     public void follow(ClusterTable table) {
+        built.values().forEach(domain -> domain.meet(table)); // first, so that they can answer all that arrives
         links.update(table.topology());
     }
 
@@ -97,9 +97,11 @@ final class EngineRuntime implements DomainRuntime {
         directories.rollBackIfAgreed(number, member);
         Engine engine = factory.build(new DomainIdentity(number, incarnation, ThreadLocalRandom.current().nextLong(),
                 numbers, directories.read(number)), directories.of(number));
-        built.put(number, engine);
         try {
-            return new HostedDomain(engine, links, member, drainTimeout, wake, () -> running.add(engine));
+            HostedDomain hosted =
+                    new HostedDomain(engine, links, member, drainTimeout, wake, () -> running.add(engine));
+            built.put(number, hosted);
+            return hosted;
         } catch (RuntimeException e) { // the factory has ignored the identity
             engine.stop(Duration.ZERO);
             throw e;
@@ -108,6 +110,7 @@ final class EngineRuntime implements DomainRuntime {
 
     @Override
     public Optional<HostEntry.Stored> record(int domain, ClusterTable table) {
+        built(domain).snapshots().ifPresent(Snapshots::requireLock);
         return directories.record(domain, table);
     }
 

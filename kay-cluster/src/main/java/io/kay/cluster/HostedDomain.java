@@ -30,6 +30,7 @@ final class HostedDomain implements DomainEngine {
     private boolean disconnected;
     /** The other domains that it can reach. */
     private final Set<Integer> reached;
+    private long metVersion;
     private long reachedVersion;
     /** Volatile: set by the thread that follows the table, read by the one that stops the system. */
     private volatile boolean isolated;
@@ -66,7 +67,7 @@ final class HostedDomain implements DomainEngine {
 
     @Override
     public void start(ClusterTable table) {
-        reach(member.table()); // with an older table it could spawn an instance whose key it has passed on before
+        reach(table);
         engine.start();
         onStart.run();
         synchronized (this) {
@@ -78,31 +79,40 @@ final class HostedDomain implements DomainEngine {
 
     @Override
     public void follow(ClusterTable table) {
-        if (table.version() > reachedVersion) {
-            reach(table);
-        }
+        reach(table);
         participate(table.snapshots());
     }
 
-    /** Lets it reach the domains of a table, and tells it which ones failed or ended. */
-    private void reach(ClusterTable table) {
-        reachedVersion = table.version();
-        DomainGate gate = engine.gate();
-        Set<Integer> living = new HashSet<>();
-        for (ClusterDomain domain : table.domains().values()) {
-            if (domain.state() != ClusterDomain.State.LOST && domain.number() != engine.domain()) {
-                living.add(domain.number());
+    /** Lets it reach the domains of a table, and tells it which ones have failed. */
+    void meet(ClusterTable table) {
+        if (table.version() <= metVersion || isStopping()) {
+            return;
+        }
+        metVersion = table.version();
+        for (ClusterDomain domain : table.living()) {
+            if (domain.number() != engine.domain()) {
                 if (reached.add(domain.number())) {
-                    gate.add(domain.number());
+                    engine.gate().add(domain.number());
                 }
                 if (hasFailed(domain)) {
-                    gate.interrupted(domain.number());
+                    engine.gate().interrupted(domain.number());
                 }
             }
         }
+    }
+
+    /** Also tells it who shares the keys, and which domains have ended. */
+    private void reach(ClusterTable table) {
+        if (table.version() <= reachedVersion) {
+            return;
+        }
+        reachedVersion = table.version();
+        meet(table);
+        DomainGate gate = engine.gate();
         gate.shareKeys(KeyShares.of(table)); // before a domain that ended cannot be reached any longer
         reached.removeIf(number -> {
-            boolean ended = !living.contains(number);
+            ClusterDomain domain = table.domains().get(number);
+            boolean ended = domain == null || domain.state() == ClusterDomain.State.LOST;
             if (ended) {
                 gate.remove(number);
             }
@@ -164,6 +174,11 @@ final class HostedDomain implements DomainEngine {
     @Override
     public boolean hasStopped() {
         return stopped.isDone();
+    }
+
+    /** Whether it has also closed its companions and failed its open questions. */
+    boolean hasEnded() {
+        return hasStopped() && engine.stopInBackground(Duration.ZERO).isDone();
     }
 
     @Override

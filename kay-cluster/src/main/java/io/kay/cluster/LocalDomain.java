@@ -344,7 +344,7 @@ final class LocalDomain {
         try {
             unreported = runtime.record(number, step.table());
         } catch (RuntimeException e) {
-            if (isNews(describe(e))) {
+            if (!engine().orElseThrow().isStopping() && isNews(describe(e))) {
                 LOG.warn("Domain {} runs on, but its {} is not up to date", number, StoredDomain.FILE, e);
             }
         }

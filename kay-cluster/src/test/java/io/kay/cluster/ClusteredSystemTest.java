@@ -270,6 +270,7 @@ class ClusteredSystemTest {
 
         assertThat(machines.getFirst().system().ask(meter, new Meter.Read()).join()).isZero();
         assertThat(machines.getFirst().cluster().snapshots().newest()).isEmpty();
+        assertThat(state).as("a volume that has vanished is not replaced by an empty folder").doesNotExist();
     }
 
     @Test

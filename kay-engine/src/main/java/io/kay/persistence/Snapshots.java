@@ -286,6 +286,15 @@ public final class Snapshots {
         Rollback.pin(directory, numbers);
     }
 
+    /**
+     * Checks that the directory is still this system's, before somebody else writes there on its behalf.
+     *
+     * @throws SnapshotException if it has vanished, or another system has taken it
+     */
+    public void requireLock() {
+        directory.look();
+    }
+
     private Request request(boolean isLast) {
         Request request = new Request();
         synchronized (this) {

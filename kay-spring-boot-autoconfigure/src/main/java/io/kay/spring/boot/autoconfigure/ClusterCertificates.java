@@ -41,10 +41,6 @@ final class ClusterCertificates implements Supplier<SSLContext> {
         bundles.addBundleUpdateHandler(bundle, this::update);
     }
 
-    ClusterCertificates(SslBundles bundles, String bundle) {
-        this(bundles, bundle, "127.0.0.1");
-    }
-
     private void update(SslBundle updated) {
         try {
             context = checked(updated);

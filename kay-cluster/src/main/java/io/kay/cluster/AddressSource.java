@@ -37,7 +37,7 @@ interface AddressSource {
         }
     }
 
-    /** @param members as for {@link DiscoveryTable#refresh} */
+    /** A table, and the members that {@link DiscoveryTable#refresh} needs. */
     record Database(DiscoveryTable table, Supplier<Set<String>> members) implements AddressSource {
 
         private static final Logger LOG = LoggerFactory.getLogger(AddressSource.class);

@@ -2,6 +2,7 @@ package io.kay.link;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.Set;
@@ -32,6 +33,9 @@ final class Acceptor implements AutoCloseable {
      * @param handshake takes each connection, and closes it if it fails
      */
     Acceptor(InetSocketAddress address, Consumer<SocketChannel> handshake) throws IOException {
+        if (address.isUnresolved()) {
+            throw new UnknownHostException("The host name " + address.getHostString() + " is unknown");
+        }
         this.handshake = handshake;
         server = ServerSocketChannel.open();
         try {

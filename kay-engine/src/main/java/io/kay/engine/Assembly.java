@@ -30,8 +30,10 @@ import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.Outputs;
 import io.kay.link.DomainIdentity;
 import io.kay.link.DomainStreams;
+import io.kay.link.Runs;
 import io.kay.panic.Panics;
 import io.kay.persistence.Cut;
+import io.kay.persistence.ForwardingSection;
 import io.kay.persistence.IdReservations;
 import io.kay.persistence.ImageReader;
 import io.kay.persistence.ImageWriter;
@@ -186,11 +188,11 @@ final class Assembly {
                 : new DomainGate(room,
                         new Arrivals.Services(routing, ingress, pendingAsks, domainAnswers, questions, pages, callbacks,
                                 execution),
-                        expiry, log);
+                        expiry, log, Runs.of(identity));
         SnapshotReader newest = persistence == null ? null : persistence.newest();
         StoredKeys keys = orReturnMemory(() -> StoredKeys.of(registry, newest, settings.chunkBytes()));
         streams = gate == null || identity == null ? null
-                : orReturnMemory(() -> StreamsReader.resume(gate, identity.incarnation(), newest, keys));
+                : orReturnMemory(() -> StreamsReader.resume(gate, Runs.of(identity), newest, keys));
         guests = settings.guestTypes() == null ? null : guests(settings.guestTypes(), persistence);
         hire();
         scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
@@ -255,11 +257,16 @@ final class Assembly {
         List<String> report = newest == null || reader == null ? List.of()
                 : new MemoryCheck(storage, partitions, newest.manifest()).restore(reader);
         IdReservations ids = new IdReservations(registry, persistence.ids(), newest, !persistence.journal().isEmpty());
-        JournalReplay replay = new JournalReplay(registry, ingress, ids, streams, persistence.journal(), keys);
+        ForwardingSection forwarding = gate == null ? null : new ForwardingSection(registry, gate.forwarding());
+        if (forwarding != null) {
+            forwarding.restore(newest, persistence.journal());
+        }
+        JournalReplay replay = new JournalReplay(registry, ingress, ids, streams,
+                gate == null ? null : gate.forwarding(), persistence.journal(), keys);
         IngressJournal journal = journal(persistence);
         boolean complete = false;
         try {
-            Snapshots snapshots = snapshots(persistence, journal, ids);
+            Snapshots snapshots = snapshots(persistence, journal, ids, forwarding);
             complete = true;
             return new Stored(snapshots, journal, replay, newest, persistence.restored(),
                     reader == null ? List.of() : reader.timers(), reader == null ? List.of() : reader.busy(),
@@ -271,8 +278,10 @@ final class Assembly {
         }
     }
 
-    private Snapshots snapshots(Persistence persistence, IngressJournal journal, IdReservations ids) {
-        ImageWriter.Sections sections = new ImageWriter.Sections(settings.name(), registry, blocks, journal, ids);
+    private Snapshots snapshots(Persistence persistence, IngressJournal journal, IdReservations ids,
+            @Nullable ForwardingSection forwarding) {
+        ImageWriter.Sections sections =
+                new ImageWriter.Sections(settings.name(), registry, blocks, journal, ids, forwarding);
         Cut cut = new Cut(routing, partitions, workers, ingress, timers, panics, gate, streams);
         Snapshots snapshots = new Snapshots(
                 new Snapshots.Services(lifeCycle, execution, execution, cut, partitions, storage, timers, panics,
@@ -280,6 +289,9 @@ final class Assembly {
                 persistence.settings(), persistence.directory(), persistence.restored().orElse(null));
         snapshots.atCut(journal);
         snapshots.atCut(ids);
+        if (forwarding != null) {
+            snapshots.atCut(forwarding);
+        }
         return snapshots;
     }
 

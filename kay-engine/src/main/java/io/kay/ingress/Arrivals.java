@@ -1,16 +1,19 @@
 package io.kay.ingress;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
 import io.kay.Id;
 import io.kay.guard.UserCode;
+import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.Arrival;
 import io.kay.link.MalformedFrameException;
 import io.kay.link.PeerMessages;
+import io.kay.link.StreamId;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -39,6 +42,8 @@ public final class Arrivals {
     private final int from;
     private final Services services;
     private final IngressLog log;
+    private final Forwarding forwarding;
+    private final SeenStamps seen;
     private final Registry registry;
     private final MessageTypes messages;
     private final TurnOutbox outbox;
@@ -74,7 +79,8 @@ public final class Arrivals {
         }
 
         void add(Block block, int offset, int end, int messages, int to) {
-            if (lane != to || offset != start + length) { // a message between them may have been a dead letter
+            // A message between them may have been a dead letter, and stamps make a frame larger.
+            if (lane != to || offset != start + length || end - start > BlockPool.MAX_MESSAGE_BYTES) {
                 end(block);
             }
             if (count == 0) {
@@ -94,14 +100,16 @@ public final class Arrivals {
         }
     }
 
-    Arrivals(int from, Services services, IngressLog log) {
-        this.from = from;
+    Arrivals(StreamId stream, Services services, IngressLog log, Forwarding forwarding) {
+        this.from = stream.from();
+        this.forwarding = forwarding;
+        this.seen = forwarding.seen(stream);
         this.services = services;
         this.log = log;
         this.registry = services.routing().registry();
         this.messages = registry.messages();
         this.outbox = new TurnOutbox(services.routing());
-        this.adoption = new Adoption(messages, new KeyArrivals(registry, services.ingress()));
+        this.adoption = new Adoption(messages, new KeyArrivals(registry, services.ingress(), seen));
     }
 
     /**
@@ -124,8 +132,29 @@ public final class Arrivals {
     }
 
     private void deliver(Arrival arrival) {
-        keep(arrival);
-        Block block = arrival.messages();
+        if (adoption.hasKeys() && forwarding.concerns(arrival.messages())) {
+            deliverStamped(forwarding.restamp(arrival));
+        } else {
+            keep(new ArrivalRecord(arrival, List.of()));
+            publish(arrival.messages());
+        }
+    }
+
+    private void deliverStamped(ArrivalRecord stamped) {
+        Block block = stamped.arrival().messages();
+        try {
+            keep(stamped);
+            if (log.isOn()) {
+                forwarding.gate().journaled(forwarding.stamper().next());
+            }
+            publish(block);
+            stamped.stamps().forEach(seen::add);
+        } finally {
+            services.routing().blocks().release(block);
+        }
+    }
+
+    private void publish(Block block) {
         outbox.begin(services.time().nanoTime());
         int offset = 0;
         while (offset < block.end()) {
@@ -148,9 +177,9 @@ public final class Arrivals {
         return offset + Envelope.length(block, offset);
     }
 
-    private void keep(Arrival arrival) {
+    private void keep(ArrivalRecord arrival) {
         if (log.isOn()) {
-            Block record = arrival.record(services.routing().blocks());
+            Block record = arrival.write(services.routing().blocks());
             try {
                 log.append(record, 0, record.end());
             } finally {

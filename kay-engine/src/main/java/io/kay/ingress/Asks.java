@@ -83,7 +83,8 @@ public final class Asks {
             return CompletableFuture.failedFuture(refused); // no wait, as above
         }
         ingress.backpressure().awaitRoom(to, type);
-        Function<IngressOutbox, CompletableFuture<Id<A>>> writing = outbox -> questions.spawn(outbox, encoded, kind);
+        Function<IngressOutbox, CompletableFuture<Id<A>>> writing =
+                outbox -> questions.spawn(outbox, ingress.stamped(encoded), kind);
         return born.keyFormat() == null ? ingress.writeKept(writing) : ingress.writeKeyed(to, type, writing);
     }
 

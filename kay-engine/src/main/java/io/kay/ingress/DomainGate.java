@@ -40,6 +40,7 @@ public final class DomainGate implements DomainEndpoint {
     private final Arrivals.Services services;
     private final AskExpiry expiry;
     private final IngressLog log;
+    private final Forwarding forwarding;
     /** Whether the journal refused what arrived last, and since when. Any thread; a late value costs one more try. */
     private volatile boolean refusing;
     private volatile long refusedAt;
@@ -57,14 +58,21 @@ public final class DomainGate implements DomainEndpoint {
      * The gate of one system.
      *
      * @param log keeps what arrives
+     * @param run of the domain, see {@link io.kay.link.Runs}
      */
-    public DomainGate(InboxRoom room, Arrivals.Services services, AskExpiry expiry, IngressLog log) {
+    public DomainGate(InboxRoom room, Arrivals.Services services, AskExpiry expiry, IngressLog log, long run) {
         this.registry = services.routing().registry();
         this.blocks = services.routing().blocks();
         this.room = room;
         this.services = services;
         this.expiry = expiry;
         this.log = log;
+        this.forwarding = new Forwarding(services.routing(), services.ingress(), log, run);
+    }
+
+    /** What the domain remembers of messages that are forwarded by key. */
+    public Forwarding forwarding() {
+        return forwarding;
     }
 
     @Override
@@ -111,6 +119,12 @@ public final class DomainGate implements DomainEndpoint {
     @Override
     public void onDeparture(IntConsumer ready) {
         registry.others().onReady(ready);
+        forwarding.gate().onReady(ready);
+    }
+
+    @Override
+    public boolean mayLeave(int to, Block block) {
+        return forwarding.gate().mayLeave(to, block);
     }
 
     /** Joins small blocks, as external threads publish each message by itself, and each frame has its cost. */
@@ -137,7 +151,7 @@ public final class DomainGate implements DomainEndpoint {
         int from = arrival.stream().from();
         try {
             arrivals.computeIfAbsent(new Sequence(from, arrival.stream().channel()),
-                    _ -> new Arrivals(from, services, log)).deliver(arrival, theirs);
+                    _ -> new Arrivals(arrival.stream(), services, log, forwarding)).deliver(arrival, theirs);
             refusing = false;
             return true;
         } catch (JournalException e) {
@@ -184,7 +198,7 @@ public final class DomainGate implements DomainEndpoint {
      * @param domains the numbers of those that joined together, from the first ones to the last
      */
     public void shareKeys(List<List<Integer>> domains) {
-        registry.homes().share(domains);
+        forwarding.successors().share(domains);
     }
 
     /**
@@ -194,6 +208,7 @@ public final class DomainGate implements DomainEndpoint {
      */
     public void remove(int domain) {
         registry.others().remove(domain);
+        forwarding.forget(domain);
         for (Channel channel : Channel.values()) {
             arrivals.remove(new Sequence(domain, channel));
         }

@@ -31,6 +31,7 @@ import io.kay.route.Outbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
+import io.kay.route.Stamp;
 import io.kay.turn.IngressGate;
 
 /**
@@ -53,6 +54,9 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
     private final IngressLog log;
     /** Whether the journal keeps messages. Set before the system is built, hence before any message from outside. */
     private boolean kept;
+
+    /** Null without a cluster. Set before the system is built, too. */
+    private @Nullable Stamper stamper;
     /** One for each group of external threads, a power of two, then the one for the replay of a journal. */
     private final IngressOutbox[] outboxes;
     /** Whether messages from outside wait until the journal is replayed. Volatile: cleared by the thread that replays it. */
@@ -136,6 +140,20 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
             outbox.publishNext();
             return writing.apply(outbox);
         })) : write(writing);
+    }
+
+    /** Has journaled messages stamped if they may be forwarded. Before the system is built. */
+    void stampBy(Stamper ofDomain) {
+        stamper = ofDomain;
+    }
+
+    /** A message with a stamp, if {@link #writeKeyed} is about to journal it and this domain may forward it. */
+    EncodedMessage stamped(EncodedMessage message) {
+        if (stamper == null || !kept || !keyed.isHeldByCurrentThread() || repeated.getAsBoolean()) {
+            return message;
+        }
+        Stamp stamp = stamper.stamp(message.keyHash(), message.size());
+        return stamp == null ? message : message.with(stamp);
     }
 
     /** Writes messages by key to the journal and to inboxes, while nobody else does. */
@@ -327,7 +345,7 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
             return following;
         });
         writeKeyed(to.to(), type, outbox -> {
-            outbox.send(to.afterBirth(type).to(), encoded);
+            outbox.send(to.afterBirth(type).to(), stamped(encoded));
             return outbox;
         });
     }
@@ -338,7 +356,7 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
         EncodedMessage early = type.runsUserCode() ? encoded(type, message).before(to.suffix()) : null;
         backpressure.awaitRoom(to.to(), type);
         return writeKeyed(to.to(), type, outbox -> writing.apply(outbox,
-                early != null ? early : EncodedMessage.keyed(outbox.shelf(), type, message, to.suffix())));
+                stamped(early != null ? early : EncodedMessage.keyed(outbox.shelf(), type, message, to.suffix()))));
     }
 
     /** Sends an encoded message, without waiting for room. */

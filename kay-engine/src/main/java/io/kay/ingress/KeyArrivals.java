@@ -22,12 +22,14 @@ final class KeyArrivals {
 
     private final Registry registry;
     private final Ingress ingress;
+    private final SeenStamps seen;
     /** By name of the actor type and schema of another build: whether its keys mean the same here. */
     private final Map<List<String>, Boolean> compared = new HashMap<>();
 
-    KeyArrivals(Registry registry, Ingress ingress) {
+    KeyArrivals(Registry registry, Ingress ingress, SeenStamps seen) {
         this.registry = registry;
         this.ingress = ingress;
+        this.seen = seen;
     }
 
     /** Whether a message has a key behind its payload. */
@@ -63,7 +65,7 @@ final class KeyArrivals {
 
     /**
      * Checks the key behind a payload. If the message spawns an instance, that gets an id: the journal contains it, so a
-     * replay spawns the instance under the same one.
+     * replay spawns the instance under the same one. A duplicate gets none, as nobody would free it.
      *
      * @param from where the payload begins
      * @return where it ends
@@ -79,7 +81,7 @@ final class KeyArrivals {
         }
         int end = offset + Envelope.length(block, offset);
         int key = named.checkKey(block.bytes(), from, end);
-        if (Envelope.isSpawn(Envelope.kind(block, offset))) {
+        if (Envelope.isSpawn(Envelope.kind(block, offset)) && !seen.contains(KeySuffix.stamp(block.bytes(), end))) {
             Envelope.recipient(block, offset, ingress.idFor(named, KeySuffix.hash(block.bytes(), end)));
         }
         return key;

@@ -62,11 +62,11 @@ final class JournalFile implements AutoCloseable {
     }
 
     /** Creates a file. Once its name exists, all of the file is on disk. An existing file of that name is replaced. */
-    static JournalFile create(Disk disk, Path directory, long number, int size, JournalSync sync, byte[] tables)
-            throws IOException {
+    static JournalFile create(Disk disk, Path directory, long number, int size, JournalSync sync, int version,
+            byte[] tables) throws IOException {
         Path path = directory.resolve(SnapshotDirectory.journal(number));
         Path unfinished = directory.resolve(SnapshotDirectory.journal(number) + SnapshotDirectory.HALF);
-        ByteBuffer header = JournalFormat.header(number, size, sync, tables);
+        ByteBuffer header = JournalFormat.header(number, size, sync, version, tables);
         int begin = header.capacity();
         disk.deleteIfExists(unfinished);
         try (FileChannel channel = disk.create(unfinished)) {

@@ -40,6 +40,7 @@ final class JournalFiles {
     private final LongSupplier stateBytes;
     private final JournalSettings settings;
     private final byte[] tables;
+    private final int version;
 
     /** Held while a file is created or taken. Taken last, after the locks of the journal. */
     private final ReentrantLock making = new ReentrantLock();
@@ -63,6 +64,7 @@ final class JournalFiles {
         this.stateBytes = stateBytes;
         this.settings = settings;
         this.tables = tables.encode();
+        this.version = tables.version();
         this.nextNumber = nextNumber;
     }
 
@@ -168,7 +170,7 @@ final class JournalFiles {
                         + " are free, of which a snapshot may need " + leaving);
             }
             JournalFile made = Disk.uninterrupted(
-                    () -> JournalFile.create(disk, directory, number, size, settings.sync(), tables));
+                    () -> JournalFile.create(disk, directory, number, size, settings.sync(), version, tables));
             failure = null;
             return made;
         } catch (IOException e) {

@@ -18,7 +18,7 @@ import io.kay.file.FileFormat;
  *
  * <pre>
  * header:   0 long  {@link #MAGIC}
- *           8 int   {@link #VERSION}
+ *           8 int   version, up to {@link #VERSION}
  *          12 int   CRC32C of the header, with zero in this field
  *          16 long  number of the file
  *          24 int   size of the file
@@ -42,7 +42,7 @@ final class JournalFormat {
 
     /** Also reveals the byte order. */
     static final long MAGIC = ByteBuffer.wrap("kay jrnl".getBytes(StandardCharsets.US_ASCII)).getLong();
-    static final int VERSION = 1;
+    static final int VERSION = 2;
 
     static final FileFormat FORMAT = new FileFormat("journal", VERSION);
 
@@ -75,10 +75,10 @@ final class JournalFormat {
         return Math.addExact(bytes, ALIGNMENT - 1) & -ALIGNMENT;
     }
 
-    static ByteBuffer header(long number, int size, JournalSync sync, byte[] tables) {
+    static ByteBuffer header(long number, int size, JournalSync sync, int version, byte[] tables) {
         ByteBuffer header = ByteBuffer.allocate(headerBytes(tables)).order(ByteOrder.nativeOrder());
         header.putLong(MAGIC)
-                .putInt(VERSION)
+                .putInt(version)
                 .putInt(0)
                 .putLong(number)
                 .putInt(size)

@@ -52,7 +52,7 @@ final class JournalReader implements AutoCloseable {
         sync = JournalSync.of(header.getInt(32));
         begin = header.capacity();
         end = begin;
-        tables = JournalTables.decode(header.position(JournalFormat.TABLES_AT).slice());
+        tables = JournalTables.decode(version(view), header.position(JournalFormat.TABLES_AT).slice());
     }
 
     /** Opens a file and checks its header. */

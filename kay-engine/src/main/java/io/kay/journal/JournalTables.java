@@ -19,8 +19,9 @@ import java.util.TreeMap;
  * @param domain number of the domain in ids
  * @param types names of actor types and traits by their number in ids
  * @param messages the message classes, by tag
+ * @param version of the format. The second differs only in the records of a domain of a cluster
  */
-public record JournalTables(int domain, SortedMap<Integer, String> types, List<MessageSchema> messages) {
+public record JournalTables(int domain, SortedMap<Integer, String> types, List<MessageSchema> messages, int version) {
 
     /**
      * A message class as it was when the records were written.
@@ -63,7 +64,7 @@ public record JournalTables(int domain, SortedMap<Integer, String> types, List<M
     }
 
     /** Reads what {@link #encode} wrote. The checksum has already been verified. */
-    static JournalTables decode(ByteBuffer in) {
+    static JournalTables decode(int version, ByteBuffer in) {
         int domain = in.getInt();
         SortedMap<Integer, String> types = new TreeMap<>();
         for (int left = in.getInt(); left > 0; left--) {
@@ -73,7 +74,7 @@ public record JournalTables(int domain, SortedMap<Integer, String> types, List<M
         for (int left = in.getInt(); left > 0; left--) {
             messages.add(new MessageSchema(read(in), read(in)));
         }
-        return new JournalTables(domain, types, messages);
+        return new JournalTables(domain, types, messages, version);
     }
 
     private static String read(ByteBuffer in) {

@@ -31,6 +31,14 @@ public interface DomainEndpoint {
     @Nullable
     Block next(int to, Channel channel);
 
+    /**
+     * Whether a block from {@link #next} may be sent now. If not, its {@linkplain #onDeparture departure} is announced
+     * when it may. Any thread.
+     */
+    default boolean mayLeave(int to, Block block) {
+        return true;
+    }
+
     /** Takes back a block from {@link #next}, or one of the {@link StreamsImage} that the domain began with. Any thread. */
     void release(Block block);
 

@@ -20,34 +20,35 @@ public final class DomainStreams {
     private static final long WINDOW = 4 << 20;
 
     private final DomainEndpoint endpoint;
-    private final int incarnation;
+    private final long run;
     private final long window;
     private final StreamGate gate = new StreamGate();
     private final Map<StreamId, Outgoing> outgoing = new ConcurrentHashMap<>();
     private final Map<StreamId, Incoming> incoming = new ConcurrentHashMap<>();
 
     /** The streams of a domain that begins. */
-    public DomainStreams(DomainEndpoint endpoint, int incarnation) {
-        this(endpoint, incarnation, StreamsImage.EMPTY);
+    public DomainStreams(DomainEndpoint endpoint, long run) {
+        this(endpoint, run, StreamsImage.EMPTY);
     }
 
     /**
      * The streams of a domain that resumes.
      *
-     * @param incarnation the one of the image if nothing happened since, else a higher one
+     * @param run one that the domain has not had, unless nothing happened since the image; see {@link Runs}
      * @param image its state; its blocks now belong to these streams, which release them to the endpoint
      */
-    public DomainStreams(DomainEndpoint endpoint, int incarnation, StreamsImage image) {
-        this(endpoint, incarnation, image, WINDOW);
+    public DomainStreams(DomainEndpoint endpoint, long run, StreamsImage image) {
+        this(endpoint, run, image, WINDOW);
     }
 
-    DomainStreams(DomainEndpoint endpoint, int incarnation, StreamsImage image, long window) {
+    DomainStreams(DomainEndpoint endpoint, long run, StreamsImage image, long window) {
+        int incarnation = Runs.incarnation(run);
         if (incarnation < image.incarnation()) {
             throw new IllegalArgumentException("Domain " + endpoint.domain() + " cannot resume as incarnation "
                     + incarnation + " from a snapshot of incarnation " + image.incarnation());
         }
         this.endpoint = endpoint;
-        this.incarnation = incarnation;
+        this.run = run;
         this.window = window;
         image.sending().forEach(end -> outgoing(end.stream()).restore(end, incarnation == image.incarnation()));
         image.receiving().forEach(end -> incoming(end.stream()).restore(end));
@@ -90,7 +91,7 @@ public final class DomainStreams {
     public StreamsImage image() {
         List<StreamsImage.Receiving> receiving = new ArrayList<>();
         incoming.values().forEach(end -> receiving.addAll(end.image()));
-        return new StreamsImage(incarnation, outgoing.values().stream().map(Outgoing::image).toList(), receiving);
+        return new StreamsImage(run, outgoing.values().stream().map(Outgoing::image).toList(), receiving);
     }
 
     /**
@@ -121,7 +122,7 @@ public final class DomainStreams {
     }
 
     int incarnation() {
-        return incarnation;
+        return Runs.incarnation(run);
     }
 
     DomainEndpoint endpoint() {
@@ -133,7 +134,7 @@ public final class DomainStreams {
     }
 
     Outgoing outgoing(StreamId id) {
-        return outgoing.computeIfAbsent(id, _ -> new Outgoing(id, endpoint, gate, incarnation));
+        return outgoing.computeIfAbsent(id, _ -> new Outgoing(id, endpoint, gate, run));
     }
 
     Incoming incoming(StreamId id) {

@@ -21,22 +21,22 @@ sealed interface Frame permits Frame.OfStream, Frame.Heartbeat, Hello {
      *
      * @param sourceEpoch epoch of the domain that sends
      * @param targetEpoch epoch of the domain that receives
-     * @param incarnation of the domain that sends, when it first sent the next frame
+     * @param run of the domain that sends, when it first sent the next frame
      * @param number how many messages of that incarnation the stream carried before the next frame. The receiver has them
      *            or will never have them.
      */
-    record Open(StreamId stream, int opening, int sourceEpoch, int targetEpoch, int incarnation, long number)
+    record Open(StreamId stream, int opening, int sourceEpoch, int targetEpoch, long run, long number)
             implements OfStream {}
 
     /**
      * Messages of a stream.
      *
      * @param epoch of the domain that sends
-     * @param incarnation of the domain that sends, when it sent them for the first time
+     * @param run of the domain that sends, when it sent them for the first time
      * @param number how many messages of that incarnation the stream carried before
      * @param position how many bytes were sent before it since the stream was opened
      */
-    record Messages(StreamId stream, int opening, int epoch, int incarnation, long number, long position,
+    record Messages(StreamId stream, int opening, int epoch, long run, long number, long position,
             Block block) implements OfStream {
 
         /** Maximum size of the payload: one message of the largest size. */
@@ -44,7 +44,7 @@ sealed interface Frame permits Frame.OfStream, Frame.Heartbeat, Hello {
 
         /** The same frame with its messages in another block. */
         Messages with(Block copy) {
-            return new Messages(stream, opening, epoch, incarnation, number, position, copy);
+            return new Messages(stream, opening, epoch, run, number, position, copy);
         }
     }
 
@@ -52,11 +52,11 @@ sealed interface Frame permits Frame.OfStream, Frame.Heartbeat, Hello {
      * Says how far a stream was received. Each of them replaces all before it, so one that is lost or repeated changes
      * nothing.
      *
-     * @param incarnation of the frame received last
-     * @param received number of messages of that incarnation received
+     * @param run of the frame received last
+     * @param received number of the next message that is expected of that run
      * @param allowed position up to which the sender may send
      */
-    record Confirm(StreamId stream, int opening, int incarnation, long received, long allowed) implements OfStream {}
+    record Confirm(StreamId stream, int opening, long run, long received, long allowed) implements OfStream {}
 
     /** The receiver does not know the stream, as its domain has just come. The sender opens it again. */
     record Reopen(StreamId stream, int opening) implements OfStream {}

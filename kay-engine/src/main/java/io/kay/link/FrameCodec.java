@@ -36,12 +36,12 @@ final class FrameCodec {
             case Heartbeat beat ->
                 new FrameHeader(length, HEARTBEAT, NO_STREAM, 0, 0, 0, beat.time(), 0, beat.answer() ? 1 : 0);
             case Open open -> new FrameHeader(length, OPEN, open.stream(), open.opening(), open.sourceEpoch(),
-                    open.incarnation(), open.number(), 0, open.targetEpoch());
+                    open.run(), open.number(), 0, open.targetEpoch());
             case Messages messages -> new FrameHeader(length, MESSAGES, messages.stream(), messages.opening(),
-                    messages.epoch(), messages.incarnation(), messages.number(), messages.position(),
+                    messages.epoch(), messages.run(), messages.number(), messages.position(),
                     messages.block().messages());
             case Confirm confirm -> new FrameHeader(length, CONFIRM, confirm.stream(), confirm.opening(), 0,
-                    confirm.incarnation(), confirm.received(), confirm.allowed(), 0);
+                    confirm.run(), confirm.received(), confirm.allowed(), 0);
             case Reopen reopen -> new FrameHeader(length, REOPEN, reopen.stream(), reopen.opening(), 0, 0, 0, 0, 0);
         };
     }
@@ -84,10 +84,10 @@ final class FrameCodec {
             case HELLO -> Hello.decode(payload.asByteBuffer());
             case HEARTBEAT -> new Heartbeat(header.count() != 0, header.number());
             case OPEN -> new Open(header.stream(), header.opening(), header.epoch(), header.count(),
-                    header.incarnation(), header.number());
-            case MESSAGES -> new Messages(header.stream(), header.opening(), header.epoch(), header.incarnation(),
+                    header.run(), header.number());
+            case MESSAGES -> new Messages(header.stream(), header.opening(), header.epoch(), header.run(),
                     header.number(), header.position(), block(payload, header.count()));
-            case CONFIRM -> new Confirm(header.stream(), header.opening(), header.incarnation(), header.number(),
+            case CONFIRM -> new Confirm(header.stream(), header.opening(), header.run(), header.number(),
                     header.position());
             case REOPEN -> new Reopen(header.stream(), header.opening());
             default -> throw new MalformedFrameException("There is no frame of kind " + header.kind());

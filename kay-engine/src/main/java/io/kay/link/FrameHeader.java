@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The 48 bytes before the payload of a frame, in native byte order.
+ * The 52 bytes before the payload of a frame, in native byte order.
  *
  * <pre>
  *  0 int   bytes of the payload
@@ -15,24 +15,24 @@ import java.util.zip.CRC32C;
  * 10 short 0
  * 12 int   opening
  * 16 int   epoch
- * 20 int   incarnation
- * 24 long  number
- * 32 long  position
- * 40 int   count
- * 44 int   CRC-32C of the 44 bytes before, and without TLS of the payload
+ * 20 long  run
+ * 28 long  number
+ * 36 long  position
+ * 44 int   count
+ * 48 int   CRC-32C of the 48 bytes before, and without TLS of the payload
  * </pre>
  *
  * @param length bytes of the payload
  * @param kind tells which frame it is, and what the following mean
  */
-record FrameHeader(int length, byte kind, StreamId stream, int opening, int epoch, int incarnation, long number,
+record FrameHeader(int length, byte kind, StreamId stream, int opening, int epoch, long run, long number,
         long position, int count) {
 
-    static final int BYTES = 48;
+    static final int BYTES = 52;
 
     /** All domains are below it: the ids have 14 bits for them. */
     private static final int DOMAINS = 1 << 14;
-    private static final int CHECKSUM = 44;
+    private static final int CHECKSUM = 48;
     private static final byte ESSENTIAL = 1;
 
     /** The part of a payload that the checksum covers on a wire. */
@@ -55,7 +55,7 @@ record FrameHeader(int length, byte kind, StreamId stream, int opening, int epoc
                 .putShort((short) 0)
                 .putInt(opening)
                 .putInt(epoch)
-                .putInt(incarnation)
+                .putLong(run)
                 .putLong(number)
                 .putLong(position)
                 .putInt(count)
@@ -79,7 +79,7 @@ record FrameHeader(int length, byte kind, StreamId stream, int opening, int epoc
         }
         FrameHeader header = new FrameHeader(length, kind,
                 new StreamId(from, to, channel == ESSENTIAL ? Channel.ESSENTIAL : Channel.USER), source.getInt(),
-                source.getInt(), source.getInt(), source.getLong(), source.getLong(), source.getInt());
+                source.getInt(), source.getLong(), source.getLong(), source.getLong(), source.getInt());
         if (header.number < 0 || header.position < 0) {
             throw new MalformedFrameException("A frame has a negative number");
         }

@@ -1,8 +1,10 @@
 package io.kay.link;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
@@ -20,8 +22,12 @@ final class Incoming {
     /** How many incarnations of the sender are remembered. What comes from an older one counts as received. */
     private static final int REMEMBERED = 8;
 
+    /** How many runs of each incarnation are remembered. */
+    private static final int REMEMBERED_RUNS = 64;
+
     /**
-     * What came from one incarnation of the sender.
+     * What came from one run of the sender. Its numbers continue those of the snapshot from which it resumed, unless
+     * it has a new incarnation.
      *
      * @param received number of messages received or missing
      * @param kept how many of them can be confirmed
@@ -43,15 +49,14 @@ final class Incoming {
     private final DomainEndpoint endpoint;
     private final StreamGate gate;
     private final long window;
-    /** By incarnation of the sender. */
-    private final TreeMap<Integer, Progress> progress = new TreeMap<>();
+    /** By incarnation of the sender, its runs in the order in which they came. */
+    private final TreeMap<Integer, SequencedMap<Long, Progress>> progress = new TreeMap<>();
 
     private @Nullable Openings connection;
     private int opening;
     /** Of the frame received last. */
-    private int incarnation;
-    /** The highest of which messages can be confirmed. All before it were received. */
-    private int confirmable;
+    private long run;
+
     private long position;
     private long allowed;
     /** Whether the last confirmation said nothing, as the streams were held. */
@@ -71,16 +76,16 @@ final class Incoming {
         return id;
     }
 
-    /** Resumes from an image. Before all other calls, and once for each incarnation. */
+    /** Resumes from an image. Before all other calls, and once for each run. */
     synchronized void restore(StreamsImage.Receiving image) {
-        progress.put(image.incarnation(), new Progress(image.received(), image.received(), image.missing()));
+        note(image.run(), new Progress(image.received(), image.received(), image.missing()));
     }
 
     /** Resumes from a journal, with each of its arrivals in their order. After the image, before all other calls. */
     synchronized void resume(Arrival arrival) {
-        skip(arrival.incarnation(), arrival.number());
+        skip(arrival.run(), arrival.number());
         receive(arrival);
-        keep(arrival.incarnation(), arrival.next());
+        keep(arrival.run(), arrival.next());
     }
 
     /** Opens the stream. From now on only this connection is heard. */
@@ -88,41 +93,65 @@ final class Incoming {
         if (connection != by || opening != open.opening()) {
             connection = by;
             opening = open.opening();
-            incarnation = open.incarnation();
+            run = open.run();
             position = 0;
             allowed = 0;
-            skip(incarnation, open.number());
-            keep(incarnation, open.number());
-            confirmable = Math.max(confirmable, incarnation);
+            skip(run, open.number());
+            keep(run, open.number());
         }
     }
 
     /** What the sender no longer has and this domain does not have either is missing. */
-    private void skip(int from, long number) {
+    private void skip(long from, long number) {
         Progress before = before(from);
         if (!isForgotten(from) && number > before.received) {
-            note(from, before.upTo(number, number - before.received));
+            note(from, before.upTo(number, number - expected(from, number)));
         }
     }
 
-    private Progress before(int from) {
-        return progress.getOrDefault(from, Progress.NONE);
+    /**
+     * The number of the next message of a run. A new run may begin below what other runs have sent: it has then resumed
+     * from an older state, and its messages are new all the same.
+     */
+    private long expected(long from, long offered) {
+        Map<Long, Progress> runs = runsBeside(from);
+        Progress known = runs.get(from);
+        return known != null ? known.received
+                : Math.min(offered, runs.values().stream().mapToLong(Progress::received).max().orElse(0));
     }
 
-    private void keep(int from, long next) {
-        progress.computeIfPresent(from, (_, before) -> before.keptUpTo(next));
+    private Map<Long, Progress> runsBeside(long one) {
+        Map<Long, Progress> runs = progress.get(Runs.incarnation(one));
+        return runs == null ? Map.of() : runs;
     }
 
-    private boolean isForgotten(int of) {
-        return progress.size() == REMEMBERED && of < progress.firstKey();
+    private Progress before(long from) {
+        return runsBeside(from).getOrDefault(from, Progress.NONE);
     }
 
-    private void note(int from, Progress now) {
-        progress.put(from, now);
-        if (progress.size() > REMEMBERED) {
-            long missing = progress.pollFirstEntry().getValue().missing;
-            progress.computeIfPresent(progress.firstKey(), (_, oldest) -> oldest.upTo(oldest.received, missing));
+    private synchronized void keep(long from, long next) {
+        Map<Long, Progress> runs = progress.get(Runs.incarnation(from));
+        if (runs != null) {
+            runs.computeIfPresent(from, (_, before) -> before.keptUpTo(next));
         }
+    }
+
+    private boolean isForgotten(long of) {
+        return progress.size() == REMEMBERED && Runs.incarnation(of) < progress.firstKey();
+    }
+
+    private void note(long from, Progress now) {
+        SequencedMap<Long, Progress> runs = progress.computeIfAbsent(Runs.incarnation(from), _ -> new LinkedHashMap<>());
+        runs.put(from, now);
+        if (runs.size() > REMEMBERED_RUNS) {
+            runs.put(from, now.upTo(now.received, runs.pollFirstEntry().getValue().missing));
+        } else if (progress.size() > REMEMBERED) {
+            runs.put(from, now.upTo(now.received, missingIn(progress.pollFirstEntry().getValue())));
+        }
+    }
+
+    private static long missingIn(Map<Long, Progress> runs) {
+        return runs.values().stream().mapToLong(Progress::missing).sum();
     }
 
     /**
@@ -149,7 +178,7 @@ final class Incoming {
         if (frame.position() < 0 || frame.position() >= allowed) {
             throw new MalformedFrameException("A frame of " + id + " exceeds the window");
         }
-        incarnation = frame.incarnation();
+        run = frame.run();
         if (!isReceived(frame) && !deliver(frame, theirs)) {
             connection = null;
             return false;
@@ -159,17 +188,17 @@ final class Incoming {
     }
 
     private boolean isReceived(Messages frame) {
-        return isForgotten(frame.incarnation())
-                || frame.number() + frame.block().messages() <= before(frame.incarnation()).received;
+        return isForgotten(frame.run())
+                || frame.number() + frame.block().messages() <= before(frame.run()).received;
     }
 
     private boolean deliver(Messages frame, PeerMessages theirs) {
-        long next = before(frame.incarnation()).received;
+        long next = expected(frame.run(), frame.number());
         if (frame.number() != next) {
             throw new MalformedFrameException("A frame of " + id + " begins with message " + frame.number()
                     + ", but the next one is " + next);
         }
-        Arrival arrival = new Arrival(id, frame.incarnation(), frame.number(), frame.block());
+        Arrival arrival = new Arrival(id, frame.run(), frame.number(), frame.block());
         boolean delivered = endpoint.deliver(arrival, theirs);
         if (delivered) {
             receive(arrival);
@@ -178,7 +207,7 @@ final class Incoming {
     }
 
     private void receive(Arrival arrival) {
-        note(arrival.incarnation(), before(arrival.incarnation()).upTo(arrival.next(), 0));
+        note(arrival.run(), before(arrival.run()).upTo(arrival.next(), 0));
     }
 
     /**
@@ -187,25 +216,20 @@ final class Incoming {
      * @param then if not, runs when it can, on another thread
      */
     boolean isKept(Runnable then) {
-        int from;
+        long from;
         long next;
         synchronized (this) {
-            from = incarnation;
+            from = run;
             next = before(from).received;
         }
         boolean now = endpoint.isKept(() -> {
-            keepAll(from, next);
+            keep(from, next);
             then.run();
         });
         if (now) {
-            keepAll(from, next);
+            keep(from, next);
         }
         return now;
-    }
-
-    private synchronized void keepAll(int from, long next) {
-        keep(from, next);
-        confirmable = Math.max(confirmable, from);
     }
 
     /** Says how far the stream was received. While the domain has no room, it allows no more than before. */
@@ -217,7 +241,7 @@ final class Incoming {
         if (hasRoom()) {
             allowed = id.channel() == Channel.ESSENTIAL ? Long.MAX_VALUE : position + window;
         }
-        return new Confirm(id, opening, confirmable, before(confirmable).kept, allowed);
+        return new Confirm(id, opening, run, isForgotten(run) ? Long.MAX_VALUE : before(run).kept, allowed);
     }
 
     /** Whether the domain can take more of this channel, and may say so. */
@@ -233,15 +257,14 @@ final class Incoming {
     /** The state of the stream. While its domain stands still. */
     synchronized List<StreamsImage.Receiving> image() {
         List<StreamsImage.Receiving> image = new ArrayList<>();
-        for (Map.Entry<Integer, Progress> entry : progress.entrySet()) {
-            image.add(new StreamsImage.Receiving(id, entry.getKey(), entry.getValue().received,
-                    entry.getValue().missing));
+        for (Map<Long, Progress> runs : progress.values()) {
+            runs.forEach((from, of) -> image.add(new StreamsImage.Receiving(id, from, of.received, of.missing)));
         }
         return image;
     }
 
     /** Number of messages that were lost before they arrived. */
     synchronized long missing() {
-        return progress.values().stream().mapToLong(Progress::missing).sum();
+        return progress.values().stream().mapToLong(Incoming::missingIn).sum();
     }
 }

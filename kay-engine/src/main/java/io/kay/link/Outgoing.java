@@ -23,15 +23,15 @@ final class Outgoing {
     /** A frame until it is confirmed, and until nobody writes its block any longer. */
     private static final class Kept {
 
-        private final int incarnation;
+        private final long run;
         private final long number;
         private final Block block;
         private boolean sentBefore;
         private int writers;
         private boolean confirmed;
 
-        private Kept(int incarnation, long number, Block block) {
-            this.incarnation = incarnation;
+        private Kept(long run, long number, Block block) {
+            this.run = run;
             this.number = number;
             this.block = block;
         }
@@ -40,7 +40,7 @@ final class Outgoing {
     private final StreamId id;
     private final DomainEndpoint endpoint;
     private final StreamGate gate;
-    private final int incarnation;
+    private final long run;
     private long number;
 
     /** Sent since the stream was opened, not confirmed. */
@@ -56,11 +56,11 @@ final class Outgoing {
     private long unconfirmedBytes;
     private long resent;
 
-    Outgoing(StreamId id, DomainEndpoint endpoint, StreamGate gate, int incarnation) {
+    Outgoing(StreamId id, DomainEndpoint endpoint, StreamGate gate, long run) {
         this.id = id;
         this.endpoint = endpoint;
         this.gate = gate;
-        this.incarnation = incarnation;
+        this.run = run;
     }
 
     StreamId id() {
@@ -70,7 +70,7 @@ final class Outgoing {
     /** Resumes from an image. Before all other calls. */
     synchronized void restore(StreamsImage.Sending image, boolean sameIncarnation) {
         number = sameIncarnation ? image.sent() : 0;
-        image.unconfirmed().forEach(frame -> keep(new Kept(frame.incarnation(), frame.number(), frame.block())));
+        image.unconfirmed().forEach(frame -> keep(new Kept(frame.run(), frame.number(), frame.block())));
     }
 
     /** The next frame for a connection; null if there is none, or if the receiver must confirm others first. */
@@ -90,7 +90,8 @@ final class Outgoing {
         if (!by.equals(route)) {
             return open(by);
         }
-        return answered && position < allowed && fetch() ? send(by, unsent.removeFirst()) : null;
+        boolean ready = answered && position < allowed && fetch() && endpoint.mayLeave(id.to(), unsent.getFirst().block);
+        return ready ? send(by, unsent.removeFirst()) : null;
     }
 
     private @Nullable Outbound open(Route by) {
@@ -106,9 +107,9 @@ final class Outgoing {
         answered = false;
         position = 0;
         allowed = 0;
-        int nextIncarnation = waiting ? unsent.getFirst().incarnation : incarnation;
+        long nextRun = waiting ? unsent.getFirst().run : run;
         long nextNumber = waiting ? unsent.getFirst().number : number;
-        return Outbound.of(new Open(id, opening, by.source().epoch(), by.target().epoch(), nextIncarnation,
+        return Outbound.of(new Open(id, opening, by.source().epoch(), by.target().epoch(), nextRun,
                 nextNumber));
     }
 
@@ -122,7 +123,7 @@ final class Outgoing {
             if (block.messages() == 0) {
                 endpoint.release(block);
             } else {
-                keep(new Kept(incarnation, number, block));
+                keep(new Kept(run, number, block));
                 number += block.messages();
             }
         }
@@ -135,7 +136,7 @@ final class Outgoing {
     }
 
     private Outbound send(Route by, Kept frame) {
-        Messages messages = new Messages(id, opening, by.source().epoch(), frame.incarnation, frame.number,
+        Messages messages = new Messages(id, opening, by.source().epoch(), frame.run, frame.number,
                 position, frame.block);
         position += frame.block.end();
         resent += frame.sentBefore ? 1 : 0;
@@ -182,9 +183,9 @@ final class Outgoing {
         }
         boolean waited = !answered || position >= allowed;
         answered = true;
-        release(sent, confirm);
+        release(sent, covered(sent, confirm));
         if (sent.isEmpty()) { // what was sent before the stream was opened anew
-            release(unsent, confirm);
+            release(unsent, covered(unsent, confirm));
         }
         allowed = Math.max(allowed, confirm.allowed());
         notifyAll(); // those that wait in awaitConfirmed
@@ -210,15 +211,15 @@ final class Outgoing {
 
     private boolean isConfirmed(long upTo) {
         Kept first = sent.isEmpty() ? unsent.peekFirst() : sent.peekFirst();
-        return number >= upTo && (first == null || (first.incarnation == incarnation && first.number >= upTo));
+        return number >= upTo && (first == null || (first.run == run && first.number >= upTo));
     }
 
     private boolean isOpen(Openings connection, int by) {
         return route != null && route.connection() == connection && opening == by;
     }
 
-    private void release(Deque<Kept> frames, Confirm confirm) {
-        while (!frames.isEmpty() && covers(confirm, frames.getFirst())) {
+    private void release(Deque<Kept> frames, int count) {
+        for (int i = 0; i < count; i++) {
             Kept frame = frames.removeFirst();
             unconfirmedBytes -= frame.block.end();
             frame.confirmed = true;
@@ -226,10 +227,20 @@ final class Outgoing {
         }
     }
 
-    /** Frames are in the order of their incarnations, so a later one confirms all earlier ones. */
-    private static boolean covers(Confirm confirm, Kept frame) {
-        return frame.incarnation < confirm.incarnation() || (frame.incarnation == confirm.incarnation()
-                && frame.number + frame.block.messages() <= confirm.received());
+    /** How many of the first frames are confirmed. They arrive in order, so one stands for those of earlier runs too. */
+    private static int covered(Deque<Kept> frames, Confirm confirm) {
+        int covered = 0;
+        int seen = 0;
+        for (Kept frame : frames) {
+            seen++;
+            if (frame.run == confirm.run()) {
+                if (frame.number + frame.block.messages() > confirm.received()) {
+                    break;
+                }
+                covered = seen;
+            }
+        }
+        return covered;
     }
 
     /**
@@ -239,10 +250,9 @@ final class Outgoing {
      */
     synchronized long abandon() {
         route = null;
-        Confirm all = new Confirm(id, opening, Integer.MAX_VALUE, 0, 0);
         long messages = Stream.concat(sent.stream(), unsent.stream()).mapToLong(frame -> frame.block.messages()).sum();
-        release(sent, all);
-        release(unsent, all);
+        release(sent, sent.size());
+        release(unsent, unsent.size());
         return messages;
     }
 
@@ -264,7 +274,7 @@ final class Outgoing {
         List<StreamsImage.Unconfirmed> unconfirmed = new ArrayList<>();
         for (Deque<Kept> frames : List.of(sent, unsent)) {
             frames.forEach(frame -> unconfirmed
-                    .add(new StreamsImage.Unconfirmed(frame.incarnation, frame.number, frame.block)));
+                    .add(new StreamsImage.Unconfirmed(frame.run, frame.number, frame.block)));
         }
         return new StreamsImage.Sending(id, number, unconfirmed);
     }

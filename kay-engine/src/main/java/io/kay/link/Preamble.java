@@ -10,7 +10,7 @@ final class Preamble {
 
     private static final int NAME = 'K' << 16 | 'A' << 8 | 'Y';
     /** Raised with each change of frames that an older build would misunderstand. */
-    private static final byte VERSION = 2;
+    private static final byte VERSION = 3;
     private static final byte ORDER = (byte) (ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN ? 'L' : 'B');
 
     private Preamble() {}

@@ -79,7 +79,7 @@ public final class SteppedConnection {
         }
         Block copy = new Block(MemorySegment.ofArray(new byte[messages.block().end()]));
         copy.copyOf(messages.block());
-        return new Messages(messages.stream(), messages.opening(), messages.epoch(), messages.incarnation(),
+        return new Messages(messages.stream(), messages.opening(), messages.epoch(), messages.run(),
                 messages.number(), messages.position(), copy);
     }
 

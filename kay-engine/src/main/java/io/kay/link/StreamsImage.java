@@ -8,11 +8,11 @@ import io.kay.message.Block;
  * The state of all streams of one domain at one moment. It belongs to the domain's snapshot: with it a domain can move to
  * another machine, and its streams resume there.
  *
- * @param incarnation of the domain; if it resumes with a higher one, its numbers begin anew
+ * @param run of the domain; if it resumes with a higher incarnation, its numbers begin anew
  * @param sending what the domain sends, one entry for each stream
- * @param receiving what the domain receives, one entry for each stream and incarnation of the sender
+ * @param receiving what the domain receives, one entry for each stream and run of the sender
  */
-public record StreamsImage(int incarnation, List<Sending> sending, List<Receiving> receiving) {
+public record StreamsImage(long run, List<Sending> sending, List<Receiving> receiving) {
 
     /** The state of a domain that has met no other. */
     public static final StreamsImage EMPTY = new StreamsImage(0, List.of(), List.of());
@@ -21,6 +21,11 @@ public record StreamsImage(int incarnation, List<Sending> sending, List<Receivin
     public StreamsImage {
         sending = List.copyOf(sending);
         receiving = List.copyOf(receiving);
+    }
+
+    /** The incarnation of the domain. */
+    public int incarnation() {
+        return Runs.incarnation(run);
     }
 
     /**
@@ -40,18 +45,18 @@ public record StreamsImage(int incarnation, List<Sending> sending, List<Receivin
     /**
      * A frame that the receiver may not have.
      *
-     * @param incarnation of the sending domain when it sent the frame
+     * @param run of the sending domain when it sent the frame
      * @param number how many messages of that incarnation the stream carried before
      * @param block its messages
      */
-    public record Unconfirmed(int incarnation, long number, Block block) {}
+    public record Unconfirmed(long run, long number, Block block) {}
 
     /**
      * The receiving end of a stream.
      *
-     * @param incarnation of the sending domain
-     * @param received number of messages of that incarnation that have arrived or are missing
+     * @param run of the sending domain
+     * @param received number of messages of that incarnation that have arrived or are missing, up to the last of the run
      * @param missing how many of them are missing
      */
-    public record Receiving(StreamId stream, int incarnation, long received, long missing) {}
+    public record Receiving(StreamId stream, long run, long received, long missing) {}
 }

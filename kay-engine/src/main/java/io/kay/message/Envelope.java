@@ -54,6 +54,9 @@ public final class Envelope {
     /** Another domain asks for the id of the instance with a key, if there is one. The payload is empty. */
     public static final byte FIND = 11;
 
+    /** In a journal: the numbers of the domains that have joined after this one follow. Inboxes never contain it. */
+    public static final byte SUCCESSORS = 12;
+
     /** Flag: the message waited for its recipient to be born, which will not happen. */
     private static final byte HOPELESS = 1;
     /** Flag: a guest sent the message, so it may have been made to harm. */

@@ -46,32 +46,32 @@ record DomainImage(Set<Integer> others, StreamsImage streams, List<RetainedBlock
                 int known = retained.size();
                 gate.retain(to, channel, retained);
                 StreamId id = new StreamId(gate.domain(), to, channel);
-                sending.put(id, with(sending.getOrDefault(id, new Sending(id, 0, List.of())), streams.incarnation(),
+                sending.put(id, with(sending.getOrDefault(id, new Sending(id, 0, List.of())), streams.run(),
                         retained.subList(known, retained.size()).stream().map(RetainedBlock::block).toList()));
             }
         }
         return new DomainImage(gate.others(),
-                new StreamsImage(streams.incarnation(), List.copyOf(sending.values()), streams.receiving()), retained,
+                new StreamsImage(streams.run(), List.copyOf(sending.values()), streams.receiving()), retained,
                 interruptions);
     }
 
     /** The streams if the domain stops now: it tells the others when it resumes. */
     StreamsImage lastStreams() {
-        return new StreamsImage(streams.incarnation(), streams.sending().stream().map(this::last).toList(),
+        return new StreamsImage(streams.run(), streams.sending().stream().map(this::last).toList(),
                 streams.receiving());
     }
 
     private Sending last(Sending stream) {
         Block told = interruptions.get(stream.stream().to());
         return stream.stream().channel() == Channel.ESSENTIAL || told == null || told.messages() == 0 ? stream
-                : with(stream, streams.incarnation(), List.of(told));
+                : with(stream, streams.run(), List.of(told));
     }
 
-    private static Sending with(Sending stream, int incarnation, List<Block> waiting) {
+    private static Sending with(Sending stream, long run, List<Block> waiting) {
         List<Unconfirmed> frames = new ArrayList<>(stream.unconfirmed());
         long sent = stream.sent();
         for (Block block : waiting) {
-            frames.add(new Unconfirmed(incarnation, sent, block));
+            frames.add(new Unconfirmed(run, sent, block));
             sent += block.messages();
         }
         return new Sending(stream.stream(), sent, frames);

@@ -59,9 +59,10 @@ public final class ImageWriter {
      * @param system name of the system
      * @param journal says where the journal continues
      * @param ids says which ids may have been given out
+     * @param forwarding null without a cluster
      */
     public record Sections(String system, Registry registry, BlockPool blocks, IngressJournal journal,
-            IdReservations ids) {}
+            IdReservations ids, @Nullable ForwardingSection forwarding) {}
 
     ImageWriter(Sections sections, EngineImage image, SnapshotWriter writer) {
         this.sections = sections;
@@ -101,6 +102,10 @@ public final class ImageWriter {
         image.ids().forEach(this::ids);
         if (image.domain() != null) {
             StreamsWriter.write(image.domain(), sections.registry().messages(), isLast, writer);
+        }
+        ForwardingSection forwarding = sections.forwarding();
+        if (forwarding != null) {
+            section(Manifest.FORWARDING, out -> forwarding.write(image, out));
         }
         if (lostReplies > 0) {
             section(LOST_REPLIES, out -> out.writeLong(lostReplies));

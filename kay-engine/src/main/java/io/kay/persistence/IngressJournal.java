@@ -86,7 +86,7 @@ public final class IngressJournal implements AtCut, IngressLog.Journal {
                 .stream()
                 .map(entry -> new MessageSchema(entry.className(), entry.schema()))
                 .toList();
-        return new JournalTables(all.domain(), names, messages);
+        return new JournalTables(all.domain(), names, messages, all.others().isCluster() ? 2 : 1);
     }
 
     private long stateBytes() {

@@ -16,11 +16,13 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.ingress.ArrivalRecord;
+import io.kay.ingress.Forwarding;
 import io.kay.ingress.Ingress;
 import io.kay.ingress.IngressOutbox;
+import io.kay.ingress.SuccessorLog;
 import io.kay.journal.JournalContents;
 import io.kay.journal.JournalTables;
-import io.kay.link.Arrival;
 import io.kay.link.DomainStreams;
 import io.kay.link.PeerMessages;
 import io.kay.message.Block;
@@ -28,9 +30,11 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.reply.PendingAsks;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.route.Stamp;
 import io.kay.snapshot.Manifest;
 
 /**
@@ -51,13 +55,18 @@ public final class JournalReplay implements AutoCloseable {
     private final Registry registry;
     private final Ingress ingress;
     private final JournalContents contents;
+    private final @Nullable Forwarding forwarding;
+
+    /** The successors in the snapshot, of which some partitions may not have learnt before its cut. */
+    private final @Nullable Set<Integer> savedSuccessors;
+
     private final IdentityHashMap<JournalTables, TagTranslation> tags = new IdentityHashMap<>();
     private long messages;
     /** Bytes of the messages sent in this stage. */
     private long inStage;
     private long patience = FIRST_PATIENCE_NANOS;
 
-    /** One message of the journal. */
+    /** One message of the journal, or a record of {@link Envelope#SUCCESSORS}. */
     @FunctionalInterface
     private interface Visitor {
 
@@ -81,14 +90,17 @@ public final class JournalReplay implements AutoCloseable {
      * has {@linkplain #run run}.
      *
      * @param streams learn what other domains need not send again; null without a cluster
+     * @param forwarding learns which stamps were given and seen; null without a cluster
      * @param keys those of the snapshot
      * @throws SnapshotException if this build cannot read or handle a message
      */
     public JournalReplay(Registry registry, Ingress ingress, IdReservations ids, @Nullable DomainStreams streams,
-            JournalContents contents, StoredKeys keys) {
+            @Nullable Forwarding forwarding, JournalContents contents, StoredKeys keys) {
         this.registry = registry;
         this.ingress = ingress;
         this.contents = contents;
+        this.forwarding = forwarding;
+        this.savedSuccessors = forwarding == null ? null : forwarding.successors().recorded();
         for (JournalTables tables : contents.tables()) {
             requireMachine(tables);
             List<Manifest.MessageEntry> entries = entries(tables);
@@ -97,8 +109,8 @@ public final class JournalReplay implements AutoCloseable {
         if (!contents.isEmpty()) {
             ids.exclude(born());
             ingress.hold();
-            if (streams != null) {
-                resume(streams);
+            if (streams != null && forwarding != null) {
+                resume(streams, forwarding);
             }
         }
     }
@@ -127,13 +139,30 @@ public final class JournalReplay implements AutoCloseable {
      * @throws io.kay.ActorSystemStoppedException if the system is being stopped
      */
     public void run(Rest rest) {
-        if (contents.isEmpty()) {
-            return;
+        announce(savedSuccessors);
+        if (!contents.isEmpty()) {
+            sendAll(rest);
         }
+        if (forwarding != null) {
+            forwarding.successors().replayed();
+        }
+    }
+
+    private void announce(@Nullable Set<Integer> successors) {
+        if (forwarding != null) {
+            forwarding.successors().announce(successors);
+        }
+    }
+
+    private void sendAll(Rest rest) {
         LOG.info("The journal is replayed");
         forEach((tables, stage, block, offset) -> {
             if (stage || inStage > MOST_IN_STAGE) {
                 endStage(rest);
+            }
+            if (Envelope.kind(block, offset) == Envelope.SUCCESSORS) {
+                announce(SuccessorLog.read(block));
+                return;
             }
             inStage += Envelope.length(block, offset);
             ingress.replay(outbox -> {
@@ -163,29 +192,47 @@ public final class JournalReplay implements AutoCloseable {
         contents.close();
     }
 
-    private void resume(DomainStreams known) {
-        contents.forEach((_, _, bytes, offset, length) -> {
+    private void resume(DomainStreams streams, Forwarding restored) {
+        contents.forEach((tables, _, bytes, offset, length) -> {
             Block record = new Block(bytes.asSlice(offset, length));
             if (Envelope.kind(record, 0) == Envelope.ARRIVAL) {
-                known.resume(Arrival.read(registry.domain(), record));
+                ArrivalRecord arrived = ArrivalRecord.read(registry.domain(), tables.version(), record);
+                streams.resume(arrived.arrival());
+                arrived.stamps().forEach(restored.seen(arrived.arrival().stream())::add);
+            } else if (Envelope.kind(record, 0) == Envelope.SUCCESSORS) {
+                restored.successors().recorded(SuccessorLog.read(record));
+            }
+        });
+        forEach((_, _, block, offset) -> {
+            Stamp stamp = KeySuffix.stampOfAny(block, offset);
+            if (stamp != null && hasKey(block, offset)) {
+                restored.stamper().resumeAt(stamp.number() + 1);
             }
         });
     }
 
+    /** The payload of any other message could end with bytes that look like a stamp. */
+    private boolean hasKey(Block block, int offset) {
+        RegisteredType<?> type = registry.typeOf(Envelope.recipient(block, offset));
+        return type != null && type.keyFormat() != null && !Envelope.isFromGuest(block, offset);
+    }
+
     /** Visits what threads outside sent, and what other domains did. */
     private void forEach(Visitor visitor) {
+        boolean[] begins = {false}; // a stage may begin with a frame of which nothing is repeated
         contents.forEach((tables, stage, bytes, offset, length) -> {
             Block record = new Block(bytes.asSlice(offset, length));
+            begins[0] |= stage;
             if (Envelope.kind(record, 0) != Envelope.ARRIVAL) {
-                visitor.message(tables, stage, record, 0);
+                visitor.message(tables, begins[0], record, 0);
+                begins[0] = false;
                 return;
             }
-            Block arrived = Arrival.read(registry.domain(), record).messages();
-            boolean first = true;
+            Block arrived = ArrivalRecord.read(registry.domain(), tables.version(), record).arrival().messages();
             for (int at = 0; at < arrived.end(); at += Envelope.length(arrived, at)) {
                 if (isToRepeat(arrived, at)) {
-                    visitor.message(tables, stage && first, arrived, at);
-                    first = false;
+                    visitor.message(tables, begins[0], arrived, at);
+                    begins[0] = false;
                 }
             }
         });
@@ -202,6 +249,9 @@ public final class JournalReplay implements AutoCloseable {
     private Map<RegisteredType<?>, Set<Long>> born() {
         Map<RegisteredType<?>, Set<Long>> born = new HashMap<>();
         forEach((tables, _, block, offset) -> {
+            if (Envelope.kind(block, offset) == Envelope.SUCCESSORS) {
+                return;
+            }
             MessageType type = tags(tables).checked(block, offset);
             long id = Envelope.recipient(block, offset);
             requireHandler(id, type);

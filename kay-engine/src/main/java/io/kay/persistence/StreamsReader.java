@@ -17,6 +17,7 @@ import io.kay.SnapshotException;
 import io.kay.ingress.DomainGate;
 import io.kay.link.Channel;
 import io.kay.link.DomainStreams;
+import io.kay.link.Runs;
 import io.kay.link.StreamId;
 import io.kay.link.StreamsImage;
 import io.kay.link.StreamsImage.Receiving;
@@ -34,6 +35,7 @@ public final class StreamsReader {
     private final DomainGate gate;
     private final SnapshotReader snapshot;
     private final TagTranslation tags;
+    private final boolean hasRuns;
     /** By class of the question, what answers looked like. */
     private final Map<String, String> answersBefore = new HashMap<>();
     private final Map<String, String> answersNow;
@@ -41,6 +43,7 @@ public final class StreamsReader {
     private StreamsReader(DomainGate gate, SnapshotReader snapshot, StoredKeys keys) {
         this.gate = gate;
         this.snapshot = snapshot;
+        this.hasRuns = snapshot.manifest().version() > 1;
         this.tags = new TagTranslation("snapshot", snapshot.manifest().messageTypes(), keys);
         this.answersNow = StreamsWriter.answers(gate.messages());
     }
@@ -48,32 +51,31 @@ public final class StreamsReader {
     /**
      * The streams with which a domain continues. The domain can reach the others that it could reach before.
      *
-     * @param incarnation of the domain from now on
+     * @param run of the domain from now on
      * @param newest the snapshot from which it is restored, null if it begins
      * @param keys those of that snapshot
      * @throws SnapshotException if they contain messages that can no longer be read, or if the incarnation is too low
      */
-    public static DomainStreams resume(DomainGate gate, int incarnation, @Nullable SnapshotReader newest,
+    public static DomainStreams resume(DomainGate gate, long run, @Nullable SnapshotReader newest,
             StoredKeys keys) {
         byte[] section = newest == null ? null : newest.section(StreamsWriter.STREAMS).orElse(null);
         if (newest == null || section == null) { // a system without a cluster writes none
-            return new DomainStreams(gate, incarnation);
+            return new DomainStreams(gate, run);
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(section))) {
-            return new DomainStreams(gate, incarnation, new StreamsReader(gate, newest, keys).read(in, incarnation));
+            return new DomainStreams(gate, run, new StreamsReader(gate, newest, keys).read(in, Runs.incarnation(run)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private StreamsImage read(DataInputStream in, int now) throws IOException {
-        int incarnation = in.readInt();
-        boolean isLast = in.readBoolean();
-        if (now < incarnation || (now == incarnation && !isLast)) {
+        long run = run(in);
+        in.readBoolean(); // a new run may follow any snapshot, whether it was a last one or not
+        if (now < Runs.incarnation(run)) {
             throw new SnapshotException("Domain " + gate.domain() + " cannot go on from snapshot "
                     + snapshot.manifest().name() + " as incarnation " + now + ": it was taken by incarnation "
-                    + incarnation
-                    + (isLast ? "" : ", which went on after it") + ". Use a number that the domain has not had");
+                    + Runs.incarnation(run) + ". Use a number that the domain has not had");
         }
         for (int left = in.readInt(); left > 0; left--) {
             gate.add(in.readInt());
@@ -87,10 +89,14 @@ public final class StreamsReader {
         }
         List<Receiving> receiving = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
-            receiving.add(new Receiving(new StreamId(in.readInt(), gate.domain(), channel(in)), in.readInt(),
+            receiving.add(new Receiving(new StreamId(in.readInt(), gate.domain(), channel(in)), run(in),
                     in.readLong(), in.readLong()));
         }
-        return new StreamsImage(incarnation, sending, receiving);
+        return new StreamsImage(run, sending, receiving);
+    }
+
+    private long run(DataInputStream in) throws IOException {
+        return hasRuns ? in.readLong() : Runs.of(in.readInt(), 0);
     }
 
     private static String text(DataInputStream in) throws IOException {
@@ -110,11 +116,11 @@ public final class StreamsReader {
         List<Unconfirmed> unconfirmed = new ArrayList<>();
         int offset = 0;
         for (int i = 0; i < frames; i++) {
-            int incarnation = in.readInt();
+            long run = run(in);
             long number = in.readLong();
             int count = in.readInt();
             int length = in.readInt();
-            unconfirmed.add(new Unconfirmed(incarnation, number, block(messages, offset, count, length)));
+            unconfirmed.add(new Unconfirmed(run, number, block(messages, offset, count, length)));
             offset += length;
         }
         return new Sending(stream, sent, unconfirmed);

@@ -25,16 +25,18 @@ import io.kay.snapshot.SnapshotWriter;
  * messages has another one with their bytes.
  *
  * <pre>
- * int     incarnation of the domain
+ * long    run of the domain
  * boolean whether the domain had left the others, so that nothing happened after the snapshot
  * int     number of other domains, for each: int its number
  * int     number of questions, for each: text its class, text the schema of its answers
  * int     number of streams that it sends, for each
  *         int other domain, boolean essential, long messages sent
- *         int number of frames, for each: int incarnation, long number, int messages, int bytes
- * int     number of streams that it receives, for each incarnation of the sender
- *         int other domain, boolean essential, int incarnation, long received, long missing
+ *         int number of frames, for each: long run, long number, int messages, int bytes
+ * int     number of streams that it receives, for each run of the sender
+ *         int other domain, boolean essential, long run, long received, long missing
  * </pre>
+ *
+ * <p>Snapshot format 1 has an int with the incarnation in the place of each run.
  */
 final class StreamsWriter {
 
@@ -47,7 +49,7 @@ final class StreamsWriter {
         StreamsImage streams = isLast ? image.lastStreams() : image.streams();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeInt(streams.incarnation());
+            out.writeLong(streams.run());
             out.writeBoolean(isLast);
             out.writeInt(image.others().size());
             for (int other : image.others()) {
@@ -101,7 +103,7 @@ final class StreamsWriter {
         out.writeLong(stream.sent());
         out.writeInt(stream.unconfirmed().size());
         for (Unconfirmed frame : stream.unconfirmed()) {
-            out.writeInt(frame.incarnation());
+            out.writeLong(frame.run());
             out.writeLong(frame.number());
             out.writeInt(frame.block().messages());
             out.writeInt(frame.block().end());
@@ -111,7 +113,7 @@ final class StreamsWriter {
     private static void receiving(Receiving stream, DataOutputStream out) throws IOException {
         out.writeInt(stream.stream().from());
         out.writeBoolean(stream.stream().channel() == Channel.ESSENTIAL);
-        out.writeInt(stream.incarnation());
+        out.writeLong(stream.run());
         out.writeLong(stream.received());
         out.writeLong(stream.missing());
     }

@@ -91,8 +91,15 @@ public final class EncodedMessage {
         return new EncodedMessage(type, bytes, original);
     }
 
+    /** The same message with a stamp. It must have a key behind its payload, and no stamp yet. */
+    public EncodedMessage with(Stamp stamp) {
+        byte[] bytes = Arrays.copyOf(payload, payload.length + Stamp.BYTES);
+        var _ = KeySuffix.restamp(MemorySegment.ofArray(bytes), payload.length, stamp);
+        return new EncodedMessage(type, bytes, original);
+    }
+
     /** The hash of the key behind the payload. */
-    long keyHash() {
+    public long keyHash() {
         return KeySuffix.hash(MemorySegment.ofArray(payload), payload.length);
     }
 

@@ -1,6 +1,9 @@
 package io.kay.route;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Which domains have the instances with a key. Domains that join a cluster together share all keys by rendezvous hashing
@@ -24,6 +27,7 @@ public final class KeyHomes {
     private static final long MIX_2 = 0x94D049BB133111EBL;
 
     private final int own;
+    private final Successors successors = new Successors();
     /**
      * The domains that joined together, from the first ones to the last. Volatile: the thread that follows the cluster
      * replaces it, and any sender reads it.
@@ -58,17 +62,53 @@ public final class KeyHomes {
      */
     public int next(long hash) {
         int[][] known = joined;
-        int place = 0;
-        while (place < known.length && !contains(known[place], own)) {
-            place++;
-        }
-        for (int later = place; later < known.length; later++) {
+        for (int later = place(known); later < known.length; later++) {
             int best = best(known[later], hash);
             if (weight(best, hash) > weight(own, hash)) {
                 return best;
             }
         }
         return NONE;
+    }
+
+    /** As {@link #next(long)}, for a partition that may not know all {@link Successors} yet. */
+    public int next(long hash, int lane) {
+        int next = next(hash);
+        return next == NONE || successors.isKnown(lane, next) || beganWith(next) ? next : NONE;
+    }
+
+    /** Whether this domain has learnt its place among the others. */
+    public boolean isShared() {
+        return beganWith(own);
+    }
+
+    /** The domains that joined after this one. */
+    public Set<Integer> later() {
+        int[][] known = joined;
+        return Arrays.stream(known)
+                .skip(place(known) + 1L)
+                .flatMapToInt(Arrays::stream)
+                .boxed()
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Which of the {@linkplain #later later domains} each partition knows. */
+    public Successors successors() {
+        return successors;
+    }
+
+    private boolean beganWith(int domain) {
+        int[][] known = joined;
+        int place = place(known);
+        return place < known.length && contains(known[place], domain);
+    }
+
+    private int place(int[][] known) {
+        int place = 0;
+        while (place < known.length && !contains(known[place], own)) {
+            place++;
+        }
+        return place;
     }
 
     private static boolean contains(int[] domains, int wanted) {

@@ -2,7 +2,11 @@ package io.kay.route;
 
 import java.lang.foreign.MemorySegment;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
 import io.kay.message.MalformedMessageException;
 import io.kay.state.KeyFormat;
 import io.kay.state.RowAccess;
@@ -13,8 +17,9 @@ import io.kay.state.RowAccess;
  *
  * <pre>
  * …   the bytes of the key, see {@link KeyFormat}
- * -12 long their hash
- * -4  int  their number
+ * -40 a {@link Stamp}, if the message has one
+ * -12 long the hash of the key
+ * -4  int  the size of the key, plus {@link #STAMPED}
  * </pre>
  *
  * <p>The recipient of a message sent by key has version 0, which no instance has. Its slot is the lower half of the lower
@@ -23,6 +28,9 @@ import io.kay.state.RowAccess;
 public final class KeySuffix {
 
     private static final int HASH = Long.BYTES + Integer.BYTES;
+
+    /** A bit of the size that no key sets: a stamp precedes the hash. */
+    private static final int STAMPED = 1 << 30;
 
     private KeySuffix() {}
 
@@ -43,12 +51,54 @@ public final class KeySuffix {
 
     /** The size of the key in a suffix that ends at an offset. */
     public static int length(MemorySegment bytes, long end) {
-        return bytes.get(RowAccess.INT, end - Integer.BYTES);
+        return bytes.get(RowAccess.INT, end - Integer.BYTES) & ~STAMPED;
+    }
+
+    private static boolean isStamped(MemorySegment bytes, long end) {
+        return (bytes.get(RowAccess.INT, end - Integer.BYTES) & STAMPED) != 0;
+    }
+
+    private static long keyEnd(MemorySegment bytes, long end) {
+        return end - HASH - (isStamped(bytes, end) ? Stamp.BYTES : 0);
+    }
+
+    /** The stamp in a suffix that ends at an offset, null if it has none. */
+    public static @Nullable Stamp stamp(MemorySegment bytes, long end) {
+        return isStamped(bytes, end) ? Stamp.read(bytes, keyEnd(bytes, end)) : null;
+    }
+
+    /** The stamp of the message at an offset, which may be of any kind; null if it has none. */
+    public static @Nullable Stamp stampOfAny(Block block, int offset) {
+        byte kind = Envelope.kind(block, offset);
+        int end = offset + Envelope.length(block, offset);
+        boolean mayHaveKey = Envelope.isSpawn(kind)
+                || (Envelope.isFromUser(kind) && isNamedBy(Envelope.recipient(block, offset)));
+        return mayHaveKey && isStamped(block.bytes(), end) && isAt(block.bytes(), offset + Envelope.size(kind), end)
+                ? stamp(block.bytes(), end)
+                : null;
+    }
+
+    /**
+     * Adds, replaces or removes the stamp in a suffix that ends at an offset. There must be room for it.
+     *
+     * @return where the suffix ends now
+     */
+    public static int restamp(MemorySegment bytes, int end, @Nullable Stamp stamp) {
+        long hash = hash(bytes, end);
+        int length = length(bytes, end);
+        long at = keyEnd(bytes, end);
+        if (stamp != null) {
+            stamp.write(bytes, at);
+            at += Stamp.BYTES;
+        }
+        bytes.set(RowAccess.LONG, at, hash);
+        bytes.set(RowAccess.INT, at + Long.BYTES, stamp == null ? length : length | STAMPED);
+        return (int) at + HASH;
     }
 
     /** The offset of the key in a suffix that ends at an offset. */
     public static long start(MemorySegment bytes, long end) {
-        return end - HASH - length(bytes, end);
+        return keyEnd(bytes, end) - length(bytes, end);
     }
 
     /** The key in a suffix that ends at an offset. */
@@ -67,20 +117,20 @@ public final class KeySuffix {
      */
     public static int check(MemorySegment bytes, int from, int end, KeyFormat format) {
         int length = end - from < HASH ? -1 : length(bytes, end);
-        if (length < 0 || length > end - from - HASH) {
+        if (length < 0 || length > keyEnd(bytes, end) - from) {
             throw new MalformedMessageException(format.type(), "a key of " + length + " bytes in " + (end - from));
         }
         byte[] key = key(bytes, end);
         if (!format.isKey(key) || KeyFormat.hash(key) != hash(bytes, end)) {
             throw new MalformedMessageException(format.type(), "no key of this type, or with another hash");
         }
-        return end - HASH - length;
+        return (int) start(bytes, end);
     }
 
     /** Whether the bytes between two offsets end with a suffix, whatever its key means. */
     public static boolean isAt(MemorySegment bytes, int from, int end) {
         int length = end - from < HASH ? -1 : length(bytes, end);
-        return length >= 0 && length <= end - from - HASH && KeyFormat.hash(key(bytes, end)) == hash(bytes, end);
+        return length >= 0 && length <= keyEnd(bytes, end) - from && KeyFormat.hash(key(bytes, end)) == hash(bytes, end);
     }
 
     /** Whether a recipient stands for whichever instance has the key behind the payload. */

@@ -90,6 +90,11 @@ public final class OtherDomains {
         return most;
     }
 
+    /** Whether the system is a domain of a cluster. */
+    public boolean isCluster() {
+        return most > 0;
+    }
+
     /** Number of places, including the one of the guests. */
     int places() {
         return user.length;

@@ -29,6 +29,14 @@ public record Manifest(String name, String system, int domain, Instant time, Byt
         long messages, List<Type> types, List<Numbered> traits, List<Numbered> retired, List<MessageEntry> messageTypes,
         List<Store> stores, List<Section> sections, long bytes) {
 
+    /** The section that a domain of a cluster has from format 2 on. */
+    public static final String FORWARDING = "forwarding";
+
+    /** The version of the format. A single system needs only the first, so an older kay can read its snapshots. */
+    public int version() {
+        return sections.stream().anyMatch(section -> section.name().equals(FORWARDING)) ? 2 : 1;
+    }
+
     /**
      * An actor type: its number in ids, its name, its number of partitions, and its first slot that was never used.
      *

@@ -49,7 +49,7 @@ import io.kay.store.TailImage;
 final class ManifestWriter {
 
     static final String FORMAT = "kay-snapshot";
-    static final int VERSION = 1;
+    static final int VERSION = 2;
     static final String CHECKSUM = "crc32c ";
     /** Stands for an empty list or text. */
     static final String NONE = "-";
@@ -76,7 +76,7 @@ final class ManifestWriter {
     }
 
     private void all(Manifest manifest) {
-        line(FORMAT, VERSION);
+        line(FORMAT, manifest.version());
         line("name", word(manifest.name()));
         line("system", word(manifest.system()));
         line("machine", manifest.domain());

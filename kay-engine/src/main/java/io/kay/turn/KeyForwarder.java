@@ -8,6 +8,7 @@ import io.kay.route.EncodedMessage;
 import io.kay.route.KeyHomes;
 import io.kay.route.KeySuffix;
 import io.kay.route.Registry;
+import io.kay.route.Stamp;
 
 /**
  * Passes messages by key on to the domain that has taken over the key, if no instance here has it; see {@link KeyHomes}.
@@ -29,7 +30,7 @@ final class KeyForwarder {
      */
     boolean pass(Block block, int offset) {
         long hash = KeySuffix.hash(block.bytes(), offset + Envelope.length(block, offset));
-        int next = registry.homes().next(hash);
+        int next = next(block, offset, hash);
         if (next == KeyHomes.NONE) {
             return false;
         }
@@ -49,10 +50,25 @@ final class KeyForwarder {
         return true;
     }
 
+    /** A stamp names the next domain, so a replay forwards to the one that knows the duplicate. */
+    private int next(Block block, int offset, long hash) {
+        KeyHomes homes = registry.homes();
+        int lane = turn.mailbox().lane();
+        byte kind = Envelope.kind(block, offset);
+        Stamp stamp = KeySuffix.stamp(block.bytes(), offset + Envelope.length(block, offset));
+        if (stamp == null || stamp.to() == KeyHomes.NONE) {
+            return homes.next(hash, lane);
+        }
+        if (Envelope.isSpawn(kind)) {
+            homes.successors().learn(lane, stamp.to()); // no birth with this key may stay here from now on
+        }
+        return stamp.to();
+    }
+
     /** Whether an instance with the key of the message at an offset would be born in this domain. */
     boolean isLast(Block block, int offset) {
         long hash = KeySuffix.hash(block.bytes(), offset + Envelope.length(block, offset));
-        return registry.homes().next(hash) == KeyHomes.NONE;
+        return registry.homes().next(hash, turn.mailbox().lane()) == KeyHomes.NONE;
     }
 
     /** As {@link #pass}, for a message whose recipient may also be named by an id. */

@@ -146,14 +146,14 @@ class DomainRestartTest {
     }
 
     @Test
-    void aSnapshotTakenWhileADomainRanNeedsAHigherIncarnation() throws IOException {
+    void aSnapshotIsRefusedToALowerIncarnation() throws IOException {
         try (LinkedDomains domains = new LinkedDomains(directory, 1, 1)) {
             domains.get(0).snapshot().join();
             domains.get(0).stop(Duration.ZERO);
             domains.forgetNewestSnapshot(0);
 
-            assertThatThrownBy(() -> domains.start(0, 1)).isInstanceOf(SnapshotException.class)
-                    .hasMessageContaining("it was taken by incarnation 1, which went on after it");
+            assertThatThrownBy(() -> domains.start(0, 0)).isInstanceOf(SnapshotException.class)
+                    .hasMessageContaining("it was taken by incarnation 1. Use a number that the domain has not had");
         }
     }
 

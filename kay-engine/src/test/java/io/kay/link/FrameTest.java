@@ -102,7 +102,7 @@ class FrameTest {
         if (read instanceof Messages got && written instanceof Messages sent) {
             assertThat(got.block().messages()).isEqualTo(sent.block().messages());
             assertThat(got.block().bytes().mismatch(sent.block().bytes().asSlice(0, sent.block().end()))).isEqualTo(-1);
-            assertThat(new Messages(got.stream(), got.opening(), got.epoch(), got.incarnation(), got.number(),
+            assertThat(new Messages(got.stream(), got.opening(), got.epoch(), got.run(), got.number(),
                     got.position(), sent.block())).isEqualTo(sent);
         } else {
             assertThat(read).isEqualTo(written);

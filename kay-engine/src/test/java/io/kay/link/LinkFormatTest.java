@@ -1,6 +1,7 @@
 package io.kay.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 
-/** The bytes of version 2 of links, little-endian. Whoever changes them must raise the version in {@link Preamble}. */
+/** The bytes of version 3 of links, little-endian. Whoever changes them must raise the version in {@link Preamble}. */
 class LinkFormatTest {
 
     private static final StreamId STREAM = new StreamId(1, 2, Channel.USER);
@@ -34,8 +35,14 @@ class LinkFormatTest {
     }
 
     @Test
-    void thePreambleStatesVersionTwo() {
-        assertThat(hex(Preamble.ours())).isEqualTo("4b4159024c000000");
+    void thePreambleStatesVersionThree() {
+        assertThat(hex(Preamble.ours())).isEqualTo("4b4159034c000000");
+    }
+
+    @Test
+    void aMachineWithVersionTwoIsRefusedByName() {
+        assertThatThrownBy(() -> Preamble.check(ByteBuffer.wrap(HexFormat.of().parseHex("4b4159024c000000"))))
+                .hasMessageContainingAll("speaks version 2", "this one version 3", "use builds that share a version");
     }
 
     @Test
@@ -44,22 +51,28 @@ class LinkFormatTest {
         block.load(1, 16);
 
         assertBytes(new Hello("c", "m", 3, List.of(new MessageClass("A", "()"))),
-                "1d0000000101000000000000 000000000000000000000000 00000000000000000000000000000000 00000000 3da0e4d9",
+                "1d0000000101000000000000 00000000000000000000000000000000"
+                        + " 00000000000000000000000000000000 00000000 a8563d4d",
                 "00000000000000030000000163000000016d0000000141000000022829");
         assertBytes(new Frame.Heartbeat(true, 3),
-                "000000000201000000000000 000000000000000000000000 03000000000000000000000000000000 01000000 fad23872",
+                "000000000201000000000000 00000000000000000000000000000000"
+                        + " 03000000000000000000000000000000 01000000 29ebf4fe",
                 "");
         assertBytes(new Frame.Open(STREAM, 3, 4, 5, 6, 7),
-                "000000000300010002000000 030000000400000006000000 07000000000000000000000000000000 05000000 a85acc5b",
+                "000000000300010002000000 03000000040000000600000000000000"
+                        + " 07000000000000000000000000000000 05000000 f4ffef87",
                 "");
-        assertBytes(new Frame.Messages(STREAM, 3, 4, 5, 6, 7, block),
-                "100000000400010002000000 030000000400000005000000 06000000000000000700000000000000 01000000 67ec88d6",
+        assertBytes(new Frame.Messages(STREAM, 3, 4, Runs.of(5, 8), 6, 7, block),
+                "100000000400010002000000 03000000040000000500000008000000"
+                        + " 06000000000000000700000000000000 01000000 01a97275",
                 "00000000000000000000000000000000");
         assertBytes(new Frame.Confirm(STREAM, 3, 4, 5, 6),
-                "000000000500010002000000 030000000000000004000000 05000000000000000600000000000000 00000000 fe77ad01",
+                "000000000500010002000000 03000000000000000400000000000000"
+                        + " 05000000000000000600000000000000 00000000 a3fe7d1b",
                 "");
         assertBytes(new Frame.Reopen(new StreamId(1, 2, Channel.ESSENTIAL), 3),
-                "000000000601010002000000 030000000000000000000000 00000000000000000000000000000000 00000000 3f0970ed",
+                "000000000601010002000000 03000000000000000000000000000000"
+                        + " 00000000000000000000000000000000 00000000 a8a933e7",
                 "");
     }
 
@@ -67,6 +80,7 @@ class LinkFormatTest {
     void theKindsOfEnvelopesKeepTheirNumbers() {
         assertThat(new byte[] {Envelope.MESSAGE, Envelope.SPAWN, Envelope.QUESTION, Envelope.ANSWER, Envelope.OPERATION,
                 Envelope.TIMED, Envelope.COLLECT, Envelope.PAGE, Envelope.ARRIVAL, Envelope.TRY_SPAWN,
-                Envelope.FIND_OR_SPAWN, Envelope.FIND}).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+                Envelope.FIND_OR_SPAWN, Envelope.FIND, Envelope.SUCCESSORS})
+                .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
     }
 }

@@ -180,7 +180,7 @@ public enum PlantedFault {
         @Override
         void carry(OfStream frame, Consumer<OfStream> arrival) {
             arrival.accept(frame instanceof Confirm of
-                    ? new Confirm(of.stream(), of.opening(), of.incarnation(), of.received() + 100, of.allowed())
+                    ? new Confirm(of.stream(), of.opening(), of.run(), of.received() + 100, of.allowed())
                     : frame);
         }
     },
@@ -188,7 +188,7 @@ public enum PlantedFault {
         @Override
         void carry(OfStream frame, Consumer<OfStream> arrival) {
             arrival.accept(frame instanceof Open of && of.number() > 0
-                    ? new Open(of.stream(), of.opening(), of.sourceEpoch(), of.targetEpoch(), of.incarnation(),
+                    ? new Open(of.stream(), of.opening(), of.sourceEpoch(), of.targetEpoch(), of.run(),
                             of.number() + 1)
                     : frame);
         }

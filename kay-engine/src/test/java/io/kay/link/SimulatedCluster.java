@@ -203,11 +203,11 @@ final class SimulatedCluster {
     }
 
     private static StreamsImage copy(StreamsImage image) {
-        return new StreamsImage(image.incarnation(), image.sending()
+        return new StreamsImage(image.run(), image.sending()
                 .stream()
                 .map(end -> new StreamsImage.Sending(end.stream(), end.sent(), end.unconfirmed()
                         .stream()
-                        .map(frame -> new StreamsImage.Unconfirmed(frame.incarnation(), frame.number(),
+                        .map(frame -> new StreamsImage.Unconfirmed(frame.run(), frame.number(),
                                 copy(frame.block())))
                         .toList()))
                 .toList(), image.receiving());
@@ -222,7 +222,8 @@ final class SimulatedCluster {
     private void move(int domain, Machine to) {
         owners[domain].stop(streams[domain]);
         StreamsImage image = streams[domain].whileStill(state -> state);
-        start(domain, to, new DomainStreams(domains[domain], image.incarnation(), image, WINDOW));
+        long run = Runs.of(image.incarnation(), Runs.nonce(image.run()) + 1);
+        start(domain, to, new DomainStreams(domains[domain], run, image, WINDOW));
     }
 
     /** Starts a domain from its last snapshot. Its old machine may not know yet, and go on. */

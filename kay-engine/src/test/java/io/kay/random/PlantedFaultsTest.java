@@ -58,7 +58,7 @@ class PlantedFaultsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NUMBERS_BEGIN_ANEW") // harmless, as each start is a new run
     void aFaultOfDomainsThatResumeIsFound(ResumeFault fault) {
         assertIsFound(fault, () -> new Forgetful(fault), 6);
     }

@@ -93,7 +93,8 @@ class NewerFormatsTest {
     }
 
     private void assertRefusedAsNewer(Class<?> exception, Path file, String format) throws IOException {
-        assertRefused(exception, file.toString(), format + " format " + NEWER, "reads up to format 1");
+        assertRefused(exception, file.toString(), format + " format " + NEWER,
+                "reads up to format " + (format.equals("ids") ? 1 : 2));
     }
 
     @Test

@@ -1,0 +1,70 @@
+package io.kay.ingress;
+
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.route.Stamp;
+
+/**
+ * The stamps of the forwarded messages that one stream has delivered since its sender's last snapshot, at a bit each. The
+ * highest number would not do, as partitions forward in any order. One thread at a time.
+ */
+public final class SeenStamps {
+
+    private static final int RANGE_BITS = 4096;
+
+    /**
+     * Stamps with neighbouring numbers.
+     *
+     * @param first the number for which bit 0 stands
+     */
+    public record Range(long first, long run) {
+
+        private static Range of(Stamp stamp) {
+            return new Range(stamp.number() - bit(stamp), stamp.run());
+        }
+    }
+
+    private final TreeMap<Range, BitSet> seen =
+            new TreeMap<>(Comparator.comparingLong(Range::first).thenComparingLong(Range::run));
+
+    SeenStamps() {}
+
+    private static int bit(Stamp stamp) {
+        return Math.floorMod(stamp.number(), RANGE_BITS);
+    }
+
+    /** Whether a message has a stamp that was delivered. */
+    boolean contains(@Nullable Stamp stamp) {
+        if (stamp == null) {
+            return false;
+        }
+        BitSet bits = seen.get(Range.of(stamp));
+        return bits != null && bits.get(bit(stamp));
+    }
+
+    /** The message with a stamp was delivered. */
+    public void add(Stamp stamp) {
+        while (!seen.isEmpty() && seen.firstKey().first + RANGE_BITS <= stamp.floor()) {
+            seen.pollFirstEntry();
+        }
+        seen.computeIfAbsent(Range.of(stamp), _ -> new BitSet()).set(bit(stamp));
+    }
+
+    /** A copy for a snapshot. */
+    public Map<Range, byte[]> image() {
+        Map<Range, byte[]> image = new LinkedHashMap<>();
+        seen.forEach((range, bits) -> image.put(range, bits.toByteArray()));
+        return image;
+    }
+
+    /** Restores one entry of an {@link #image}. */
+    public void restore(Range range, byte[] bits) {
+        seen.put(range, BitSet.valueOf(bits));
+    }
+}

@@ -1,0 +1,62 @@
+package io.kay.ingress;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.inbox.BlockPool;
+import io.kay.message.Envelope;
+import io.kay.route.KeyHomes;
+import io.kay.route.Stamp;
+
+/**
+ * Gives a {@link Stamp} to each message that is about to be journaled and may be forwarded. Only
+ * {@linkplain Ingress#inOrderOfKeys in the order of keys}, at a cut or before the start, unless a method says otherwise.
+ */
+public final class Stamper {
+
+    /** A stamp would make anything larger too large for a block. */
+    private static final int MOST_BYTES =
+            BlockPool.MAX_MESSAGE_BYTES - Stamp.BYTES - Envelope.size(Envelope.QUESTION);
+
+    private final KeyHomes homes;
+    private final long run;
+    private long next;
+
+    /** Volatile: raised by the thread that takes snapshots, read by senders. */
+    private volatile long floor;
+
+    Stamper(KeyHomes homes, long run) {
+        this.homes = homes;
+        this.run = run;
+    }
+
+    /** Whether messages with the hash of a key get a stamp. */
+    boolean stamps(long hash) {
+        return !homes.isShared() || homes.next(hash) != KeyHomes.NONE;
+    }
+
+    /** The stamp for a message of a size; null if it gets none. */
+    @Nullable
+    Stamp stamp(long hash, int bytes) {
+        return stamps(hash) && bytes <= MOST_BYTES ? new Stamp(run, next++, floor, homes.next(hash)) : null;
+    }
+
+    /** The number of the next stamp. */
+    public long next() {
+        return next;
+    }
+
+    /** All numbers below this one were given before the start. */
+    public void resumeAt(long number) {
+        next = Math.max(next, number);
+    }
+
+    /** As {@link Stamp#floor}. Any thread. */
+    public long floor() {
+        return floor;
+    }
+
+    /** A snapshot is complete in which no message with a lower number is unread. Any thread. */
+    public void floor(long number) {
+        floor = number;
+    }
+}

@@ -1,0 +1,28 @@
+package io.kay.forwarding;
+
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.file.FastDisk;
+import io.kay.fixtures.Seeds;
+
+/** Runs seeds of {@link ForwardingRun}. */
+class ForwardingRunsTest {
+
+    private static final Seeds SEEDS = Seeds.of(ForwardingRunsTest.class, 20, 100, 3_000);
+
+    @TempDir private Path directory;
+
+    @Test
+    void noEntryIsDoubledAndNoAcknowledgedOneIsLost() {
+        SEEDS.forEachInTwoLanes(seed -> {
+            Path own = directory.resolve("seed-" + seed);
+            try (Ledgers cluster = new Ledgers(seed, own)) {
+                new ForwardingRun(seed, cluster).run();
+            }
+            FastDisk.forget(own);
+        });
+    }
+}

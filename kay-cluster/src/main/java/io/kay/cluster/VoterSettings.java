@@ -3,9 +3,9 @@ package io.kay.cluster;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.kay.cluster.ClusterTable.Outcome;
@@ -17,7 +17,7 @@ import io.kay.cluster.OperatorEntry.ChangeVoters;
  * @param applied the last value that all machines had. It counts once, so a restart with it undoes no request
  * @param started by machine: the value at its last start. Kept for voters while they are away
  */
-record VoterSettings(List<String> applied, SortedMap<String, List<String>> started) {
+record VoterSettings(List<String> applied, Map<String, List<String>> started) {
 
     static final VoterSettings NONE = new VoterSettings(List.of(), new TreeMap<>());
 
@@ -27,7 +27,7 @@ record VoterSettings(List<String> applied, SortedMap<String, List<String>> start
     }
 
     VoterSettings with(String machine, List<String> voters) {
-        SortedMap<String, List<String>> next = new TreeMap<>(started);
+        Map<String, List<String>> next = new TreeMap<>(started);
         next.put(machine, voters);
         return new VoterSettings(applied, next);
     }
@@ -35,7 +35,7 @@ record VoterSettings(List<String> applied, SortedMap<String, List<String>> start
     /** Applies a new value that all machines have, after one has come or gone. */
     static ClusterTable follow(ClusterTable table) {
         VoterSettings settings = table.facts().voterSettings();
-        SortedMap<String, List<String>> started = new TreeMap<>(settings.started);
+        Map<String, List<String>> started = new TreeMap<>(settings.started);
         started.keySet().removeIf(name -> !table.machines().containsKey(name) && !table.voters().contains(name));
         List<String> value = settings.common(table).orElse(settings.applied);
         ClusterTable next = table.with(table.facts().with(new VoterSettings(value, started)));

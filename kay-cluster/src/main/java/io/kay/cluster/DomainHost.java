@@ -43,6 +43,7 @@ final class DomainHost {
     private volatile @Nullable DomainEngine application;
     private volatile boolean served;
     private volatile String departure = "";
+    private volatile boolean draining;
     private volatile boolean drained;
     private volatile boolean stopped;
     private volatile boolean reported;
@@ -98,6 +99,8 @@ final class DomainHost {
             runtime.follow(table);
             followed = table.version();
         }
+        drained = table.isDrained(machine);
+        draining = drained || table.isDraining(machine);
         boolean changed = false;
         for (ClusterDomain domain : table.domains().values()) {
             changed |= step(new LocalDomain.Step(table, domain, goalOf(domain, goal), now));
@@ -107,7 +110,6 @@ final class DomainHost {
             entries.want(new Leave(machine, incarnation), now);
         }
         entries.endStep();
-        drained = table.isDrained(machine);
         stopped = (goal == Goal.STOP || goal == Goal.ISOLATE)
                 && domains.values().stream().allMatch(domain -> domain.engine().isEmpty());
         reported = stopped && (goal == Goal.ISOLATE || domains.values().stream().allMatch(LocalDomain::isIdle));
@@ -193,6 +195,9 @@ final class DomainHost {
         }
         if (drained) {
             return Optional.of(machine + " is drained. Stop it; if it starts again, it gets a new domain");
+        }
+        if (draining && engine != null && engine.isStopping()) {
+            return Optional.of(machine + " is being drained. Stop it when that is done");
         }
         if (!departure.isEmpty()) {
             return Optional.of(departure);

@@ -318,9 +318,13 @@ class DomainHostTest {
     @Test
     void aDrainedMachineSaysSo() {
         begin();
+        lost = Restored.class::isInstance;
 
         commit(new OperatorEntry.Drain("a"));
         pass(2);
+        assertThat(a.host.whyNotServing().orElseThrow()).contains("a is being drained");
+        commit(new Restored(0, 1, "b"));
+        pass(1);
 
         assertThat(starts).containsExactly("a1", "b1");
         assertThat(a.host.whyNotServing().orElseThrow()).contains("a is drained");

@@ -62,7 +62,7 @@ public interface Consensus extends AutoCloseable {
         void restore(byte[] snapshot);
 
         /**
-         * Says that this machine takes part no longer, as when its Raft log cannot be written. No call follows.
+         * Says that this machine takes part no longer, as when an entry was not applied. No call follows.
          *
          * @param reason what has failed, with the way out
          */
@@ -113,7 +113,7 @@ public interface Consensus extends AutoCloseable {
      */
     default void steerVoters(List<String> wanted) {}
 
-    /** {@return why no decision is possible, with the way out; empty if no reason is known} */
+    /** {@return why this machine gets no decision or cannot vote, with the way out; empty if no reason is known} */
     default String obstacle() {
         return "";
     }

@@ -29,7 +29,7 @@ import io.microraft.persistence.RestoredRaftState;
 
 /**
  * All that a machine must remember of consensus, in one file that each flush replaces. The log is short, as snapshots
- * are frequent. After a failed write the file's content is unknown, so all later writes fail too. One thread at a time.
+ * are frequent. After a failed write, all flushes fail until {@link #write} succeeds. One thread at a time.
  *
  * <pre>
  * | "kayR" | version: 4 | machine | token | group | configuration | term | vote | snapshot | entries | CRC32C: 4 |
@@ -175,9 +175,10 @@ final class FileStore implements RaftStore {
     void enter(Group entered, Configuration current) {
         group = entered;
         learn(current);
+        flush();
     }
 
-    /** Stores a newer committed configuration. A member that it removes never returns, so its log goes. */
+    /** Notes a newer committed configuration. A member that it removes never returns, so its log goes. */
     void learn(Configuration newer) {
         Optional<Member> before = self();
         configuration = newer;
@@ -188,14 +189,25 @@ final class FileStore implements RaftStore {
             log.clear();
         }
         dirty = true;
-        flush();
     }
 
-    /** Why nothing can be written any longer, with the way out. */
+    /** Writes a whole new file, so nothing depends on what a failed write left. Returns whether it is durable. */
+    boolean write() {
+        try {
+            file.replace(encode());
+            dirty = false;
+            failure = null;
+        } catch (IOException e) {
+            failure = e;
+        }
+        return failure == null;
+    }
+
+    /** Why nothing can be written, with the way out. */
     Optional<String> failure() {
         return Optional.ofNullable(failure)
                 .map(cause -> machine + " cannot write its Raft log " + path() + ": " + cause + ". Make sure that"
-                        + " kay.cluster.directory is writable and has free space, then start this machine again");
+                        + " kay.cluster.directory is writable and has free space");
     }
 
     RestoredRaftState restored(Member self) {
@@ -270,12 +282,7 @@ final class FileStore implements RaftStore {
     @Override
     public void flush() {
         if (dirty && failure == null) {
-            try {
-                file.replace(encode());
-                dirty = false;
-            } catch (IOException e) {
-                failure = e;
-            }
+            write();
         }
         if (failure != null) {
             throw new ClusterException(failure().orElseThrow(), failure);

@@ -10,7 +10,16 @@ sealed interface Message {
 
     /** Where a machine is in its life. The name travels. */
     enum Phase {
-        RUNNING, STOPPING, FAILED
+        RUNNING,
+        /** It cannot write its file, so it is an observer until it can. */
+        UNWRITABLE,
+        STOPPING,
+        /** It follows no longer, and must be started again. */
+        FAILED;
+
+        boolean canVote() {
+            return this == RUNNING || this == STOPPING;
+        }
     }
 
     /**

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.kay.cluster.ClusterSettings;
-import io.kay.cluster.raft.Message.Phase;
 import io.kay.cluster.raft.Message.Status;
 
 /** Tells an operator why a machine knows no leader, and what to do. */
@@ -55,7 +54,7 @@ final class Obstacles {
                 missing.add(voter.name());
             } else if (status.get().token() != voter.token()) {
                 emptied.add(voter.name());
-            } else if (status.get().phase() == Phase.FAILED) {
+            } else if (!status.get().phase().canVote()) {
                 failed.add(voter.name());
             }
         }
@@ -70,9 +69,12 @@ final class Obstacles {
             return "A majority of the voters " + voters + " is connected, but no leader is known yet. If that lasts,"
                     + " check that they reach each other, and the speed of their kay.cluster.directory";
         }
+        if (configuration.hasMajority(voter -> failed.contains(voter.name()) || !absent.contains(voter.name()))) {
+            return "Voters that have failed or cannot write to kay.cluster.directory: " + String.join(", ", failed)
+                    + ". Their logs say what to do. Missing voters: " + listed(missing, "none");
+        }
         return "Missing voters: " + listed(missing, "none") + ". "
                 + (emptied.isEmpty() ? "" : "Without their former Raft log: " + String.join(", ", emptied) + ". ")
-                + (failed.isEmpty() ? "" : "Failed, and to be started again: " + String.join(", ", failed) + ". ")
                 + (silent.isEmpty() ? "" : silence(silent) + ". ") + "Check that a majority of the voters " + voters
                 + " is running, each with its kay.cluster.directory. Only if those are lost for good, " + REBUILD;
     }

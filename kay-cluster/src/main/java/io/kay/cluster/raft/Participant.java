@@ -41,6 +41,7 @@ final class Participant {
     private static final Logger LOG = LoggerFactory.getLogger(Participant.class);
     private static final int TICK_MILLIS = 100;
     private static final int STATUS_MILLIS = 500;
+    private static final int REWRITE_MILLIS = 1_000;
     /** MicroRaft waits up to two seconds before it repeats a lost request. */
     private static final int MIN_TIMEOUT_SECONDS = 3;
 
@@ -68,6 +69,7 @@ final class Participant {
     private long published;
     /** Up to which index the others must have applied the entries before this machine, having led, goes. */
     private long owed;
+    private boolean begun;
     private boolean admitted;
     private volatile boolean closed; // written by the thread that closes, read by the loop
     private volatile View view = View.NONE; // written by the loop, read by any thread
@@ -144,7 +146,7 @@ final class Participant {
         if (!peers.hear(from, status)) {
             return;
         }
-        if (before.isEmpty() || (status.phase() == Phase.STOPPING && phase == Phase.RUNNING)) {
+        if (before.isEmpty() || (status.phase() == Phase.STOPPING && phase != Phase.STOPPING)) {
             send(from.name(), status());
         }
         if (!store.group().exists()) {
@@ -194,6 +196,7 @@ final class Participant {
         former = Optional.empty();
         migrated.run();
         state.begin(store.group());
+        begun = true;
         assumeRole(invited);
     }
 
@@ -204,7 +207,10 @@ final class Participant {
             if (!committed.voters().equals(before.voters())) {
                 LOG.info("The voters are now {}", committed.voterNames());
             }
-            assumeRole(false);
+            if (phase.canVote()) {
+                store.flush();
+                assumeRole(false);
+            }
         }
     }
 
@@ -264,6 +270,8 @@ final class Participant {
     void stop() {
         if (phase == Phase.RUNNING) {
             phase = Phase.STOPPING;
+        } else if (!phase.canVote()) {
+            handedOver.complete(false);
         }
     }
 
@@ -339,7 +347,7 @@ final class Participant {
     private boolean isConnected(Member voter) {
         return voter.name().equals(settings.machine()) || (peers.names().contains(voter.name()) && peers
                 .status(voter.name())
-                .filter(status -> status.token() != voter.token() || status.phase() == Phase.FAILED)
+                .filter(status -> status.token() != voter.token() || !status.phase().canVote())
                 .isEmpty());
     }
 
@@ -351,7 +359,7 @@ final class Participant {
     }
 
     private boolean votes(Status other) {
-        return store.configuration().isVoter(other.name(), other.token());
+        return other.phase().canVote() && store.configuration().isVoter(other.name(), other.token());
     }
 
     private Map<String, Long> running() {
@@ -383,7 +391,10 @@ final class Participant {
             LOG.info("{} leads the cluster in term {}", leader.get().name(), leader.get().term());
         }
         Supplier<String> obstacle = () -> "";
-        if (leader.isEmpty()) {
+        if (phase == Phase.UNWRITABLE) {
+            String reason = store.failure().orElseThrow();
+            obstacle = () -> reason;
+        } else if (leader.isEmpty()) {
             Founding known = founding();
             obstacle = () -> Obstacles.of(settings, known);
         } else if (!admitted) {
@@ -393,16 +404,45 @@ final class Participant {
         view = new View(leader, store.configuration(), peers.failed(), obstacle);
     }
 
+    /**
+     * Raft treats a failed write as a crash, and the member starts again once its state is on disk. Meanwhile this
+     * machine follows as an observer, so that a moment of full disk does not stop its domains.
+     */
+    private void suspend() {
+        LOG.error("{}. Until then this machine does not vote", store.failure().orElseThrow());
+        phase = Phase.UNWRITABLE;
+        stopServer();
+        loop.schedule(this::resume, REWRITE_MILLIS);
+        execute(this::announce);
+    }
+
+    private void resume() {
+        if (phase != Phase.UNWRITABLE) {
+            return;
+        }
+        if (store.write()) {
+            LOG.info("{} can write its Raft log again", settings.machine());
+            phase = Phase.RUNNING;
+            assumeRole(false);
+        } else {
+            loop.schedule(this::resume, REWRITE_MILLIS);
+        }
+    }
+
+    private void stopServer() {
+        server.ifPresent(RaftServer::stop);
+        server = Optional.empty();
+    }
+
     /** From now on this machine only says that it has failed, so that the leader removes it. */
     private void fail(Throwable cause) {
-        String reason = store.failure()
-                .orElse(settings.machine() + " no longer follows the cluster: " + cause + ". Start it again");
+        String reason = store.failure().orElse(settings.machine() + " no longer follows the cluster: " + cause)
+                + ". Start this machine again";
         LOG.error("{}", reason, cause);
         phase = Phase.FAILED;
         view = new View(Optional.empty(), store.configuration(), List.of(), () -> reason);
         proposals.end(new ClusterException(reason, cause));
-        server.ifPresent(RaftServer::stop);
-        server = Optional.empty();
+        stopServer();
         handedOver.complete(false);
         replica.failed(reason);
         announce();
@@ -414,7 +454,7 @@ final class Participant {
         handedOver.complete(false);
     }
 
-    /** Settles after each task, MicroRaft's included, and makes whatever one throws this machine's failure. */
+    /** Settles after each task, MicroRaft's included, and lets nothing that one throws go unnoticed. */
     private final class Steps implements EventLoop {
 
         private final EventLoop plain;
@@ -443,7 +483,11 @@ final class Participant {
                     settle();
                 }
             } catch (RuntimeException | Error e) {
-                if (!closed && phase != Phase.FAILED) {
+                if (closed || phase == Phase.FAILED) {
+                    LOG.debug("A task failed after the end", e);
+                } else if (begun && phase.canVote() && store.failure().isPresent()) {
+                    suspend();
+                } else {
                     fail(e);
                 }
             }

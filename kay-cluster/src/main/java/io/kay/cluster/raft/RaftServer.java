@@ -148,8 +148,8 @@ final class RaftServer {
     }
 
     /**
-     * MicroRaft 0.9 ignores the term of a refused pre-vote. A voter with the newer log and one with the higher term then
-     * refuse each other for ever. It does take the term of a request for a vote, here of one that no log can grant.
+     * MicroRaft 0.9 ignores the term of a refused pre-vote. A voter with the newer log and one with the higher term
+     * then refuse each other for ever. It does take the term of a request for a vote, here one that no log can grant.
      */
     private void adoptTerm(PreVoteResponse refusal) {
         node.handle(Decoder.MODELS.createVoteRequestBuilder()

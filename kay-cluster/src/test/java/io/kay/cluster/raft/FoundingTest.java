@@ -47,6 +47,19 @@ class FoundingTest {
     }
 
     @Test
+    void aFounderThatCannotStoreTheGroupFailsAndInvitesNobody() {
+        group.start("abc");
+        group.file("a").writesUntilFull = 0;
+        group.run(10_000);
+        assertThat(group.get("a").failures).singleElement().asString().contains("memory.raft", "No space left");
+        assertThat(group.get("b").raft.voters()).isEmpty();
+
+        group.file("a").writesUntilFull = Integer.MAX_VALUE;
+        group.start("a");
+        assertThat(group.commit("b", "first")).isEqualTo("1");
+    }
+
+    @Test
     void foundersNeedTheSameVoters() {
         group.start("ab");
         group.configured = "bcd";

@@ -119,21 +119,25 @@ class RaftConsensusTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
-    void aMomentOfFullDiskFailsThatMachineAndLeavesOneHistory(String name) {
+    void aVoterWithAFullDiskFollowsButVotesOnlyWhenItHasRoomAgain(String name) {
         group.file(name).writesUntilFull = 0;
-        CompletableFuture<String> meanwhile = group.propose("c", "meanwhile");
-        group.run(2_000);
+        assertThat(group.commit(name, "meanwhile")).isEqualTo("2");
+        assertThat(group.get(name).raft.obstacle()).contains("memory.raft", "No space left");
+
+        group.kill("c");
+        CompletableFuture<String> afterwards = group.propose(name, "afterwards");
+        group.run(10_000);
+        assertThat(afterwards).isNotDone();
+        assertThat(group.get("x").raft.obstacle()).contains("cannot write to kay.cluster.directory: " + name);
+
         group.file(name).writesUntilFull = Integer.MAX_VALUE;
-        group.until(meanwhile::isDone);
-        group.commit("c", "afterwards");
+        group.until(afterwards::isDone);
+        assertThat(group.get(name).raft.obstacle()).isEmpty();
 
-        assertThat(group.get(name).failures).singleElement().asString().contains("memory.raft", "No space left");
-        assertThat(group.get(name).entries).containsExactly("first");
-        assertThatThrownBy(() -> group.commit(name, "refused")).hasMessageContaining("start this machine again");
-        assertThat(group.get("c").raft.reachable()).map(Consensus.Peer::name).hasSize(6).doesNotContain(name);
-
-        group.start(name);
-        assertThat(group.awaitEqual()).containsExactly("first", "meanwhile", "afterwards");
+        group.kill("ab");
+        group.start(name + "c");
+        group.commit("c", "last");
+        assertThat(group.awaitEqual()).containsExactly("first", "meanwhile", "afterwards", "last");
     }
 
     @ParameterizedTest
@@ -147,6 +151,8 @@ class RaftConsensusTest {
 
         assertThat(group.get(name).failures).singleElement().asString().contains("broken replica");
         assertThat(group.get(name).entries).containsExactly("first");
+        assertThatThrownBy(() -> group.commit(name, "refused")).hasMessageContaining("Start this machine again");
+        assertThat(group.get("a").raft.reachable()).map(Consensus.Peer::name).hasSize(6).doesNotContain(name);
     }
 
     @Test
@@ -165,8 +171,8 @@ class RaftConsensusTest {
         group.lost = packet -> packet.has(Message.Raft.class) && held.add(packet);
         group.apart = "";
         group.start(voter);
-        group.deliver(new VirtualGroup.Packet(late.from(), voter,
-                new Envelope(late.envelope().group(), group.get(voter).node.incarnation(), late.envelope().message())), 1);
+        group.deliver(new VirtualGroup.Packet(late.from(), voter, new Envelope(late.envelope().group(),
+                group.get(voter).node.incarnation(), late.envelope().message())), 1);
         group.run(1_000);
 
         assertThat(held).anyMatch(packet -> packet.has(AppendEntriesFailureResponse.class))

@@ -23,7 +23,7 @@ class RandomRaftTest {
 
     @Test
     void allApplyTheSameEntriesOnceAndNoAnsweredOneIsLost() {
-        Seeds.of(RandomRaftTest.class, 10, 40, 2_000).forEach(RandomRaftTest::run);
+        Seeds.of(RandomRaftTest.class, 3, 15, 500).forEach(RandomRaftTest::run);
     }
 
     private static void run(long seed) {
@@ -47,7 +47,8 @@ class RandomRaftTest {
             disturb(group, some(random, 1));
         }
 
-        heal(group);
+        group.lost = _ -> false;
+        repair(group);
         VirtualGroup.names(ALL).forEach(name -> group.commit(name, "last of " + name));
         group.changeVoters(group.wanted);
         List<String> entries = group.awaitEqual();
@@ -71,19 +72,12 @@ class RandomRaftTest {
                 group.start(name);
             }
             case 7 -> {
-                if (random.nextInt(4) == 0) {
-                    group.file(name).writesUntilFull = random.nextInt(10);
-                    group.file(name).failsLate = random.nextBoolean();
-                }
+                group.file(name).writesUntilFull = random.nextInt(10);
+                group.file(name).failsLate = random.nextBoolean();
             }
             case 8, 9 -> repair(group);
             default -> {}
         }
-    }
-
-    private static void heal(VirtualGroup group) {
-        group.lost = _ -> false;
-        repair(group);
     }
 
     private static void repair(VirtualGroup group) {

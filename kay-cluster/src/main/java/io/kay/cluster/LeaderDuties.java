@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import io.kay.cluster.ClusterEntry.BeginSnapshot;
+import io.kay.cluster.ClusterEntry.Move;
 import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.Consensus.Peer;
 import io.kay.guard.Durations;
@@ -55,6 +56,9 @@ final class LeaderDuties {
         }
         List<ClusterEntry> due = new ArrayList<>(removals(table, reachable, now));
         if (due.isEmpty()) {
+            due.addAll(returns(table));
+        }
+        if (due.isEmpty()) {
             due.addAll(Placement.drains(table));
         }
         if (due.isEmpty() && settings.failover()) {
@@ -65,6 +69,20 @@ final class LeaderDuties {
             snapshot(table, now).ifPresent(due::add);
         }
         return due;
+    }
+
+    /**
+     * Gives machines their own domains back. That waits for no other move or failover: until then a machine cannot finish
+     * its start, and so cannot take another domain either.
+     */
+    private static List<Move> returns(ClusterTable table) {
+        return table.living()
+                .stream()
+                .filter(domain -> domain.state() == ClusterDomain.State.RUNNING && !domain.owner().equals(domain.home())
+                        && table.isFit(domain.home(), domain)
+                        && table.ownDomain(domain.home()).equals(Optional.of(domain)))
+                .map(domain -> new Move(domain.number(), domain.epoch(), domain.home(), false))
+                .toList();
     }
 
     private Optional<ClusterEntry> snapshot(ClusterTable table, long now) {

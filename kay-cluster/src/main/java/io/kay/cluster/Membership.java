@@ -229,6 +229,7 @@ final class Membership {
         private final CompletableFuture<Void> admitted = new CompletableFuture<>();
         /** Volatile: first written by the thread that joins, then by the one that steps. */
         private volatile CompletableFuture<String> answer = new CompletableFuture<>();
+        private @Nullable String lastAnswer;
         private boolean nameWasFree;
 
         JoinRequest(Supplier<? extends ClusterEntry> entries, long deadline) {
@@ -248,7 +249,9 @@ final class Membership {
             boolean late = now - deadline >= 0;
             switch (answer.state()) {
                 case RUNNING -> {
-                    if (late) {
+                    if (late && lastAnswer != null && consensus.leader().isPresent()) {
+                        answered(lastAnswer, true);
+                    } else if (late) {
                         giveUpJoining(unanswered());
                     }
                 }
@@ -259,6 +262,7 @@ final class Membership {
         }
 
         private void answered(String refusal, boolean late) {
+            lastAnswer = refusal;
             ClusterTable table = table();
             if (isIn(table)) { // by an earlier request that timed out, so this one changed nothing
                 admit(table);

@@ -113,6 +113,23 @@ class LeaderDutiesTest {
     }
 
     @Test
+    void aMachineGetsItsOwnDomainBackWhileAnotherDomainWaitsForIt() {
+        join(A, ClusterEntry.NO_DOMAIN);
+        join(B, ClusterEntry.NO_DOMAIN);
+        join(new Peer("c", 3), ClusterEntry.NO_DOMAIN);
+        apply(new Remove("b", 2, false));
+        apply(new Restore(1, 1, "a"));
+        apply(new ClusterEntry.Restored(1, 1, "a"));
+        Peer again = new Peer("b", 4);
+        join(again, 1);
+
+        apply(new Remove("c", 3, false));
+        apply(new Restore(2, 1, "b"));
+
+        assertThat(duties.due(table, Set.of(A, again), 0)).containsExactly(new ClusterEntry.Move(1, 2, "b", false));
+    }
+
+    @Test
     void onceAllMachinesAreBackAfterARestartADeadOneIsReplacedAtOnce() {
         join(A, ClusterEntry.NO_DOMAIN);
         join(B, ClusterEntry.NO_DOMAIN);

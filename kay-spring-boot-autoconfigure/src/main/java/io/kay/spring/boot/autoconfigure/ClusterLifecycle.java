@@ -2,7 +2,9 @@ package io.kay.spring.boot.autoconfigure;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 import io.kay.cluster.Cluster;
@@ -14,11 +16,12 @@ import io.kay.cluster.ClusteredSystem;
  * Starts the system and lets the other machines reach it before the web server accepts requests. Leaves the cluster when
  * the system has drained its inboxes and saved its state.
  */
-final class ClusterLifecycle implements SmartLifecycle {
+final class ClusterLifecycle implements SmartLifecycle, ApplicationListener<ApplicationReadyEvent> {
 
     private final ClusteredSystem clustered;
     private final ApplicationEventPublisher events;
     private volatile boolean running;
+    private volatile boolean removed; // written by the cluster's thread, read by the one that starts
 
     ClusterLifecycle(ClusteredSystem clustered, ApplicationEventPublisher events) {
         this.clustered = clustered;
@@ -59,6 +62,14 @@ final class ClusterLifecycle implements SmartLifecycle {
         return ActorSystemLifecycle.PHASE - 1;
     }
 
+    /** Spring has just declared the application live, also if the cluster removed it during a slow start. */
+    @Override
+    public void onApplicationEvent(ApplicationReadyEvent event) {
+        if (removed) {
+            AvailabilityChangeEvent.publish(events, clustered, LivenessState.BROKEN);
+        }
+    }
+
     /** Only a restart brings a removed machine back. */
     private final class Liveness implements Cluster.Listener {
 
@@ -67,6 +78,7 @@ final class ClusterLifecycle implements SmartLifecycle {
 
         @Override
         public void removed(String reason) {
+            removed = true;
             AvailabilityChangeEvent.publish(events, clustered, LivenessState.BROKEN);
         }
     }

@@ -12,6 +12,7 @@ import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 
+import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterMachine;
 import io.kay.cluster.ClusterTable;
 import io.kay.link.LinkView;
@@ -29,6 +30,9 @@ final class ClusterFindings {
     void leader(Optional<String> leader, String obstacle) {
         leader.ifPresentOrElse(name -> details.put("leader", name),
                 () -> down.add("No majority of the voters is connected" + (obstacle.isEmpty() ? "" : ". " + obstacle)));
+        if (leader.isPresent() && !obstacle.isEmpty()) { // such as a Raft log that cannot be written
+            degraded.add(obstacle);
+        }
     }
 
     /** The state is empty if this machine was removed. */
@@ -59,13 +63,20 @@ final class ClusterFindings {
 
     void domains(ClusterTable table) {
         List<Integer> unavailable = new ArrayList<>();
-        for (int domain : table.domains().keySet()) {
-            table.whyNotRunning(domain).ifPresent(reason -> {
-                unavailable.add(domain);
+        for (ClusterDomain domain : table.domains().values()) {
+            table.whyNotRunning(domain.number()).or(() -> starting(domain, table)).ifPresent(reason -> {
+                unavailable.add(domain.number());
                 degraded.add(reason);
             });
         }
         list("unavailableDomains", unavailable);
+    }
+
+    /** The table gives a machine its domain when it joins, before it has read the state. */
+    private static Optional<String> starting(ClusterDomain domain, ClusterTable table) {
+        return Optional.ofNullable(table.machines().get(domain.owner()))
+                .filter(owner -> domain.isRunning() && owner.state() == ClusterMachine.State.JOINING)
+                .map(owner -> "Domain " + domain.number() + " waits until " + owner.name() + " has started");
     }
 
     void links(List<LinkView> links) {

@@ -25,12 +25,13 @@ import io.kay.guard.Durations;
  * <li>It is down while no majority of the voters is connected, after the cluster has removed this machine, and while a
  * domain that it has taken over is panicked or cannot save its state.</li>
  * <li>It is out of service while the machine joins or leaves, and while its own domain does not run on it.</li>
- * <li>It is {@link #DEGRADED} while any domain does not run, or a link of this machine is not connected.</li>
+ * <li>It is {@link #DEGRADED} while any domain does not run, a link of this machine is not connected, or its Raft log
+ * cannot be written.</li>
  * </ul>
  */
 public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
 
-    /** This machine serves, but some instances cannot be reached. Restarting it would not help. */
+    /** This machine serves, but a part of the cluster does not work. */
     public static final Status DEGRADED = ClusterFindings.DEGRADED;
 
     private final ClusteredSystem clustered;

@@ -1,20 +1,34 @@
 package io.kay.spring.boot.autoconfigure;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.BeanUtils;
 
 import io.kay.cluster.AgreedNumbers;
 import io.kay.cluster.ClusterEntry;
 import io.kay.cluster.ClusterTable;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 class ClusterLogTests {
 
     private static ClusterTable join(ClusterTable table, String machine) {
         return table.apply(new ClusterEntry.Join(machine, 1, "10.0.0.1", 7400, List.of("city-0"), AgreedNumbers.NONE,
                 ClusterEntry.NO_DOMAIN, 0)).table();
+    }
+
+    @Test
+    void anObstacleIsWarnedOfOnceAndAnOrdinaryStopNever() throws ClassNotFoundException {
+        ClusterTable two = join(join(ClusterTable.EMPTY, "city-0"), "city-1");
+        ClusterTable left = two.apply(new ClusterEntry.Remove("city-1", 1, true)).table();
+        var entry = Class.forName("io.kay.cluster.HostEntry$Blocked").getDeclaredConstructors()[0]; // not public
+        ClusterTable blocked =
+                left.apply((ClusterEntry) BeanUtils.instantiateClass(entry, 1, 1, "Process 7 has the lock")).table();
+
+        assertThat(ClusterLog.problems(two, left)).isEmpty();
+        assertThat(ClusterLog.problems(left, blocked)).containsExactly("Process 7 has the lock");
+        assertThat(ClusterLog.problems(blocked, blocked)).isEmpty();
     }
 
     @Test

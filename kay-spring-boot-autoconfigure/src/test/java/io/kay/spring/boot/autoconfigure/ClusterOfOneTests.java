@@ -1,9 +1,7 @@
 package io.kay.spring.boot.autoconfigure;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -13,6 +11,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.ApplicationListener;
 
 import io.kay.Id;
 import io.kay.city.Car;
@@ -20,9 +21,13 @@ import io.kay.city.Enter;
 import io.kay.city.RunningCity;
 import io.kay.city.Trip;
 import io.kay.city.Where;
+import io.kay.cluster.Cluster;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** One property is enough. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -79,6 +84,29 @@ class ClusterOfOneTests {
         try (RunningCity city = new RunningCity(properties)) {
             assertThat(city.system().collect(city.cars().all(), new Where(), Collectors.counting()).join()).isOne();
             assertThat(city.cars().spawn(Enter.at(9))).isNotEqualTo(undone);
+        }
+    }
+
+    @Test
+    void aMachineThatIsRemovedDuringItsStartIsNeitherLiveNorReady(@TempDir Path directory) {
+        try (RunningCity city = new RunningCity(new Class<?>[] {RemovedAtStart.class}, "kay.cluster.enabled=true",
+                "kay.cluster.port=" + FreePorts.two(), "kay.cluster.directory=" + directory,
+                "spring.main.web-application-type=none")) {
+            ApplicationAvailability availability = city.context().getBean(ApplicationAvailability.class);
+
+            assertThat(availability.getLivenessState()).isEqualTo(LivenessState.BROKEN);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC);
+        }
+    }
+
+    record RemovedAtStart(Cluster cluster,
+            ApplicationAvailability availability) implements ApplicationListener<ApplicationStartedEvent> {
+
+        @Override
+        public void onApplicationEvent(ApplicationStartedEvent event) {
+            cluster.remove(cluster.self().name());
+            await().atMost(Duration.ofMinutes(1)).until(() -> availability.getState(LivenessState.class) != null);
         }
     }
 

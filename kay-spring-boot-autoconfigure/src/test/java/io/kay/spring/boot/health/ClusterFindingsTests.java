@@ -64,6 +64,22 @@ class ClusterFindingsTests {
     }
 
     @Test
+    void theDomainOfAMachineThatStillStartsIsNamed() {
+        findings.domains(afterACrashOfB()
+                .apply(new ClusterEntry.Join("b", 2, "127.0.0.1", 7400, List.of("a"), AgreedNumbers.NONE, 1, 1))
+                .table());
+
+        is(DEGRADED, "Domain 1 waits until b has started");
+    }
+
+    @Test
+    void anObstacleShowsAlsoWhileOthersDecide() {
+        findings.leader(Optional.of("b"), "The disk is full");
+
+        assertThat(is(DEGRADED, "The disk is full")).containsEntry("leader", "b");
+    }
+
+    @Test
     void aStatusThatSpringWouldIgnoreBecomesDown() {
         findings.domains(afterACrashOfB());
 

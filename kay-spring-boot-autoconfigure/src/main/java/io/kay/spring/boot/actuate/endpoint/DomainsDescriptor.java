@@ -8,7 +8,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * The same view of several domains. Each domain is in one of the lists.
  *
- * @param domains the views, each with its {@code domain} and {@code machine}
+ * @param domains the views, each with the number of its domain and the name of its machine
  */
 record DomainsDescriptor(List<Map<String, Object>> domains,
         List<Unanswered> unanswered) implements OperationResponseBody {

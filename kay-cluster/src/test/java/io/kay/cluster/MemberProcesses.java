@@ -79,6 +79,14 @@ final class MemberProcesses implements AutoCloseable {
         return start(name, LedgerMain.class, arguments);
     }
 
+    /** A machine that runs passbooks, with its own list of voters. Without any it is a single system. */
+    MemberProcess startPassbooks(String name, List<String> voters) throws IOException {
+        List<String> arguments = arguments(name, port(name), 120);
+        arguments.set(1, String.join(",", voters));
+        arguments.add(directory.resolve("domains").toString());
+        return start(name, PassbookMain.class, arguments);
+    }
+
     /** Where machines with accounts write which ids they have given out. */
     Path ids() throws IOException {
         return Files.createDirectories(directory.resolve("ids"));

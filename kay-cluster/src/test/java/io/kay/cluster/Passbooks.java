@@ -1,6 +1,7 @@
 package io.kay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.kay.ActorSystem;
+import io.kay.DomainLostException;
 import io.kay.Id;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
@@ -50,8 +54,17 @@ final class Passbooks {
     }
 
     static List<Passbook.Entries> readAll(ActorSystem system) {
-        return system.collect(system.all(Passbook.class), new Passbook.Read(), Collectors.<Passbook.Entries>toList())
-                .join();
+        return answer(() -> system.collect(system.all(Passbook.class), new Passbook.Read(),
+                Collectors.<Passbook.Entries>toList()));
+    }
+
+    /** Asks again if the system hears only now that a domain has moved or ended. */
+    static <T> T answer(Supplier<CompletableFuture<T>> question) {
+        return await().atMost(TIMEOUT)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsMatching(failure -> failure.getCause() instanceof DomainLostException)
+                .until(() -> question.get().join(), _ -> true);
     }
 
     /** Opens more passbooks and pays into all. Each must have its id, no second instance, and each deposit once. */
@@ -60,7 +73,7 @@ final class Passbooks {
             acknowledged.put("book " + opened++, new ArrayList<>());
         }
         acknowledged.forEach((name, deposits) -> {
-            Id<Passbook> id = system.findOrSpawn(new Passbook.Open(name)).join();
+            Id<Passbook> id = answer(() -> system.findOrSpawn(new Passbook.Open(name)));
             assertThat(id).as(name).isEqualTo(ids.computeIfAbsent(name, _ -> id));
             system.send(id, new Passbook.Pay(++paid));
             deposits.add(paid);

@@ -38,7 +38,7 @@ final class RunningSystems {
     }
 
     synchronized void removeStopped() {
-        for (Engine system : systems) {
+        for (Engine system : List.copyOf(systems)) {
             if (system.phase() == Phase.STOPPED) {
                 systems.remove(system);
                 List.copyOf(listeners).forEach(listener -> tell(() -> listener.stopped(system)));

@@ -44,6 +44,7 @@ class OwnDisksTest {
                 (identity, state) -> new ActorSystemBuilder().domain(identity)
                         .workers(1)
                         .askTimeout(PATIENCE)
+                        .inboxWait(PATIENCE)
                         .actorType(Guest.class)
                         .snapshots(SnapshotSettings.in(state.orElseThrow()))
                         .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES))

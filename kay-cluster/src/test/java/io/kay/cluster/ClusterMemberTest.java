@@ -290,6 +290,53 @@ class ClusterMemberTest {
     }
 
     @Test
+    void aDrainReturnsWhenTheDomainsHaveSettledElsewhere() {
+        ClusterMember a = start("a", 1, false);
+        ClusterMember b = start("b", 2, false);
+        a.addListener(hosting("a", a));
+
+        b.drain("b");
+
+        assertThat(b.domains()).extracting(ClusterDomain::owner).containsExactly("a", "a");
+        assertThat(b.domains()).extracting(ClusterDomain::home).containsExactly("a", "a");
+    }
+
+    @Test
+    void aDrainThatNoMachineCanServeIsRefused() {
+        ClusterMember a = start("a", 1, false);
+        ClusterMember b = start("b", 2, false);
+        a.addListener(table -> table.living().stream().filter(it -> it.target().equals("a")).forEach(a::declined));
+
+        assertThatThrownBy(() -> b.drain("b")).hasMessageContaining("b is not drained: it still has domain 1");
+    }
+
+    @Test
+    void onlyADomainThatDoesNotRunCanBeGivenUp() {
+        ClusterMember a = start("a", 1, false);
+        ClusterMember b = start("b", 2, false);
+        assertThatThrownBy(() -> a.giveUp(1)).hasMessageContaining("Domain 1 cannot be given up");
+
+        b.close();
+        a.giveUp(1);
+
+        assertThat(a.domains()).extracting(ClusterDomain::number).containsExactly(0);
+    }
+
+    @Test
+    void aListenerThatComesAfterTheRemovalHearsOfIt() {
+        ClusterMember a = start("a", 1, false);
+        ClusterMember b = start("b", 2, false);
+        a.remove("b");
+        Events events = new Events();
+
+        b.addListener(events);
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(events.removals)
+                        .containsExactly("b was removed from the cluster. Start it again"));
+    }
+
+    @Test
     void aMachineLeavesInAnOrderlyWay() {
         ClusterMember a = start("a", 1, false);
         ClusterMember b = start("b", 2, false);

@@ -1,0 +1,51 @@
+package io.kay.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Set;
+
+import org.junit.jupiter.api.Test;
+
+import io.kay.cluster.MembershipOracle.Milestone;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
+
+/** Seeded runs of a cluster's life keep each {@link MembershipOracle.Invariant}. */
+class MembershipRunsTest {
+
+    private static final int SEEDS = 25;
+    /** Any change of the product changes all runs, and so the seed that first reaches a rare milestone. */
+    private static final int MOST_SEEDS = 300;
+
+    @Test
+    void newSeedsAndThoseThatOnceFailedKeepAllPromises() {
+        int given = MembershipRun.isSeedGiven() ? 1 : 0; // repeating it would show nothing new
+        Seeds.of(MembershipRunsTest.class, given, given, given > 0 ? given : 2_000)
+                .forEach(seed -> assertThat(MembershipRun.of(seed).violation()).isEmpty());
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void theFirstSeedsKeepAllPromisesAndReachEachMilestone() throws IOException {
+        Set<Milestone> reached = EnumSet.noneOf(Milestone.class);
+
+        for (long seed = 0; seed < (reached.size() < Milestone.values().length ? MOST_SEEDS : SEEDS); seed++) {
+            MembershipRun run = MembershipRun.of(seed);
+            assertThat(run.violation()).as("-Dtest.seed=%d", seed).isEmpty();
+            reached.addAll(run.milestones());
+        }
+
+        assertThat(reached).containsExactly(Milestone.values());
+    }
+
+    @Test
+    void theSameSeedGivesTheSameRun() throws IOException {
+        MembershipRun first = MembershipRun.of(1);
+
+        assertThat(MembershipRun.of(2).trace()).isNotEqualTo(first.trace());
+        assertThat(MembershipRun.of(1).trace()).containsExactlyElementsOf(first.trace());
+    }
+}

@@ -1,0 +1,119 @@
+package io.kay.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ConstantDescs;
+import java.lang.reflect.Method;
+import java.util.List;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.kay.cluster.MembershipOracle.Invariant;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+/** The checks of {@link MembershipRunsTest} find mistakes. Each is planted in the bytecode of a class of the product. */
+@FromTier(Tier.CI)
+class PlantedMembershipFaultsTest {
+
+    private static final String PACKAGE = "io.kay.cluster.";
+    private static final int SEEDS = 300;
+
+    /** Some classes no longer call a method. If it has a result, they take that to be true. */
+    enum Fault {
+        A_FAILED_LAST_SNAPSHOT_COUNTS_AS_SAVED(Invariant.NO_FRAME_DROPPED, "isSaved", "LocalDomain"),
+        AN_EMPTY_DIRECTORY_IS_BELIEVED(Invariant.NO_DEPOSIT_LOST, "isIntact", "Arrival", "DomainDirectories"),
+        A_DOMAIN_STARTS_BEFORE_IT_IS_TAKEN(Invariant.ONE_OWNER, "fitsEngine", "LocalDomain"),
+        A_RAFT_SNAPSHOT_IS_NOT_RESTORED(Invariant.ONE_TABLE, "restore", "raft.ReplicatedState");
+
+        private final Invariant broken;
+        private final String method;
+        private final List<String> callers;
+
+        Fault(Invariant broken, String method, String... callers) {
+            this.broken = broken;
+            this.method = method;
+            this.callers = List.of(callers);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFaultIsFound(Fault fault) throws Exception {
+        FaultyClasses classes = new FaultyClasses(fault);
+
+        long seed = 0;
+        while (!classes.violation(seed).startsWith(fault.broken.name())) {
+            assertThat(++seed).as("seeds tried, with %d calls left out", classes.planted).isLessThan(SEEDS);
+        }
+
+        assertThat(MembershipRun.of(seed).violation()).as("seed %d without the fault", seed).isEmpty();
+        System.out.println(fault + " is found by seed " + seed);
+    }
+
+    /** Loads the cluster's classes and the simulation a second time. */
+    private static final class FaultyClasses extends ClassLoader {
+
+        private final Fault fault;
+        private int planted;
+
+        FaultyClasses(Fault fault) {
+            super(MembershipRun.class.getClassLoader());
+            this.fault = fault;
+        }
+
+        String violation(long seed) throws ReflectiveOperationException {
+            Class<?> run = loadClass(MembershipRun.class.getName());
+            Method of = run.getDeclaredMethod("of", long.class);
+            Method violation = run.getDeclaredMethod("violation");
+            of.setAccessible(true);
+            violation.setAccessible(true);
+            return (String) violation.invoke(of.invoke(null, seed));
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            Class<?> known = name.startsWith(PACKAGE) ? findLoadedClass(name) : super.loadClass(name, resolve);
+            return known != null ? known : findClass(name);
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            try (InputStream file = getResourceAsStream(name.replace('.', '/') + ".class")) {
+                if (file == null) {
+                    throw new ClassNotFoundException(name);
+                }
+                byte[] bytes = file.readAllBytes();
+                if (fault.callers.contains(name.substring(PACKAGE.length()))) {
+                    ClassFile format = ClassFile.of();
+                    bytes = format.transformClass(format.parse(bytes),
+                            ClassTransform.transformingMethodBodies(this::plant));
+                }
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+
+        private void plant(CodeBuilder code, CodeElement element) {
+            if (!(element instanceof InvokeInstruction call && call.name().equalsString(fault.method))) {
+                code.with(element);
+                return;
+            }
+            planted++;
+            call.typeSymbol().parameterList().forEach(_ -> code.pop());
+            code.pop(); // the receiver
+            if (call.typeSymbol().returnType().equals(ConstantDescs.CD_boolean)) {
+                code.iconst_1();
+            }
+        }
+    }
+}

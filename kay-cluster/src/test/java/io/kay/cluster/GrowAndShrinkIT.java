@@ -44,9 +44,6 @@ class GrowAndShrinkIT {
 
     @Test
     void votersGoFromOneToThreeToFiveToThreeAndEachDepositCountsOnce() throws IOException, InterruptedException {
-        start(List.of(), "a"); // a single system
-        kill("a");
-
         start(List.of("a"), "a");
         start(List.of("a"), "b", "c");
         changeVoters("a b c");
@@ -70,10 +67,25 @@ class GrowAndShrinkIT {
         rest("d");
         rest("e");
 
+        assertEachDepositCountsOnce("d");
+    }
+
+    @Test
+    void aKilledSystemContinuesAsAClusterAndAKilledClusterAsASystem() throws IOException {
+        List<String> noCluster = List.of();
+        for (List<String> voters : List.of(noCluster, List.of("a"), noCluster, List.of("a"))) {
+            start(voters, "a");
+            rest("a");
+            assertEachDepositCountsOnce("a");
+            machines.remove("a").kill();
+        }
+    }
+
+    private void assertEachDepositCountsOnce(String asked) {
         String expected = String.join(" ", acknowledged.values());
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(POLL)
-                .untilAsserted(() -> assertThat(machines.get("d").tell("deposits")).isEqualTo(expected));
+                .untilAsserted(() -> assertThat(machines.get(asked).tell("deposits")).isEqualTo(expected));
     }
 
     private void start(List<String> voters, String... names) throws IOException {

@@ -1,18 +1,28 @@
 package io.kay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import io.kay.file.Disk;
+import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /**
  * The logs were written by 135ccb18, with the voters a, b and c. Beside each lies the table that its machine had in
@@ -112,5 +122,32 @@ class OldRaftLogTest {
         assertThat(OldRaftLog.read(directory, "a")).isEmpty();
         assertThat(read("b").intact()).isTrue();
         assertThat(FileTrees.contents(directory)).containsAllEntriesOf(FileTrees.contents(STORED.resolve("killed")));
+    }
+
+    @FromTier(Tier.SOAK)
+    @ParameterizedTest
+    @ValueSource(strings = {"stopped", "compacted"})
+    void threeVotersContinueWithTheNewestTableAlthoughOneHasLostItsLog(String kind) throws IOException {
+        FileTrees.copy(STORED.resolve(kind), directory);
+        ClusterTable newest = ClusterCodec.table(Files.readAllBytes(directory.resolve("b.table")));
+        Disk.REAL.deleteTree(directory.resolve("a.log"));
+        Map<String, Integer> ports = Map.of("a", FreePorts.two(), "b", FreePorts.two(), "c", FreePorts.two());
+        Discovery seeds = Discovery.seeds(ports.values().stream().map(port -> "127.0.0.1:" + (port + 1)).toList());
+        List<Consensus> voters = new ArrayList<>();
+        List<TableReplica> replicas = new ArrayList<>();
+        try {
+            for (String name : newest.voters()) {
+                voters.add(new NetworkConsensus(
+                        ClusterSettings.of(name, newest.voters(), "127.0.0.1", ports.get(name), seeds, directory),
+                        ports.get(name)));
+                replicas.add(new TableReplica(_ -> {}, _ -> {}));
+                voters.getLast().start(replicas.getLast());
+            }
+
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(replicas).map(TableReplica::table).containsOnly(newest));
+        } finally {
+            voters.forEach(Consensus::close);
+        }
     }
 }

@@ -2,6 +2,8 @@ package io.kay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -23,7 +25,7 @@ class SingleToClusterTest {
     @TempDir private Path directory;
 
     @Test
-    void oneDomainGoesBackAndForthButTwoDoNot() {
+    void oneDomainGoesBackAndForthButTwoDoNot() throws IOException {
         try (PassbookCluster machines = new PassbookCluster(directory, false, "a")) {
             Path state = machines.state("a");
             ActorSystemBuilder alone = Passbooks.builder(state).domain(5);
@@ -41,6 +43,8 @@ class SingleToClusterTest {
             machines.stop("a");
 
             assertThatThrownBy(alone::build).hasMessageContaining("the domains [5, 6]");
+            Files.delete(state.resolve("domain-5").resolve(StoredDomain.FILE));
+            assertThatThrownBy(alone::build).as("by the snapshot alone").hasMessageContaining("the domains [5, 6]");
         }
     }
 

@@ -64,12 +64,13 @@ record DomainLabel(int number, Set<Integer> living, Set<Integer> lost, boolean c
     /** Format 1 names no other domains. A snapshot does, but more may have joined unless it was taken at a stop. */
     static DomainLabel ofSnapshot(int number, Path folder) {
         List<Path> snapshots = SnapshotDirectory.snapshots(folder);
-        byte[] section = snapshots.isEmpty() ? null
-                : SnapshotReader.open(snapshots.getLast()).section(StreamsWriter.STREAMS).orElse(null);
-        if (section == null) { // a single system writes none
-            return new DomainLabel(number, Set.of(), Set.of(), !snapshots.isEmpty(), false);
+        SnapshotReader snapshot = snapshots.isEmpty() ? null : SnapshotReader.open(snapshots.getLast());
+        byte[] section = snapshot == null ? null : snapshot.section(StreamsWriter.STREAMS).orElse(null);
+        if (snapshot == null || section == null) { // a single system writes none
+            return new DomainLabel(number, Set.of(), Set.of(), snapshot != null, false);
         }
-        ByteBuffer streams = ByteBuffer.wrap(section).position(Integer.BYTES); // after the incarnation
+        boolean hasRuns = snapshot.manifest().version() > 1;
+        ByteBuffer streams = ByteBuffer.wrap(section).position(hasRuns ? Long.BYTES : Integer.BYTES);
         boolean isLast = streams.get() != 0;
         Set<Integer> others = new TreeSet<>();
         for (int left = streams.getInt(); left > 0; left--) {

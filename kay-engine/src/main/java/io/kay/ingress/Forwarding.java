@@ -11,6 +11,7 @@ import io.kay.link.PeerMessages;
 import io.kay.link.StreamId;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.route.KeyHomes;
 import io.kay.route.KeySuffix;
 import io.kay.route.Routing;
 import io.kay.route.Stamp;
@@ -122,7 +123,8 @@ public final class Forwarding {
     /** Gives the last message of a block the stamp of this domain or none, and returns where it ends. */
     private int stamp(Block block, int offset) {
         int bare = KeySuffix.restamp(block.bytes(), offset + Envelope.length(block, offset), null);
-        Stamp own = log.isOn() ? stamper.stamp(KeySuffix.hash(block.bytes(), bare), bare - offset) : null;
+        long hash = KeySuffix.hash(block.bytes(), bare);
+        Stamp own = log.isOn() ? stamper.stamp(hash, bare - offset, KeyHomes.NONE) : null;
         int end = KeySuffix.restamp(block.bytes(), bare, own);
         Envelope.length(block, offset, end - offset);
         return end;

@@ -136,7 +136,8 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
         if (!registry.isHere(to)) {
             return writeKept(to, type, writing);
         }
-        return kept ? writeKept(outbox -> inOrderOfKeys(() -> {
+        boolean unrouted = stamper != null && !registry.homes().isShared(); // needs a stamp even without a journal
+        return kept || unrouted ? writeKept(outbox -> inOrderOfKeys(() -> {
             outbox.publishNext();
             return writing.apply(outbox);
         })) : write(writing);
@@ -147,12 +148,12 @@ public final class Ingress implements ExternalSender, IngressGate.Outboxes {
         stamper = ofDomain;
     }
 
-    /** A message with a stamp, if {@link #writeKeyed} is about to journal it and this domain may forward it. */
+    /** A message with a stamp, if {@link #writeKeyed} writes it in the order of keys and this domain may forward it. */
     EncodedMessage stamped(EncodedMessage message) {
-        if (stamper == null || !kept || !keyed.isHeldByCurrentThread() || repeated.getAsBoolean()) {
+        if (stamper == null || !keyed.isHeldByCurrentThread() || repeated.getAsBoolean()) {
             return message;
         }
-        Stamp stamp = stamper.stamp(message.keyHash(), message.size());
+        Stamp stamp = stamper.stamp(message.keyHash(), message.size(), Stamp.UNROUTED);
         return stamp == null ? message : message.with(stamp);
     }
 

@@ -34,10 +34,16 @@ public final class Stamper {
         return !homes.isShared() || homes.next(hash) != KeyHomes.NONE;
     }
 
-    /** The stamp for a message of a size; null if it gets none. */
+    /**
+     * The stamp for a message of a size; null if it gets none.
+     *
+     * @param unknown stands for the next domain while this one does not know the others
+     */
     @Nullable
-    Stamp stamp(long hash, int bytes) {
-        return stamps(hash) && bytes <= MOST_BYTES ? new Stamp(run, next++, floor, homes.next(hash)) : null;
+    Stamp stamp(long hash, int bytes, int unknown) {
+        return stamps(hash) && bytes <= MOST_BYTES
+                ? new Stamp(run, next++, floor, homes.isShared() ? homes.next(hash) : unknown)
+                : null;
     }
 
     /** The number of the next stamp. */

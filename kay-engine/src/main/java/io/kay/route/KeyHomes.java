@@ -51,7 +51,7 @@ public final class KeyHomes {
     }
 
     /** The domain that has had the keys with a hash for the longest time. */
-    int first(long hash) {
+    public int first(long hash) {
         int[][] known = joined;
         return known.length == 0 ? own : best(known[0], hash);
     }

@@ -11,9 +11,13 @@ import io.kay.state.RowAccess;
  * @param run of the domain when it gave the stamp, as a journal that has lost its end gives numbers again
  * @param number counts the stamps of the domain
  * @param floor no lower number follows this message, so the next domain can forget those
- * @param to the next domain; {@link KeyHomes#NONE} if the domain did not know the others yet
+ * @param to the next domain; if this one did not know the others yet, {@link #UNROUTED} for a message of its own threads
+ *     and {@link KeyHomes#NONE} for an arrival
  */
 public record Stamp(long run, long number, long floor, int to) {
+
+    /** Instead of a domain: the message has yet to pass the domain that had its key first. */
+    public static final int UNROUTED = -2;
 
     /** The size of a stamp. */
     public static final int BYTES = 28;

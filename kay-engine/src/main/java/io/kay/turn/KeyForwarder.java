@@ -59,6 +59,10 @@ final class KeyForwarder {
         if (stamp == null || stamp.to() == KeyHomes.NONE) {
             return homes.next(hash, lane);
         }
+        if (stamp.to() == Stamp.UNROUTED) {
+            int first = homes.first(hash);
+            return first == registry.domain() ? homes.next(hash, lane) : first;
+        }
         if (Envelope.isSpawn(kind)) {
             homes.successors().learn(lane, stamp.to()); // no birth with this key may stay here from now on
         }

@@ -84,6 +84,24 @@ class ForwardingTest {
     }
 
     @Test
+    void whatALaterDomainGetsBeforeItsStartReachesTheInstancesOfEarlierOnes() {
+        try (Ledgers cluster = new Ledgers(1, directory)) {
+            cluster.grow();
+            enterAll(cluster, 0, 0);
+            for (ActorSystemBuilder builder : List.of(cluster.builder(1, 1), cluster.withoutJournal(2, 1))) {
+                cluster.settle();
+                Engine late = builder.build();
+                NAMES.forEach(name -> late.send(new Open(name), new Enter(late.domain())));
+                cluster.grow(late);
+            }
+            cluster.settle();
+            cluster.restart(1, 2);
+
+            assertAllHave(cluster, 0L, 1L, 2L);
+        }
+    }
+
+    @Test
     void replayedHandlersSpawnWhereTheyDidBeforeAndAfterGrowth() {
         try (Ledgers cluster = new Ledgers(1, directory)) {
             cluster.grow();

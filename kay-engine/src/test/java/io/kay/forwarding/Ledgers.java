@@ -65,6 +65,10 @@ final class Ledgers implements AutoCloseable {
 
     /** Its system takes no snapshot when it stops. */
     ActorSystemBuilder builder(int domain, int incarnation) {
+        return withoutJournal(domain, incarnation).journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 16));
+    }
+
+    ActorSystemBuilder withoutJournal(int domain, int incarnation) {
         return FastDisk.use(simulation.drive(new ActorSystemBuilder())
                 .name("ledgers-" + domain)
                 .domain(new DomainIdentity(domain, incarnation, random.nextLong(), Map.of()))
@@ -73,8 +77,7 @@ final class Ledgers implements AutoCloseable {
                 .partitions(4 >> domain % 3)
                 .askTimeout(Duration.ofDays(1))
                 .inboxWait(Duration.ofNanos(1)) // no confirmation can come while this thread waits
-                .snapshots(SnapshotSettings.in(directory(domain)).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 16)));
+                .snapshots(SnapshotSettings.in(directory(domain)).onShutdown(false)));
     }
 
     /** Adds a domain. Those that are added before the first step begin together. */

@@ -22,6 +22,9 @@ final class MicroRaftLogging {
     /** Must precede the first use of a node, as slf4j-simple fixes the level when it makes a logger. */
     static void quiet() {
         Logger logger = LoggerFactory.getLogger(NAME);
+        if (!logger.isWarnEnabled()) {
+            return; // a log that is switched off stays so
+        }
         try {
             switch (logger.getClass().getName()) {
                 case "ch.qos.logback.classic.Logger" -> quietLogback(logger);

@@ -114,6 +114,7 @@ final class Participant {
     private void tick() {
         loop.schedule(this::tick, TICK_MILLIS);
         peers.refresh();
+        server.ifPresent(current -> current.suspectLeaderUnless(this::isConnected));
         if (phase == Phase.STOPPING || loop.millis() - announcedAt >= STATUS_MILLIS) {
             announce();
         } else {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,9 @@ final class RaftServer {
     private Confirmations confirmations = new Confirmations();
     private int confirmationsTerm;
     private CompletableFuture<?> change = CompletableFuture.completedFuture(null);
+    /** The loop's time at which MicroRaft's clock shows 0. */
+    private long origin;
+    private int suspectedTerm;
     private boolean yielding;
     private boolean stopped;
     private @Nullable Throwable replicaFailure;
@@ -66,7 +70,7 @@ final class RaftServer {
         this.store = store;
         self = store.self().orElseThrow();
         // MicroRaft takes time 0 for that of a heartbeat, and would refuse to vote until it has timed out.
-        long origin = loop.millis() - timeout.toMillis();
+        origin = loop.millis() - timeout.toMillis();
         InstantSource time = () -> Instant.ofEpochMilli(loop.millis() - origin);
         node = RaftNode.newBuilder()
                 .setGroupId(store.group().id())
@@ -117,6 +121,19 @@ final class RaftServer {
     int leads() {
         RaftTerm term = node.getTerm();
         return self.equals(term.getLeaderEndpoint()) ? term.getTerm() : 0;
+    }
+
+    /**
+     * Lets the heartbeat of a leader that is gone time out now, by setting the clock forward. No clock bears on Raft's
+     * safety, and a leader that a majority still hears survives the pre-vote.
+     */
+    void suspectLeaderUnless(Predicate<Member> connected) {
+        RaftTerm term = node.getTerm();
+        if (term.getTerm() > suspectedTerm && term.getLeaderEndpoint() instanceof Member leader
+                && !connected.test(leader)) {
+            suspectedTerm = term.getTerm();
+            origin -= TimeUnit.SECONDS.toMillis(node.getConfig().getLeaderHeartbeatTimeoutSecs());
+        }
     }
 
     Configuration committed() {

@@ -17,6 +17,7 @@ import io.kay.cluster.raft.Message.Forward;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.VoteRequest;
 
 /** Replication and elections. All times are virtual. */
 class RaftConsensusTest {
@@ -208,6 +209,22 @@ class RaftConsensusTest {
         group.start("bc");
 
         assertThat(group.commit("c", "third")).isEqualTo("3");
+    }
+
+    @Test
+    void anElectionBeginsWithoutATimeoutWhenTheLeaderIsKnownToBeGone() {
+        group.lost = packet -> !held.add(packet);
+        group.kill("a");
+        group.run(1_200);
+
+        assertThat(held).anyMatch(packet -> packet.has(VoteRequest.class));
+    }
+
+    @Test
+    void aLeaderThatFallsSilentIsReplaced() {
+        group.lost = packet -> packet.from().name().equals("a");
+
+        assertThat(group.commit("x", "second")).isEqualTo("2");
     }
 
     @Test

@@ -23,6 +23,8 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.persistence.StateLocation;
 
 /** The files of a single system become the folder of a domain, and a single system continues in an only domain. */
@@ -113,6 +115,7 @@ class SingleSystemStateTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void anotherMachineContinuesAfterAFailureAtAnyStep(@TempDir Path original) throws IOException {
         books.runAlone(Passbooks.builder(original));
         books.runAlone(Passbooks.builder(original).snapshots(SnapshotSettings.in(original).onShutdown(false)));
@@ -247,6 +250,15 @@ class SingleSystemStateTest {
             }
         }
         assertRefusedAlone(root.resolve(pointedAt), "does not tell whether there are others");
+    }
+
+    @Test
+    void aDryRunMayLookAtOneDomainOfSeveral() {
+        Path folder = root.resolve("domain-0");
+        books.runAlone(Passbooks.builder(folder));
+        label(folder, 0, other(3, false));
+
+        assertThat(Passbooks.builder(folder).dryRun()).contains("Passbook: 12 instances unchanged");
     }
 
     @Test

@@ -441,7 +441,7 @@ public final class ActorSystemBuilder {
      * @throws io.kay.JournalException if the journal cannot be read or written
      */
     public Engine build() {
-        return Interrupts.setAside(this::buildWhole);
+        return Interrupts.setAside(() -> buildWhole(false));
     }
 
     /** Pages and other domains tell an id of a page by its number alone. */
@@ -459,7 +459,7 @@ public final class ActorSystemBuilder {
         }
     }
 
-    private Engine buildWhole() {
+    private Engine buildWhole(boolean dryRun) {
         requireUsableDomain();
         int spread = partitions > 0 ? partitions : Integer.highestOneBit(2 * workers - 1);
         Settings settings = new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
@@ -476,9 +476,10 @@ public final class ActorSystemBuilder {
         Persistence persistence = null;
         boolean built = false;
         try {
-            persistence = identity == null
-                    ? Persistence.open(StateLocation.ofSingleSystem(snapshots), journal, opening, Set.of())
-                    : Persistence.open(snapshots, journal, opening, identity.read());
+            // A dry run handles nothing, so it may look at one domain of several.
+            boolean ofDomain = identity != null || (dryRun && StateLocation.isLabelled(snapshots.directory()));
+            persistence = Persistence.open(ofDomain ? snapshots : StateLocation.ofSingleSystem(snapshots), journal,
+                    opening, identity == null ? Set.of() : identity.read());
             if (identity == null || !identity.isRehearsal()) {
                 persistence.warnIfEmpty();
             }
@@ -501,7 +502,7 @@ public final class ActorSystemBuilder {
     public List<String> dryRun() {
         JournalSettings wanted = journal;
         journal = null; // an earlier process's journal is read all the same
-        try (Engine engine = build()) {
+        try (Engine engine = Interrupts.setAside(() -> buildWhole(true))) {
             return engine.restored().isEmpty() ? List.of("There is no snapshot") : engine.restoreReport();
         } finally {
             journal = wanted;

@@ -1,5 +1,6 @@
 package io.kay.ingress;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,7 +50,7 @@ final class StampGate {
 
     private void open(long next) {
         durable.accumulateAndGet(next, Math::max);
-        for (Integer to : waiting) {
+        for (Integer to : List.copyOf(waiting)) {
             waiting.remove(to);
             ready.accept(to);
         }

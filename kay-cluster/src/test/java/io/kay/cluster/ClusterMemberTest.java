@@ -113,6 +113,7 @@ class ClusterMemberTest {
 
         private final Peer self;
         private final List<CompletableFuture<?>> decisions = new CopyOnWriteArrayList<>();
+        private boolean cutOff;
 
         FormerLeader(LocalConsensus network, Peer self) {
             super(network);
@@ -121,6 +122,10 @@ class ClusterMemberTest {
 
         @Override
         public CompletableFuture<?> decide(byte[] entry) {
+            if (!cutOff) { // the first entry of its term was still committed
+                cutOff = true;
+                return super.propose(entry);
+            }
             CompletableFuture<?> decision = super.decide(entry);
             decisions.add(decision);
             return decision;

@@ -108,7 +108,7 @@ final class Exchange {
     }
 
     private Confirm confirm(Incoming stream) {
-        Confirm confirm = stream.confirm();
+        Confirm confirm = stream.confirm(openings);
         if (stream.withholds()) {
             withheld.add(stream);
         }

@@ -233,15 +233,16 @@ final class Incoming {
     }
 
     /** Says how far the stream was received. While the domain has no room, it allows no more than before. */
-    synchronized Confirm confirm() {
+    synchronized Confirm confirm(Openings by) {
+        int answered = connection == by ? opening : Openings.NONE; // on another connection the number means another one
         silent = gate.isHeld();
         if (silent) {
-            return new Confirm(id, opening, 0, 0, allowed);
+            return new Confirm(id, answered, 0, 0, allowed);
         }
         if (hasRoom()) {
             allowed = id.channel() == Channel.ESSENTIAL ? Long.MAX_VALUE : position + window;
         }
-        return new Confirm(id, opening, run, isForgotten(run) ? Long.MAX_VALUE : before(run).kept, allowed);
+        return new Confirm(id, answered, run, isForgotten(run) ? Long.MAX_VALUE : before(run).kept, allowed);
     }
 
     /** Whether the domain can take more of this channel, and may say so. */

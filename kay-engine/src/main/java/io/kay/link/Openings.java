@@ -8,6 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Openings {
 
+    /** The number of no opening. */
+    static final int NONE = 0;
+
     private final AtomicInteger last = new AtomicInteger();
 
     int next() {

@@ -253,6 +253,7 @@ final class SimulatedCluster {
 
     /** Starts all domains from their last snapshots. */
     void rollBack() {
+        machines.forEach(Machine::update); // real machines restart, so no request to open waits for a restored domain
         for (int domain = 0; domain < DOMAINS; domain++) {
             crash(domain, machines.get(random.nextInt(MACHINES)));
         }

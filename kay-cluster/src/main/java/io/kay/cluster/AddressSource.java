@@ -48,8 +48,9 @@ interface AddressSource {
             for (String endpoint : table.refresh(members.get())) {
                 int colon = endpoint.lastIndexOf(':');
                 try {
-                    addresses.add(new InetSocketAddress(InetAddress.ofLiteral(endpoint.substring(0, Math.max(0, colon))),
-                            Integer.parseInt(endpoint.substring(colon + 1))));
+                    addresses
+                            .add(new InetSocketAddress(InetAddress.ofLiteral(endpoint.substring(0, Math.max(0, colon))),
+                                    Integer.parseInt(endpoint.substring(colon + 1))));
                 } catch (IllegalArgumentException e) {
                     LOG.debug("Skipped the row of {}", endpoint, e);
                 }

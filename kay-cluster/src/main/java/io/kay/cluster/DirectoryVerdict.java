@@ -96,7 +96,8 @@ record DirectoryVerdict(Kind kind, int domain, String finding, StateMark found, 
     }
 
     static DirectoryVerdict unknown(String root, int number) {
-        return plain(Kind.FOREIGN, number, DomainFolder.path(root, number) + " has state that this cluster did not store");
+        return plain(Kind.FOREIGN, number,
+                DomainFolder.path(root, number) + " has state that this cluster did not store");
     }
 
     /** Without a mark, the table still knows the domain's part in the newest snapshot of the cluster. */
@@ -152,7 +153,8 @@ record DirectoryVerdict(Kind kind, int domain, String finding, StateMark found, 
         return finding + switch (kind) {
             case INTACT -> "";
             case MISSING, OLDER -> ". Set kay.snapshot.directory to the volume with that state and check that it is"
-                    + " mounted, or copy the folder " + DomainFolder.name(domain) + " there while the domain is stopped";
+                    + " mounted, or copy the folder " + DomainFolder.name(domain)
+                    + " there while the domain is stopped";
             case FOREIGN -> ". Check kay.snapshot.directory and its volume, or move that folder away. If it is the"
                     + " table that is wrong, " + rebuild;
             case NEWER -> ". This happens when kay.cluster.directory is restored from a copy. To go on, " + rebuild;

@@ -181,7 +181,8 @@ final class DomainDirectories {
         try {
             return directory == null || !Files.isDirectory(directory) ? List.of() : Disk.REAL.list(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException(directory + " cannot be read: " + e + ". Check its volume and permissions", e);
+            throw new UncheckedIOException(directory + " cannot be read: " + e + ". Check its volume and permissions",
+                    e);
         }
     }
 }

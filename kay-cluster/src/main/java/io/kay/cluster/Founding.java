@@ -95,8 +95,10 @@ final class Founding {
         int number = label.number();
         return !table.domains().containsKey(number)
                 && !table.pageShares().contains(PageIncarnations.shareOfDomain(number))
-                && table.living().stream().allMatch(domain -> domain.sharesKeysSince() == domain.number() + 1
-                        || domain.sharesKeysSince() == ClusterDomain.NOT_YET);
+                && table.living()
+                        .stream()
+                        .allMatch(domain -> domain.sharesKeysSince() == domain.number() + 1
+                                || domain.sharesKeysSince() == ClusterDomain.NOT_YET);
     }
 
     /** The machine of a label that does not fit is refused when it asks for its domain. */

@@ -152,13 +152,16 @@ record Handovers(ClusterTable table) {
             if (domain.target().isEmpty() || !domain.target().equals(off.target())) {
                 return table.accepted();
             }
-            DomainFacts facts = table.facts().of(off.domain()).with(new Transfer(false, false, off.target(), off.reason()));
-            return withdrawn(domain).with(off.domain(), facts.blocked(domain.isRunning() ? "" : off.reason())).accepted();
+            DomainFacts facts =
+                    table.facts().of(off.domain()).with(new Transfer(false, false, off.target(), off.reason()));
+            return withdrawn(domain).with(off.domain(), facts.blocked(domain.isRunning() ? "" : off.reason()))
+                    .accepted();
         });
     }
 
     private ClusterTable withdrawn(ClusterDomain domain) {
-        return table.withMachine(domain.target(), machine -> machine.unfitFor(domain.number())).with(domain.withdrawn());
+        return table.withMachine(domain.target(), machine -> machine.unfitFor(domain.number()))
+                .with(domain.withdrawn());
     }
 
     Outcome lose(Lost lost) {

@@ -202,7 +202,8 @@ final class HostDriver {
             }
         }
         try {
-            if (!thread.equals(Thread.currentThread()) && !thread.join(Duration.ofNanos(2 * settings.decisionNanos()))) {
+            if (!thread.equals(Thread.currentThread())
+                    && !thread.join(Duration.ofNanos(2 * settings.decisionNanos()))) {
                 LOG.warn("{} leaves the cluster, but still resumes or stops a domain", settings.machine());
             }
         } catch (InterruptedException e) {

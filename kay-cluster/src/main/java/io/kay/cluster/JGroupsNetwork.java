@@ -127,7 +127,8 @@ final class JGroupsNetwork implements Network, AutoCloseable {
         }
         boolean address = cause instanceof BindException || cause instanceof UnknownHostException;
         return new ClusterException(address ? Reason.ADDRESS : Reason.OTHER, self.name()
-                + " cannot take part in a cluster at " + settings.host() + ":" + (settings.port() + 1) + ": " + cause, e);
+                + " cannot take part in a cluster at " + settings.host() + ":" + (settings.port() + 1) + ": " + cause,
+                e);
     }
 
     private static void pause() {

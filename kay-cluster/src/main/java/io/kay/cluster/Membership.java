@@ -197,8 +197,10 @@ final class Membership {
             return false;
         }
         if (!Set.copyOf(settings.voters()).equals(Set.copyOf(table.voters()))) {
-            LOG.warn("kay.cluster.voters of {} is {}, but the voters of the cluster are {}. A new value takes effect when"
-                    + " all machines were started with it", self.name(), settings.voters(), table.voters());
+            LOG.warn(
+                    "kay.cluster.voters of {} is {}, but the voters of the cluster are {}. A new value takes effect when"
+                            + " all machines were started with it",
+                    self.name(), settings.voters(), table.voters());
         }
         listener.changed(table);
         joining.admitted.complete(null);

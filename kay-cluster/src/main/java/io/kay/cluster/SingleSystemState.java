@@ -128,8 +128,9 @@ record SingleSystemState(Path root, AgreedNumbers names, Disk disk) {
         }
         Set<Integer> others = StateLocation.otherDomains(source);
         if (!others.isEmpty()) {
-            throw refusal(source, "it was written in a cluster with the other domains " + others + ". Restore the folder "
-                    + DomainFolder.name(stored.domain()) + " with its " + StoredDomain.FILE + " from a copy");
+            throw refusal(source,
+                    "it was written in a cluster with the other domains " + others + ". Restore the folder "
+                            + DomainFolder.name(stored.domain()) + " with its " + StoredDomain.FILE + " from a copy");
         }
         return stored;
     }

@@ -69,7 +69,8 @@ record SnapshotRules(ClusterTable table) {
     private static ClusterTable rewound(ClusterTable table, int domain) {
         DomainFacts facts = table.facts().of(domain);
         StateMark mark = new StateMark(facts.mark().epoch(), table.snapshots().complete().snapshotOf(domain), false);
-        return facts.knowledge() == Knowledge.RECORDED ? table.with(domain, facts.with(Knowledge.RECORDED, mark)) : table;
+        return facts.knowledge() == Knowledge.RECORDED ? table.with(domain, facts.with(Knowledge.RECORDED, mark))
+                : table;
     }
 
     private static List<Integer> livingNumbers(ClusterTable table) {

@@ -27,7 +27,8 @@ record StateMark(int epoch, long snapshot, boolean journal) {
     }
 
     String describe() {
-        return (snapshot == 0 ? "no snapshot" : "snapshot " + snapshot) + (journal ? " and a journal" : " and no journal")
+        return (snapshot == 0 ? "no snapshot" : "snapshot " + snapshot)
+                + (journal ? " and a journal" : " and no journal")
                 + (epoch == 0 ? "" : " of epoch " + epoch);
     }
 }

@@ -76,7 +76,9 @@ class ClusterFormatsTest {
     }
 
     private static List<String> properties(Path folder) throws IOException {
-        return Files.readAllLines(folder.resolve(StoredDomain.FILE)).stream().filter(line -> !line.startsWith("#"))
+        return Files.readAllLines(folder.resolve(StoredDomain.FILE))
+                .stream()
+                .filter(line -> !line.startsWith("#"))
                 .toList();
     }
 

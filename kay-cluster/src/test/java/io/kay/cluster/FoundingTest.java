@@ -151,7 +151,8 @@ class FoundingTest {
         cluster.start("e", "a", "b", "c", "f");
         cluster.start("d");
 
-        assertThat(cluster.table.living()).extracting(ClusterDomain::home).containsExactly("c", "d", "b", "e", "f", "a");
+        assertThat(cluster.table.living()).extracting(ClusterDomain::home)
+                .containsExactly("c", "d", "b", "e", "f", "a");
         assertThat(KeyShares.of(cluster.table)).isEqualTo(IntStream.range(0, 6).mapToObj(List::of).toList());
     }
 

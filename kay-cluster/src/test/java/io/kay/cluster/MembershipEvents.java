@@ -64,7 +64,8 @@ final class MembershipEvents {
             case POWER_CUT_IN_WRITE -> during(millis, on -> machine.losesPowerAtNextWrite = on);
             case STOP -> stop(keepDown(machine, millis));
             case STOP_ALL -> cluster.machines
-                    .forEach(each -> cluster.time.after(random.nextInt(millis) / 4, () -> stop(keepDown(each, millis))));
+                    .forEach(
+                            each -> cluster.time.after(random.nextInt(millis) / 4, () -> stop(keepDown(each, millis))));
             case FREEZE -> machine.process().ifPresent(process -> during(millis, process.loop::freeze));
             case FULL_VOLUME -> during(millis, on -> machine.volumeFull = on);
             case STOP_ON_FULL_VOLUME -> {

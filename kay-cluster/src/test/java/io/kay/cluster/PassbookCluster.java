@@ -74,9 +74,10 @@ final class PassbookCluster implements AutoCloseable {
     /** The system of a machine, once it has heard of the domains of all others. */
     ActorSystem system(String machine) {
         Engine system = running.get(machine).system();
-        await().atMost(Passbooks.TIMEOUT).until(() -> running.values()
-                .stream()
-                .allMatch(other -> other.cluster().domains().size() == system.gate().others().size() + 1));
+        await().atMost(Passbooks.TIMEOUT)
+                .until(() -> running.values()
+                        .stream()
+                        .allMatch(other -> other.cluster().domains().size() == system.gate().others().size() + 1));
         return system;
     }
 
@@ -85,8 +86,10 @@ final class PassbookCluster implements AutoCloseable {
     }
 
     void awaitVoters(String... names) {
-        await().atMost(Passbooks.TIMEOUT).untilAsserted(() -> assertThat(running.values())
-                .allSatisfy(machine -> assertThat(machine.cluster().voters()).containsExactlyInAnyOrder(names)));
+        await().atMost(Passbooks.TIMEOUT)
+                .untilAsserted(() -> assertThat(running.values())
+                        .allSatisfy(
+                                machine -> assertThat(machine.cluster().voters()).containsExactlyInAnyOrder(names)));
     }
 
     /** Stops machines at the same time. */

@@ -44,7 +44,8 @@ final class PassbookMain implements Commands {
         return switch (command) {
             case "pay" -> {
                 paying = true;
-                client = CompletableFuture.runAsync(() -> pay(Long.parseLong(arguments[0])), Thread.ofPlatform()::start);
+                client = CompletableFuture.runAsync(() -> pay(Long.parseLong(arguments[0])),
+                        Thread.ofPlatform()::start);
                 yield "";
             }
             case "acknowledged" -> {

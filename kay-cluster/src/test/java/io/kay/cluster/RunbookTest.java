@@ -201,7 +201,8 @@ class RunbookTest {
                 b.start();
                 return IntStream.range(0, StoredCluster.GUESTS)
                         .mapToLong(guest -> Passbooks
-                                .answer(() -> a.system().ask(StoredCluster.guest(guest), new StoredCluster.Guest.Bill())))
+                                .answer(() -> a.system()
+                                        .ask(StoredCluster.guest(guest), new StoredCluster.Guest.Bill())))
                         .sum();
             }
         }

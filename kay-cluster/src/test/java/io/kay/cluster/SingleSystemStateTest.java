@@ -43,8 +43,9 @@ class SingleSystemStateTest {
     }
 
     private SingleSystemImport importing(String machine) {
-        return new SingleSystemImport(state(root), ClusterSettings.of(machine, List.of("a", "b", "c"), "127.0.0.1", 7400,
-                Discovery.seeds(List.of("127.0.0.1:7401")), root.resolve("raft")));
+        return new SingleSystemImport(state(root),
+                ClusterSettings.of(machine, List.of("a", "b", "c"), "127.0.0.1", 7400,
+                        Discovery.seeds(List.of("127.0.0.1:7401")), root.resolve("raft")));
     }
 
     private ActorSystemBuilder withoutLastSnapshot() {
@@ -87,7 +88,11 @@ class SingleSystemStateTest {
 
     @Test
     void theLabelHasRetiredNumbersAndThoseThatOnlyTheJournalKnows() {
-        new ActorSystemBuilder().workers(1).actorType(Ledger.class).snapshots(SnapshotSettings.in(root)).start().close();
+        new ActorSystemBuilder().workers(1)
+                .actorType(Ledger.class)
+                .snapshots(SnapshotSettings.in(root))
+                .start()
+                .close();
         books.runAlone(Passbooks.builder(root));
         books.runAlone(withoutLastSnapshot().actorType(Customer.class));
 
@@ -126,7 +131,8 @@ class SingleSystemStateTest {
 
         for (int calls = 0; calls < Integer.MAX_VALUE - counter.callsLeft; calls++) {
             Disk.REAL.deleteTree(root);
-            SingleSystemState dying = new SingleSystemState(FileTrees.copy(original, root), NAMES, new DyingDisk(calls));
+            SingleSystemState dying =
+                    new SingleSystemState(FileTrees.copy(original, root), NAMES, new DyingDisk(calls));
             assertThatThrownBy(() -> dying.convert("a")).hasMessageContaining("gone");
             if (Files.exists(root.resolve(StateLocation.IMPORTING))) {
                 assertRefusedAlone(root, "A cluster was interrupted");

@@ -135,7 +135,8 @@ final class TableOnDisks {
 
     void follow() {
         for (String machine : table.machines().keySet()) {
-            runBy(machine).forEach(domain -> directories(machine).record(domain.number(), table).ifPresent(this::apply));
+            runBy(machine)
+                    .forEach(domain -> directories(machine).record(domain.number(), table).ifPresent(this::apply));
         }
     }
 
@@ -206,7 +207,10 @@ final class TableOnDisks {
     /** All tokens that a refusal offers. */
     static String tokens(String refusal) {
         assertThat(refusal).contains("kay.cluster.accept-loss=");
-        return Pattern.compile("accept-loss=([\\w-]+)").matcher(refusal).results().map(match -> match.group(1))
+        return Pattern.compile("accept-loss=([\\w-]+)")
+                .matcher(refusal)
+                .results()
+                .map(match -> match.group(1))
                 .collect(Collectors.joining(","));
     }
 

@@ -141,7 +141,8 @@ final class Incoming {
     }
 
     private void note(long from, Progress now) {
-        SequencedMap<Long, Progress> runs = progress.computeIfAbsent(Runs.incarnation(from), _ -> new LinkedHashMap<>());
+        SequencedMap<Long, Progress> runs =
+                progress.computeIfAbsent(Runs.incarnation(from), _ -> new LinkedHashMap<>());
         runs.put(from, now);
         if (runs.size() > REMEMBERED_RUNS) {
             runs.put(from, now.upTo(now.received, runs.pollFirstEntry().getValue().missing));

@@ -90,7 +90,8 @@ final class Outgoing {
         if (!by.equals(route)) {
             return open(by);
         }
-        boolean ready = answered && position < allowed && fetch() && endpoint.mayLeave(id.to(), unsent.getFirst().block);
+        boolean ready =
+                answered && position < allowed && fetch() && endpoint.mayLeave(id.to(), unsent.getFirst().block);
         return ready ? send(by, unsent.removeFirst()) : null;
     }
 

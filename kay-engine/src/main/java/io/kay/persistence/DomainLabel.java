@@ -44,7 +44,8 @@ record DomainLabel(int number, Set<Integer> living, Set<Integer> lost, boolean c
             int number = Integer.parseInt(label.getProperty("number"));
             return version == 1 ? ofSnapshot(number, folder) : of(number, label);
         } catch (IOException | IllegalArgumentException e) {
-            throw new SnapshotException(file.toAbsolutePath() + " cannot be read: " + e + ". Restore it from a copy", e);
+            throw new SnapshotException(file.toAbsolutePath() + " cannot be read: " + e + ". Restore it from a copy",
+                    e);
         }
     }
 
@@ -58,7 +59,8 @@ record DomainLabel(int number, Set<Integer> living, Set<Integer> lost, boolean c
             }
         }
         return new DomainLabel(number, living, lost, true,
-                Long.parseLong(label.getProperty("snapshot")) > 0 || Boolean.parseBoolean(label.getProperty("journal")));
+                Long.parseLong(label.getProperty("snapshot")) > 0
+                        || Boolean.parseBoolean(label.getProperty("journal")));
     }
 
     /** Format 1 names no other domains. A snapshot does, but more may have joined unless it was taken at a stop. */

@@ -55,8 +55,9 @@ public final class StateLocation {
 
     private static Path find(Path root) {
         if (Files.exists(root.resolve(IMPORTING))) {
-            throw new SnapshotException("A cluster was interrupted while it moved the state in " + root + " to its folder "
-                    + IMPORTING + ". Start " + AS_CLUSTER + ", or move the files back and remove that folder");
+            throw new SnapshotException(
+                    "A cluster was interrupted while it moved the state in " + root + " to its folder "
+                            + IMPORTING + ". Start " + AS_CLUSTER + ", or move the files back and remove that folder");
         }
         List<Path> folders = domainFolders(root);
         if (!hasState(root) && !isLabelled(root)) {
@@ -86,7 +87,8 @@ public final class StateLocation {
         if (living.size() != 1 || found.size() != 1 || !candidates.containsAll(found)) {
             throw new SnapshotException(root + " has the state of a cluster with the domains " + living + ", here in "
                     + found + ". A single system runs only one domain, and would lack the instances and keys of the"
-                    + " others. Start " + AS_CLUSTER + ": one machine can run all domains, once the others are drained");
+                    + " others. Start " + AS_CLUSTER
+                    + ": one machine can run all domains, once the others are drained");
         }
         Path folder = found.getFirst();
         requireWhole(folder, label(folder));
@@ -95,7 +97,8 @@ public final class StateLocation {
 
     private static void requireWhole(Path folder, DomainLabel label) {
         if (!label.complete()) {
-            throw new SnapshotException(folder + " has a domain of a cluster, and does not tell whether there are others."
+            throw new SnapshotException(folder
+                    + " has a domain of a cluster, and does not tell whether there are others."
                     + " Start once " + AS_CLUSTER + ", and stop; a single system can then continue an only domain");
         }
         if (label.hadState() && !hasState(folder)) {
@@ -120,7 +123,8 @@ public final class StateLocation {
 
     /** The refusal of a directory that has state both at the top and in folders of domains. */
     public static String twoStates(Path root, List<Path> folders) {
-        return root + " has two states that cannot be merged: the snapshots or journal files of a single system, and the"
+        return root
+                + " has two states that cannot be merged: the snapshots or journal files of a single system, and the"
                 + " folders " + folders.stream().map(StateLocation::name).toList() + " of a cluster. Move one of them"
                 + " away; with the folders, also each machine's kay.cluster.directory";
     }
@@ -162,7 +166,8 @@ public final class StateLocation {
         } catch (NoSuchFileException e) { // a machine that shares the directory has just renamed it
             return List.of();
         } catch (IOException e) {
-            throw new SnapshotException("The snapshot directory " + directory + " cannot be read: " + FileProblems.of(e),
+            throw new SnapshotException(
+                    "The snapshot directory " + directory + " cannot be read: " + FileProblems.of(e),
                     e);
         }
     }

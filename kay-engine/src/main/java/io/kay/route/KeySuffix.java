@@ -130,7 +130,8 @@ public final class KeySuffix {
     /** Whether the bytes between two offsets end with a suffix, whatever its key means. */
     public static boolean isAt(MemorySegment bytes, int from, int end) {
         int length = end - from < HASH ? -1 : length(bytes, end);
-        return length >= 0 && length <= keyEnd(bytes, end) - from && KeyFormat.hash(key(bytes, end)) == hash(bytes, end);
+        return length >= 0 && length <= keyEnd(bytes, end) - from
+                && KeyFormat.hash(key(bytes, end)) == hash(bytes, end);
     }
 
     /** Whether a recipient stands for whichever instance has the key behind the payload. */

@@ -11,11 +11,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-import org.jspecify.annotations.Nullable;
-
-import io.kay.cluster.ClusterException;
-import io.kay.cluster.Consensus;
-import io.kay.file.FileFormat;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.log.LogEntry;
@@ -26,6 +21,11 @@ import io.microraft.model.persistence.RaftEndpointPersistentState;
 import io.microraft.model.persistence.RaftTermPersistentState;
 import io.microraft.persistence.RaftStore;
 import io.microraft.persistence.RestoredRaftState;
+import org.jspecify.annotations.Nullable;
+
+import io.kay.cluster.ClusterException;
+import io.kay.cluster.Consensus;
+import io.kay.file.FileFormat;
 
 /**
  * All that a machine must remember of consensus, in one file that each flush replaces. The log is short, as snapshots

@@ -90,9 +90,10 @@ final class Obstacles {
         boolean complete =
                 voters.stream().allMatch(name -> name.equals(settings.machine()) || connected.contains(name));
         return "The cluster does not answer " + settings.machine() + ". Connected: " + listed(connected, "nobody")
-                + ". " + reason + (complete ? "" : ". If a machine runs but is not connected, check "
-                        + settings.discovery() + ", the membership port " + (settings.port() + 1)
-                        + " and the certificates");
+                + ". " + reason + (complete ? ""
+                        : ". If a machine runs but is not connected, check "
+                                + settings.discovery() + ", the membership port " + (settings.port() + 1)
+                                + " and the certificates");
     }
 
     static String listed(List<String> names, String none) {

@@ -6,10 +6,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
+import io.microraft.RaftNode;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
-
-import io.microraft.RaftNode;
 
 class MicroRaftLoggingTest {
 

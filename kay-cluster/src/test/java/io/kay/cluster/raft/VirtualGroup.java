@@ -19,12 +19,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.microraft.model.message.RaftMessage;
+
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Discovery;
 import io.kay.cluster.network.Network;
 import io.kay.cluster.network.Network.Node;
 import io.kay.cluster.network.Network.Topic;
-import io.microraft.model.message.RaftMessage;
 
 /** Machines with real Raft on one thread, in virtual milliseconds. Each has a letter as its name: "abc" are three. */
 final class VirtualGroup {

@@ -41,7 +41,8 @@ final class ClusterLog implements Cluster.Listener {
                 now.whyNotRunning(number).ifPresent(problems::add);
             }
             if (same != null && !now.whyNotMoved(number).equals(before.whyNotMoved(number))) {
-                now.whyNotMoved(number).ifPresent(reason -> problems.add("domain " + number + " did not move. " + reason));
+                now.whyNotMoved(number)
+                        .ifPresent(reason -> problems.add("domain " + number + " did not move. " + reason));
             }
         });
         return problems;

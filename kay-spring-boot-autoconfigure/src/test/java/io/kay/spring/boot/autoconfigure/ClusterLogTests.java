@@ -1,5 +1,7 @@
 package io.kay.spring.boot.autoconfigure;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
@@ -8,8 +10,6 @@ import org.springframework.beans.BeanUtils;
 import io.kay.cluster.AgreedNumbers;
 import io.kay.cluster.ClusterEntry;
 import io.kay.cluster.ClusterTable;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ClusterLogTests {
 

@@ -1,5 +1,8 @@
 package io.kay.spring.boot.autoconfigure;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,9 +29,6 @@ import io.kay.city.RunningCluster;
 import io.kay.depot.Device;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** What an operator sees and does over HTTP while a cluster of three shrinks to one. Each step builds on the last. */
 @FromTier(Tier.CI)

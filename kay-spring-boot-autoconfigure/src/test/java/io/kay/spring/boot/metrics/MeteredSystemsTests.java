@@ -1,5 +1,7 @@
 package io.kay.spring.boot.metrics;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -17,8 +19,6 @@ import io.kay.city.Road;
 import io.kay.city.Where;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class MeteredSystemsTests {
 
@@ -67,6 +67,10 @@ class MeteredSystemsTests {
     }
 
     private double value(String name) {
-        return registry.get(name).meters().stream().mapToDouble(one -> one.measure().iterator().next().getValue()).sum();
+        return registry.get(name)
+                .meters()
+                .stream()
+                .mapToDouble(one -> one.measure().iterator().next().getValue())
+                .sum();
     }
 }

@@ -30,8 +30,8 @@ final class SystemRoutes {
             case Target.Snapshots() -> delegate.snapshots();
             case Target.Snapshot(String name) -> delegate.snapshot(name);
             case Target.Cluster() -> delegate.cluster();
-            case Target.Domain _, Target.OfDomain _, Target.OfAll _ -> throw KayEndpointException.noCluster();
-            case Target.Machine _, Target.Voters _, Target.Counts _, Target.DeadLetters _ -> throw nothingToRead();
+            case Target.Domain _,Target.OfDomain _,Target.OfAll _ -> throw KayEndpointException.noCluster();
+            case Target.Machine _,Target.Voters _,Target.Counts _,Target.DeadLetters _ -> throw nothingToRead();
             case Target.Nothing() -> throw nothingToRead();
             case Target.NothingOfType(String _) -> throw nothingToRead();
         };

@@ -104,7 +104,7 @@ sealed interface Target {
         }
         if (!path[1].equals("domains")) {
             return switch (parse(Arrays.copyOfRange(path, 1, path.length))) {
-                case Types _, Type _, Instances _, Panics _, DeadLetters _, Snapshots _ -> new OfAll();
+                case Types _,Type _,Instances _,Panics _,DeadLetters _,Snapshots _ -> new OfAll();
                 default -> new Nothing();
             };
         }

@@ -1,5 +1,7 @@
 package io.kay.spring.boot.actuate.endpoint;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.function.Consumer;
 
 import org.junit.jupiter.api.Test;
@@ -7,8 +9,6 @@ import org.junit.jupiter.api.Test;
 import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.city.Explode;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class RecentDeadLettersTests {
 

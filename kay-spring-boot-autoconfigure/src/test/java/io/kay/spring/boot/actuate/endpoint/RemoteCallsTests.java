@@ -1,5 +1,8 @@
 package io.kay.spring.boot.actuate.endpoint;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,9 +20,6 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.network.Network;
 import io.kay.cluster.network.Network.Topic;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Machine a calls machine b, over a network that delivers each message twice. */
 class RemoteCallsTests {

@@ -1,5 +1,7 @@
 package io.kay.spring.boot.actuate.endpoint;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.security.Principal;
 import java.util.Set;
 
@@ -7,8 +9,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.Show;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ViewerTests {
 

@@ -1,5 +1,8 @@
 package io.kay.spring.boot.autoconfigure.diagnostics;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,9 +34,6 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** Why an application does not become a machine of its cluster, each by its real cause. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -94,7 +94,8 @@ class ClusterFailuresTests {
     void theVolumeIsMissingUntilItsLossIsAccepted() {
         runner.withPropertyValues("kay.snapshot.directory=" + directory.resolve("volume"))
                 .run(context -> context.getBean(ActorSystem.class).spawn(Enter.at(1)));
-        ApplicationContextRunner bare = runner.withPropertyValues("kay.snapshot.directory=" + directory.resolve("bare"));
+        ApplicationContextRunner bare =
+                runner.withPropertyValues("kay.snapshot.directory=" + directory.resolve("bare"));
 
         String refusal = fails(bare, directory.resolve("bare").toString(), "Mount the volume").getDescription();
 

@@ -14,6 +14,7 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.json.JsonParser;
 import org.springframework.boot.json.JsonParserFactory;
 
 /**
@@ -29,13 +30,18 @@ record DeclaredProperty(String name, String type) {
 
     /** The properties of kay, and those that user code declares with its prefix. None if the metadata is unreadable. */
     static List<DeclaredProperty> all(ClassLoader classLoader) {
+        return all(classLoader, JsonParserFactory.getJsonParser());
+    }
+
+    static List<DeclaredProperty> all(ClassLoader classLoader, JsonParser parser) {
         List<DeclaredProperty> declared = new ArrayList<>();
         try {
             for (URL file : Collections.list(classLoader.getResources(METADATA))) {
                 try (InputStream in = file.openStream()) {
                     String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
                     if (text.contains("\"kay.")) {
-                        collect(text, declared);
+                        // The parser that Spring uses without a JSON library takes an indented object for a text.
+                        collect(parser.parseMap(text.replaceAll("\\R\\s*", "")), declared);
                     }
                 }
             }
@@ -50,8 +56,8 @@ record DeclaredProperty(String name, String type) {
         return declared.stream().distinct().sorted(Comparator.comparing(DeclaredProperty::name)).toList();
     }
 
-    private static void collect(String metadata, List<DeclaredProperty> declared) {
-        if (JsonParserFactory.getJsonParser().parseMap(metadata).get("properties") instanceof List<?> properties) {
+    private static void collect(Map<String, Object> metadata, List<DeclaredProperty> declared) {
+        if (metadata.get("properties") instanceof List<?> properties) {
             for (Object property : properties) {
                 if (property instanceof Map<?, ?> values && values.get("name") instanceof String name
                         && ConfigurationPropertyName.isValid(name) && isKays(ConfigurationPropertyName.of(name))) {

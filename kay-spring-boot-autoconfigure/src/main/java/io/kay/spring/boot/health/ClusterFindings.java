@@ -61,9 +61,12 @@ final class ClusterFindings {
         down.add(reason.toString());
     }
 
-    void domains(ClusterTable table) {
+    void domains(ClusterTable table, MovePauses pauses) {
         List<Integer> unavailable = new ArrayList<>();
         for (ClusterDomain domain : table.domains().values()) {
+            if (pauses.isBrief(domain)) {
+                continue;
+            }
             table.whyNotRunning(domain.number()).or(() -> starting(domain, table)).ifPresent(reason -> {
                 unavailable.add(domain.number());
                 degraded.add(reason);

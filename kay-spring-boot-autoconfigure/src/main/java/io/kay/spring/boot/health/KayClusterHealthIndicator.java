@@ -37,6 +37,7 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
     private final ClusteredSystem clustered;
     private final @Nullable Duration oldestSnapshot;
     private final StatusAggregator aggregator;
+    private final MovePauses pauses = new MovePauses(System::nanoTime);
 
     /**
      * Creates an indicator for Spring's default order of statuses, so it is down instead of degraded.
@@ -62,6 +63,7 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
         this.oldestSnapshot =
                 oldestSnapshot == null ? null : Durations.requirePositive("oldestSnapshot", oldestSnapshot);
         this.aggregator = aggregator;
+        clustered.cluster().addListener(pauses);
     }
 
     @Override
@@ -79,7 +81,7 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
             }
         }
         if (state.isPresent()) { // a removed machine's table is out of date
-            findings.domains(table);
+            findings.domains(table, pauses);
             findings.links(clustered.links());
             findings.voters(cluster.voters(), table);
         }

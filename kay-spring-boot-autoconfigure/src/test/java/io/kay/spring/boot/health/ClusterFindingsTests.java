@@ -33,14 +33,20 @@ class ClusterFindingsTests {
     private static final Status DEGRADED = KayClusterHealthIndicator.DEGRADED;
 
     private final ClusterFindings findings = new ClusterFindings();
+    private long now;
+    private final MovePauses pauses = new MovePauses(() -> now);
 
     private static ClusterTable afterACrashOfB() {
+        return withoutB(false);
+    }
+
+    private static ClusterTable withoutB(boolean saved) {
         ClusterTable table = ClusterTable.EMPTY;
         for (String name : List.of("a", "b")) {
             table = table.apply(new ClusterEntry.Join(name, 1, "127.0.0.1", 7400, List.of("a"), AgreedNumbers.NONE,
                     ClusterEntry.NO_DOMAIN, 0)).table().apply(new ClusterEntry.Up(name, 1)).table();
         }
-        return table.apply(new ClusterEntry.Remove("b", 1, false)).table();
+        return table.apply(new ClusterEntry.Remove("b", 1, saved)).table();
     }
 
     private Health health(StatusAggregator aggregator) {
@@ -58,7 +64,7 @@ class ClusterFindingsTests {
 
     @Test
     void aDomainThatDoesNotRunIsNamed() {
-        findings.domains(afterACrashOfB());
+        findings.domains(afterACrashOfB(), pauses);
 
         assertThat(is(DEGRADED, "omain 1")).containsEntry("unavailableDomains", List.of(1));
     }
@@ -67,9 +73,28 @@ class ClusterFindingsTests {
     void theDomainOfAMachineThatStillStartsIsNamed() {
         findings.domains(afterACrashOfB()
                 .apply(new ClusterEntry.Join("b", 2, "127.0.0.1", 7400, List.of("a"), AgreedNumbers.NONE, 1, 1))
-                .table());
+                .table(), pauses);
 
         is(DEGRADED, "Domain 1 waits until b has started");
+    }
+
+    @Test
+    void thePauseOfAMoveCountsOnlyIfItLasts() {
+        ClusterTable resuming = withoutB(true).apply(new ClusterEntry.Restore(1, 1, "a")).table();
+        pauses.changed(resuming);
+        findings.domains(resuming, pauses);
+        assertThat(health(StatusAggregator.getDefault()).getStatus()).isEqualTo(Status.UP);
+
+        now += MovePauses.GRACE.toNanos();
+        findings.domains(resuming, pauses);
+        is(DEGRADED, "a is resuming domain 1");
+    }
+
+    @Test
+    void aFailoverAfterACrashCountsAtOnce() {
+        findings.domains(afterACrashOfB().apply(new ClusterEntry.Restore(1, 1, "a")).table(), pauses);
+
+        is(DEGRADED, "a is resuming domain 1");
     }
 
     @Test
@@ -81,7 +106,7 @@ class ClusterFindingsTests {
 
     @Test
     void aStatusThatSpringWouldIgnoreBecomesDown() {
-        findings.domains(afterACrashOfB());
+        findings.domains(afterACrashOfB(), pauses);
 
         assertThat(health(StatusAggregator.getDefault()).getStatus()).isEqualTo(Status.DOWN);
     }
@@ -105,7 +130,7 @@ class ClusterFindingsTests {
 
     @Test
     void theWorstFindingDecidesAndHidesNoOther() {
-        findings.domains(afterACrashOfB());
+        findings.domains(afterACrashOfB(), pauses);
         findings.self(Optional.of(ClusterMachine.State.UP), Optional.of("It is drained"));
         is(Status.OUT_OF_SERVICE, "It is drained", "omain 1");
 

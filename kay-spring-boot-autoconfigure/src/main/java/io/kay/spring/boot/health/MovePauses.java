@@ -1,0 +1,46 @@
+package io.kay.spring.boot.health;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+import io.kay.cluster.Cluster;
+import io.kay.cluster.ClusterDomain;
+import io.kay.cluster.ClusterTable;
+
+/**
+ * Tells the short pause of an orderly move from a domain that is stuck. Messages wait out that pause, so it must not
+ * raise an alarm on all machines. Any thread.
+ */
+final class MovePauses implements Cluster.Listener {
+
+    /** Well below the default timeout of a question. */
+    static final Duration GRACE = Duration.ofSeconds(2);
+
+    private final LongSupplier nanoClock;
+    /** Since when each domain has not run, by number. A further attempt gets no new grace. */
+    private final Map<Integer, Long> stopped = new ConcurrentHashMap<>();
+
+    MovePauses(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+    }
+
+    @Override
+    public void changed(ClusterTable table) {
+        for (ClusterDomain domain : table.domains().values()) {
+            if (domain.isRunning()) {
+                stopped.remove(domain.number());
+            } else {
+                stopped.putIfAbsent(domain.number(), nanoClock.getAsLong());
+            }
+        }
+    }
+
+    /** Whether a machine resumes the domain, which was saved a moment ago. */
+    boolean isBrief(ClusterDomain domain) {
+        long now = nanoClock.getAsLong();
+        return domain.state() == ClusterDomain.State.RESTORING // the listener may not have heard of it yet
+                && now - stopped.computeIfAbsent(domain.number(), _ -> now) < GRACE.toNanos();
+    }
+}

@@ -480,7 +480,7 @@ public final class ActorSystemBuilder {
             boolean ofDomain = identity != null || (dryRun && StateLocation.isLabelled(snapshots.directory()));
             persistence = Persistence.open(ofDomain ? snapshots : StateLocation.ofSingleSystem(snapshots), journal,
                     opening, identity == null ? Set.of() : identity.read());
-            if (identity == null || !identity.isRehearsal()) {
+            if (identity == null) { // a cluster knows whether a domain is new, and refuses one that lacks its state
                 persistence.warnIfEmpty();
             }
             Engine engine = new Engine(new Assembly(settings, execution, types, persistence));

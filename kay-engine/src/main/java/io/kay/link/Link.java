@@ -1,5 +1,6 @@
 package io.kay.link;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
@@ -21,6 +22,8 @@ final class Link implements AutoCloseable {
     private static final long FIRST_PAUSE_NANOS = 20_000_000;
     private static final long WORTH_A_WARNING_NANOS = 200_000_000;
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
+    /** About a minute. A machine that has joined refuses all links until its application has started. */
+    private static final int QUIET_REFUSALS = 60;
 
     private final Machine peer;
     private final PeerAddress address;
@@ -45,6 +48,7 @@ final class Link implements AutoCloseable {
     // Only for the thread of the link
     private long pause = FIRST_PAUSE_NANOS;
     private String logged = "";
+    private int refusals;
     private boolean compared;
 
     /**
@@ -111,7 +115,8 @@ final class Link implements AutoCloseable {
         String now = e instanceof ClosedChannelException ? "It did not answer in time" // closed by the timer
                 : Objects.requireNonNullElse(e.getMessage(), e.toString());
         problem = "Cannot connect to " + address + ": " + now;
-        if (!closed && pause >= WORTH_A_WARNING_NANOS && !now.equals(logged)) {
+        boolean mayBeStarting = e.getCause() instanceof EOFException && ++refusals <= QUIET_REFUSALS;
+        if (!closed && !mayBeStarting && pause >= WORTH_A_WARNING_NANOS && !now.equals(logged)) {
             logged = now;
             LOG.warn("No link to {} at {}: {}", peer.name(), address, now);
         }
@@ -151,6 +156,7 @@ final class Link implements AutoCloseable {
         counters.connected();
         LOG.info("Linked to {}", peer.name());
         logged = "";
+        refusals = 0;
         problem = waiting();
         boolean usable = next.run();
         session = null;

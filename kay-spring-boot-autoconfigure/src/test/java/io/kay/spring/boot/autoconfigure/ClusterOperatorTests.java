@@ -55,6 +55,7 @@ class ClusterOperatorTests {
             third = cluster.cities().get(2);
             cars = cluster.cities().stream().map(city -> city.cars().spawn(Enter.at(7))).toList();
 
+            assertThat(log.toString()).doesNotContain("starts empty", "It refused the connection");
             instancesOfAllAreListedAsBothMachinesAllow();
             keysLeadToAnyMachine();
             deadLettersOfAllAreListed();

@@ -87,7 +87,8 @@ record DirectoryVerdict(Kind kind, int domain, String finding, StateMark found, 
                     + Long.toHexString(label.cluster()) + ", not " + Long.toHexString(table.facts().id()));
         }
         String newer = path + " is newer than the cluster's table: it ";
-        if (domain == null || !label.others().stream().map(Other::number).allMatch(table.domains()::containsKey)) {
+        if (domain == null
+                || !table.domains().keySet().containsAll(label.others().stream().map(Other::number).toList())) {
             return plain(Kind.NEWER, number, newer + "knows a domain that the table lacks");
         }
         return domain.state() != ClusterDomain.State.LOST && label.mark().epoch() > domain.epoch()

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.MergingQuestion;
 import io.kay.PanicListener;
 import io.kay.dispatch.Dependencies;
+import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /**
@@ -40,7 +41,7 @@ class UserCodeCallsTest {
 
     private final JavaClasses engine = new ClassFileImporter()
             .importUrl(UserCode.class.getProtectionDomain().getCodeSource().getLocation());
-    private final JavaClasses testKit = new ClassFileImporter().importPackagesOf(ActorTestKit.class);
+    private final JavaClasses testKit = new ClassFileImporter().importPackagesOf(ActorTestKit.class, Simulation.class);
 
     private Stream<String> calls() {
         return Stream.concat(engine.stream(), testKit.stream())

@@ -5,6 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.kay.MessageTooLargeException;
+import io.kay.guard.Invariants;
 import io.kay.message.Block;
 import io.kay.store.ChunkStorage;
 
@@ -75,6 +76,7 @@ public final class BlockPool {
     private Block acquire(Queue<Block> free, int size) {
         Block block = free.poll();
         if (block != null) {
+            assert block.end() == 0 : Invariants.broken("nobody writes to a released block");
             return block;
         }
         MemorySegment slab = storage.allocate((long) SLAB_BLOCKS * size);

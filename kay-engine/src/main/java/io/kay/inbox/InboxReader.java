@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.Invariants;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 
@@ -67,6 +68,7 @@ public final class InboxReader {
         if (taken == null) {
             return null;
         }
+        assert taken.readOffset() == 0 : Invariants.broken("a block leaves whole");
         next();
         if (fitsAfter(taken.end(), pool)) {
             taken = joined(taken, pool);
@@ -153,6 +155,8 @@ public final class InboxReader {
         for (Block block = inbox.poll(); block != null; block = inbox.poll()) {
             first.addLast(block);
         }
+        assert first.stream().distinct().count() == first.size() && !first.contains(current)
+                : Invariants.broken("an inbox holds a block once");
         first.forEach(block -> retained.add(RetainedBlock.of(block)));
     }
 

@@ -1,5 +1,6 @@
 package io.kay.inbox;
 
+import io.kay.guard.Invariants;
 import io.kay.message.Block;
 
 /** Messages in a block that were unread when the block was retained for a snapshot. {@code to} is exclusive. */
@@ -13,6 +14,7 @@ public record RetainedBlock(Block block, int from, int to) {
 
     /** The messages of a block that only the snapshot uses. */
     public static RetainedBlock own(Block block) {
+        assert block.readOffset() <= block.end() : Invariants.broken("reading ends with the last message");
         return new RetainedBlock(block, block.readOffset(), block.end());
     }
 }

@@ -25,6 +25,7 @@ import io.kay.KayException;
 import io.kay.SnapshotException;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
+import io.kay.guard.Invariants;
 
 /**
  * The journal of messages from outside, open for writing. Any thread, unless a method says otherwise.
@@ -197,6 +198,7 @@ public final class Journal implements AutoCloseable {
     }
 
     private void begin(JournalFile next) throws IOException {
+        assert next.number() > current.number() && next.isEmpty() : Invariants.broken("files begin empty, in order");
         try {
             current.followedBy(next.number());
         } catch (IOException | InternalError e) { // the file was truncated and cannot take any more records
@@ -276,6 +278,8 @@ public final class Journal implements AutoCloseable {
         } finally {
             appending.unlock();
         }
+        assert ticket >= durable.getPlain() && synced.compareTo(new JournalPosition(now.number(), to)) <= 0
+                : Invariants.broken("what is durable was appended");
         long start = System.nanoTime();
         try {
             for (JournalFile file : behind) {
@@ -427,6 +431,7 @@ public final class Journal implements AutoCloseable {
         try {
             appending.lock();
             try {
+                assert file <= current.number() : Invariants.broken("the open file is never deleted");
                 Broken gap = broken;
                 if (gap != null && gap.file < file) {
                     broken = null;

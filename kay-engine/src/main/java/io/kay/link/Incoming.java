@@ -9,6 +9,7 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.Invariants;
 import io.kay.link.Frame.Confirm;
 import io.kay.link.Frame.Messages;
 import io.kay.link.Frame.Open;
@@ -141,6 +142,7 @@ final class Incoming {
     }
 
     private void note(long from, Progress now) {
+        assert now.kept <= now.received : Invariants.broken("only what was received is confirmed");
         SequencedMap<Long, Progress> runs =
                 progress.computeIfAbsent(Runs.incarnation(from), _ -> new LinkedHashMap<>());
         runs.put(from, now);

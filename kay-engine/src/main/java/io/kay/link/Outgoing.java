@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.Invariants;
 import io.kay.link.Frame.Confirm;
 import io.kay.link.Frame.Messages;
 import io.kay.link.Frame.Open;
@@ -139,6 +140,9 @@ final class Outgoing {
     private Outbound send(Route by, Kept frame) {
         Messages messages = new Messages(id, opening, by.source().epoch(), frame.run, frame.number,
                 position, frame.block);
+        assert sent.isEmpty() || sent.getLast().run != frame.run
+                || sent.getLast().number + sent.getLast().block.messages() == frame.number
+                : Invariants.broken("the frames of a run leave without a gap");
         position += frame.block.end();
         resent += frame.sentBefore ? 1 : 0;
         frame.sentBefore = true;
@@ -223,6 +227,8 @@ final class Outgoing {
         for (int i = 0; i < count; i++) {
             Kept frame = frames.removeFirst();
             unconfirmedBytes -= frame.block.end();
+            assert (unconfirmedBytes == 0) == (sent.isEmpty() && unsent.isEmpty())
+                    : Invariants.broken("the unconfirmed bytes are those of the frames");
             frame.confirmed = true;
             releaseIfUnused(frame);
         }

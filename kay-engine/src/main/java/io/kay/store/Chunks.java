@@ -8,6 +8,8 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.Invariants;
+
 /**
  * Elements of one size, numbered from 0, in chunks of up to 4 MiB. The first chunk starts small and doubles until it is
  * full-sized, so that a type with few instances takes little memory. One thread at a time.
@@ -115,6 +117,7 @@ final class Chunks {
         sink = snapshot;
         nextPending = 0;
         List<ChunkPart> image = new ArrayList<>();
+        assert count <= capacity : Invariants.broken("a snapshot contains every element");
         long saved = Math.ceilDiv(count, group) * group;
         for (int i = 0; i < chunks.length; i++) {
             long used = Math.min(saved - ((long) i << shift), 1L << shift) * elementBytes;
@@ -126,6 +129,7 @@ final class Chunks {
             }
             ChunkPart part;
             if (guards[i] == CLEAN && before != null && before.saved() != null) {
+                assert before.isFull() : Invariants.broken("only a chunk with a file of its own is linked");
                 part = before.again();
             } else {
                 guards[i] = PENDING;

@@ -40,6 +40,7 @@
         <module>kay-cluster</module>
         <module>kay-test</module>
         <module>kay-browser</module>
+        <module>kay-gateway</module>
         <module>kay-spring-boot-autoconfigure</module>
         <module>kay-spring-boot-starter-test</module>
         <module>kay-spring-boot-starter</module>
@@ -134,6 +135,11 @@
             <dependency>
                 <groupId>io.kay</groupId>
                 <artifactId>kay-engine</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.kay</groupId>
+                <artifactId>kay-gateway</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -25,6 +25,10 @@
             <artifactId>kay-engine</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.kay</groupId>
+            <artifactId>kay-gateway</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
         </dependency>

@@ -18,7 +18,7 @@ record Leftovers(double descriptors, double threads, long connections, int watch
 
     static Leftovers of(CityProcess city) {
         return new Leftovers(metric(city, "process.files.open"), metric(city, "jvm.threads.live"),
-                city.instances("io.kay.spring.boot.browser.BrowserConnection"),
+                city.instances("io.kay.gateway.BrowserConnection"),
                 state(city, "Tile", "watchers.*").size(), state(city, "Visitors", "known[*]").size());
     }
 

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 final class Programs {
 
     private static final String OF_ENGINE = "kay-engine|jctools-core|jctools-core-jdk11|jspecify|slf4j-api";
-    private static final String OF_STARTER = OF_ENGINE + "|kay-spring-boot-autoconfigure|reactor-core|reactive-streams"
+    private static final String OF_STARTER = OF_ENGINE + "|kay-(gateway|spring-boot-autoconfigure)"
+            + "|reactor-core|reactive-streams"
             + "|spring-(aop|beans|boot|boot-autoconfigure|context|core|expression)|micrometer-(commons|observation)"
             + "|logback-(classic|core)|log4j-(api|to-slf4j)|jul-to-slf4j|commons-logging|jakarta.annotation-api|snakeyaml";
 

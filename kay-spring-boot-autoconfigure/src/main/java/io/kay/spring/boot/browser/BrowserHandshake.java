@@ -10,6 +10,9 @@ import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.web.socket.WebSocketHandler;
 import org.springframework.web.socket.server.HandshakeInterceptor;
 
+import io.kay.gateway.HandshakeCheck;
+import io.kay.gateway.PageSession;
+
 /** Has Spring MVC refuse who may not open a socket. */
 final class BrowserHandshake implements HandshakeInterceptor {
 
@@ -25,17 +28,17 @@ final class BrowserHandshake implements HandshakeInterceptor {
     @Override
     public boolean beforeHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
             Map<String, Object> attributes) {
-        HttpStatus refused =
-                check.refusal(request.getHeaders(), request.getURI(), request.getPrincipal() != null);
-        if (refused != null) {
-            response.setStatusCode(refused);
+        int refused = check.refusal(request.getHeaders().getOrigin(),
+                request.getHeaders().getValuesAsList(HandshakeCheck.PROTOCOLS), request.getURI(), request.getPrincipal() != null);
+        if (refused != 0) {
+            response.setStatusCode(HttpStatus.valueOf(refused));
         } else if (request instanceof ServletServerHttpRequest servlet) {
             PageSession session = ServletSessions.of(servlet.getServletRequest());
             if (session != null) {
                 attributes.put(SESSION, session);
             }
         }
-        return refused == null;
+        return refused == 0;
     }
 
     @Override

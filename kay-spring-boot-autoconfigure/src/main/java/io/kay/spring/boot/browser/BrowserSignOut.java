@@ -19,6 +19,6 @@ public final class BrowserSignOut implements HttpSessionListener {
 
     @Override
     public void sessionDestroyed(HttpSessionEvent event) {
-        gateway.sessionEnded(event.getSession().getId());
+        gateway.core().sessionEnded(event.getSession().getId());
     }
 }

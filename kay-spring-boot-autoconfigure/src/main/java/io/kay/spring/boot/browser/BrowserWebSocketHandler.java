@@ -14,6 +14,12 @@ import org.springframework.web.socket.TextMessage;
 import org.springframework.web.socket.WebSocketSession;
 import org.springframework.web.socket.handler.AbstractWebSocketHandler;
 
+import io.kay.gateway.BrowserConnection;
+import io.kay.gateway.BrowserTransport;
+import io.kay.gateway.BrowserUser;
+import io.kay.gateway.FrameParts;
+import io.kay.gateway.PageSession;
+
 /** Carries the frames of pages between Spring MVC and the gateway. */
 final class BrowserWebSocketHandler extends AbstractWebSocketHandler {
 
@@ -54,7 +60,7 @@ final class BrowserWebSocketHandler extends AbstractWebSocketHandler {
     public void afterConnectionEstablished(WebSocketSession session) {
         BrowserUser user = new BrowserUser(session.getPrincipal(), session.getRemoteAddress(),
                 (PageSession) session.getAttributes().get(BrowserHandshake.SESSION));
-        BrowserConnection connection = gateway.connect(new Transport(session), user);
+        BrowserConnection connection = gateway.core().connect(new Transport(session), user);
         if (connection != null) {
             session.getAttributes().put(FRAMES, new FrameParts(connection));
         }

@@ -16,6 +16,8 @@ import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 import org.springframework.web.socket.server.support.WebSocketHandlerMapping;
 import org.springframework.web.socket.server.support.WebSocketHttpRequestHandler;
 
+import io.kay.gateway.HandshakeCheck;
+
 /** Lets Spring MVC accept the sockets of pages at one path. */
 public final class BrowserWebSocketMapping extends WebSocketHandlerMapping {
 
@@ -38,7 +40,7 @@ public final class BrowserWebSocketMapping extends WebSocketHandlerMapping {
         requests.setHandshakeInterceptors(
                 List.of(new BrowserHandshake(new HandshakeCheck(allowedOrigins, authentication))));
         setWebSocketUpgradeMatch(true);
-        if (gateway.settings().tickets()) {
+        if (gateway.core().settings().tickets()) {
             setUrlMap(Map.of(path, requests, path + TicketAnswer.PATH, tickets(gateway)));
             setCorsConfigurations(Map.of(path + TicketAnswer.PATH, TicketAnswer.cors(allowedOrigins)));
         } else {

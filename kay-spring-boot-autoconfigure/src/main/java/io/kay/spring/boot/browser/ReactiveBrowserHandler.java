@@ -21,6 +21,11 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
+import io.kay.gateway.BrowserConnection;
+import io.kay.gateway.BrowserTransport;
+import io.kay.gateway.BrowserUser;
+import io.kay.gateway.HandshakeCheck;
+
 /** Accepts the sockets of pages in Spring WebFlux, and carries their frames to and from the gateway. */
 final class ReactiveBrowserHandler implements WebHandler {
 
@@ -96,9 +101,10 @@ final class ReactiveBrowserHandler implements WebHandler {
 
     private Mono<Void> handle(ServerWebExchange exchange, Optional<Principal> principal) {
         ServerHttpRequest request = exchange.getRequest();
-        HttpStatus refused = check.refusal(request.getHeaders(), request.getURI(), principal.isPresent());
-        if (refused != null) {
-            exchange.getResponse().setStatusCode(refused);
+        int refused = check.refusal(request.getHeaders().getOrigin(),
+                request.getHeaders().getValuesAsList(HandshakeCheck.PROTOCOLS), request.getURI(), principal.isPresent());
+        if (refused != 0) {
+            exchange.getResponse().setStatusCode(HttpStatus.valueOf(refused));
             return exchange.getResponse().setComplete();
         }
         return ReactiveSessions.of(exchange)
@@ -123,7 +129,7 @@ final class ReactiveBrowserHandler implements WebHandler {
         @Override
         public Mono<Void> handle(WebSocketSession session) {
             Sinks.Many<WebSocketMessage> out = Sinks.many().unicast().onBackpressureBuffer();
-            BrowserConnection connection = gateway.connect(new Transport(session, out), user);
+            BrowserConnection connection = gateway.core().connect(new Transport(session, out), user);
             if (connection == null) {
                 return session.send(out.asFlux());
             }

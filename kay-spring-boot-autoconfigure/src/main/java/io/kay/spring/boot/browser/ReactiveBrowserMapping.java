@@ -12,6 +12,8 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebHandler;
 import reactor.core.publisher.Mono;
 
+import io.kay.gateway.HandshakeCheck;
+
 /** Lets Spring WebFlux accept the sockets of pages at one path. */
 public final class ReactiveBrowserMapping extends SimpleUrlHandlerMapping {
 
@@ -37,7 +39,7 @@ public final class ReactiveBrowserMapping extends SimpleUrlHandlerMapping {
     private static Map<String, WebHandler> handlers(BrowserGateway gateway, String path, HandshakeCheck check) {
         WebHandler sockets = new ReactiveBrowserHandler(gateway, check,
                 new HandshakeWebSocketService(new ReactiveUpgrade()));
-        return gateway.settings().tickets()
+        return gateway.core().settings().tickets()
                 ? Map.of(path, sockets, path + TicketAnswer.PATH, exchange -> ticket(gateway, exchange))
                 : Map.of(path, sockets);
     }

@@ -13,6 +13,8 @@ import org.springframework.web.server.session.InMemoryWebSessionStore;
 import org.springframework.web.server.session.WebSessionStore;
 import reactor.core.publisher.Mono;
 
+import io.kay.gateway.PageSession;
+
 /** Finds the HTTP session of a request to Spring WebFlux, and who stores it. */
 final class ReactiveSessions {
 

@@ -18,6 +18,8 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.WebsocketServerSpec;
 
+import io.kay.gateway.WireRecord;
+
 /**
  * Turns a request into a socket, as the web server of the application does it. Spring would take Netty for the server
  * wherever it is on the class path, though it may be there for a client.

@@ -5,6 +5,8 @@ import jakarta.servlet.http.HttpSession;
 import org.jspecify.annotations.Nullable;
 import org.springframework.session.SessionRepository;
 
+import io.kay.gateway.PageSession;
+
 /** Finds the HTTP session of a request to Spring MVC, and who stores it. */
 final class ServletSessions {
 

@@ -11,6 +11,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.web.cors.CorsConfiguration;
 
+import io.kay.gateway.PageSession;
+
 /**
  * What a request for a ticket is answered, whatever the web framework.
  *
@@ -29,7 +31,7 @@ record TicketAnswer(HttpStatus status, String ticket) {
         if (user == null) {
             return new TicketAnswer(HttpStatus.UNAUTHORIZED, "");
         }
-        String ticket = gateway.ticket(user, session);
+        String ticket = gateway.core().ticket(user, session);
         return ticket == null ? new TicketAnswer(HttpStatus.TOO_MANY_REQUESTS, "")
                 : new TicketAnswer(HttpStatus.OK, ticket);
     }

@@ -1,7 +1,4 @@
-/**
- * Lets pages of browsers join the actor system over WebSocket. {@link io.kay.spring.boot.browser.BrowserGateway} knows the
- * protocol and its limits, but no sockets; the classes for a web framework carry its frames.
- */
+/** Lets pages of browsers join the actor system: Spring MVC or WebFlux carries the frames of {@code kay-gateway}. */
 @NullMarked
 package io.kay.spring.boot.browser;
 

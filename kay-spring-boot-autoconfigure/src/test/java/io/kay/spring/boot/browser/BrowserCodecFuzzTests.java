@@ -21,6 +21,8 @@ import io.kay.annotation.Receive;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.gateway.Refusal;
+import io.kay.gateway.RefusedException;
 import io.kay.message.Block;
 import io.kay.message.BrowserCodec;
 import io.kay.message.BrowserIds;

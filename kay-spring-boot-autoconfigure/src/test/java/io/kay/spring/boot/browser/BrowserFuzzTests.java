@@ -18,6 +18,7 @@ import io.kay.Id;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.gateway.CloseCode;
 import io.kay.message.MessageTypes;
 
 /** Whatever bytes a page sends, they are handled or refused, or the page is closed. */

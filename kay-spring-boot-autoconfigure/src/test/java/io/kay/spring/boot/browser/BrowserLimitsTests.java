@@ -228,7 +228,8 @@ class BrowserLimitsTests {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void theLogShowsNoValueOfAUser(CapturedOutput output) {
-        try (BoardApplication application = new BoardApplication("logging.level.io.kay.spring.boot.browser=debug");
+        try (BoardApplication application = new BoardApplication("logging.level.io.kay.spring.boot.browser=debug",
+                "logging.level.io.kay.gateway=debug");
                 TestPage page = application.page("MRKR")) {
             URI withQuery = URI.create(application.address() + "?user=MRKR");
             assertThatThrownBy(() -> new TestPage(withQuery, Map.of("Origin", "https://other.example.com")))

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
+import io.kay.gateway.WireRecord;
 
 /** What connected pages try that were made to harm. */
 @ParameterizedClass

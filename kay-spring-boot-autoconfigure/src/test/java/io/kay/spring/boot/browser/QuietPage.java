@@ -7,6 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
 import io.kay.Id;
+import io.kay.gateway.BrowserConnection;
+import io.kay.gateway.BrowserTransport;
+import io.kay.gateway.BrowserUser;
+import io.kay.gateway.GatewayProbe;
 
 /** A page without a socket, for tests with many of them. It shows no sign of life, and may stop reading. */
 final class QuietPage implements BrowserTransport {
@@ -28,7 +32,7 @@ final class QuietPage implements BrowserTransport {
         if (reads) {
             reading.countDown();
         }
-        connection = Objects.requireNonNull(gateway.connect(this, new BrowserUser(() -> "Eve", "here", null)));
+        connection = Objects.requireNonNull(gateway.core().connect(this, new BrowserUser(() -> "Eve", "here", null)));
         byte[] types =
                 Wire.empty()
                         .number(1)
@@ -43,7 +47,7 @@ final class QuietPage implements BrowserTransport {
         Wire said = Wire.of(hello.join()).skip(20);
         int domain = said.number();
         int incarnation = said.number();
-        int type = Id.type(gateway.gate().registry().all(Watcher.class).bits());
+        int type = new GatewayProbe(gateway.core()).typeNumber(Watcher.class);
         watcher = Id.bits(domain, type, incarnation >>> 4 << 16 | 1, (incarnation & 15) << 8 | 1);
     }
 

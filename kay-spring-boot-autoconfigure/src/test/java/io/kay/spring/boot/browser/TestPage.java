@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.gateway.Refusal;
 
 /** A page over a real socket. It shows what it receives as texts. */
 final class TestPage implements WebSocket.Listener, AutoCloseable {

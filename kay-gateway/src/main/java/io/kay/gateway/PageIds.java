@@ -1,0 +1,51 @@
+package io.kay.gateway;
+
+import io.kay.Id;
+import io.kay.guest.Guest;
+import io.kay.message.BrowserIds;
+import io.kay.route.OtherDomains;
+
+/**
+ * Decides which ids one page may send. It names its own actors, and instances of servers, but neither other pages nor many
+ * instances at once. An id that it must not name is refused, but no violation: it may have learnt it honestly.
+ */
+final class PageIds implements BrowserIds {
+
+    private final PageTypes types;
+    private final Guest page;
+
+    PageIds(PageTypes types, Guest page) {
+        this.types = types;
+        this.page = page;
+    }
+
+    @Override
+    public void ofPage(long id, Class<?> type, String component) {
+        require(id == 0 || isOfPage(id, type));
+    }
+
+    @Override
+    public void ofServer(long id, Class<?> type, String component) {
+        require(id == 0 || isOfServer(id, type));
+    }
+
+    @Override
+    public void ofPageOrServer(long id, Class<?> type, String component) {
+        require(id == 0 || isOfPage(id, type) || isOfServer(id, type));
+    }
+
+    private boolean isOfPage(long id, Class<?> type) {
+        return page.owns(id) && types.livesInPages(id, type);
+    }
+
+    private boolean isOfServer(long id, Class<?> type) {
+        return Id.domain(id) < OtherDomains.FIRST_GUEST && Id.slot(id) != Id.ALL_SLOTS && Id.version(id) != 0
+                && types.livesOnServers(id, type);
+    }
+
+    private static void require(boolean allowed) {
+        if (!allowed) {
+            throw new RefusedException(Refusal.FOREIGN_ID);
+        }
+    }
+}

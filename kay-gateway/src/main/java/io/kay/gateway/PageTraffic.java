@@ -1,0 +1,100 @@
+package io.kay.gateway;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+
+import org.jspecify.annotations.Nullable;
+
+/** Counts what a page and the server exchange, and adds it to the sums of all pages. Any thread. */
+public final class PageTraffic {
+
+    private final @Nullable PageTraffic all;
+    private final LongAdder messagesSent = new LongAdder();
+    private final LongAdder bytesSent = new LongAdder();
+    private final LongAdder messagesReceived = new LongAdder();
+    private final LongAdder bytesReceived = new LongAdder();
+    private final LongAdder replaced = new LongAdder();
+    private final LongAdder panics = new LongAdder();
+    private final Map<Refusal, LongAdder> refused = new EnumMap<>(Refusal.class);
+
+    /** @param all the sums of all pages, null if these are the sums */
+    PageTraffic(@Nullable PageTraffic all) {
+        this.all = all;
+        for (Refusal reason : Refusal.values()) {
+            refused.put(reason, new LongAdder());
+        }
+    }
+
+    /** A frame is sent. */
+    void sent(ByteBuffer frame) {
+        ByteBuffer records = frame.slice().order(ByteOrder.LITTLE_ENDIAN);
+        int messages = 0;
+        for (int at = 0; at < records.limit(); at += records.getInt(at)) {
+            messages++;
+        }
+        sent(messages, records.limit());
+    }
+
+    private void sent(int messages, int bytes) {
+        messagesSent.add(messages);
+        bytesSent.add(bytes);
+        if (all != null) {
+            all.sent(messages, bytes);
+        }
+    }
+
+    /** A record has arrived. */
+    void received(int bytes) {
+        messagesReceived.increment();
+        bytesReceived.add(bytes);
+        if (all != null) {
+            all.received(bytes);
+        }
+    }
+
+    /** A newer message has replaced a waiting one. */
+    void replaced() {
+        replaced.increment();
+        if (all != null) {
+            all.replaced();
+        }
+    }
+
+    /** A message of the page was refused. */
+    void refused(Refusal reason) {
+        Objects.requireNonNull(refused.get(reason)).increment();
+        if (all != null) {
+            all.refused(reason);
+        }
+    }
+
+    /** An actor in the page failed. */
+    void panicked() {
+        panics.increment();
+        if (all != null) {
+            all.panicked();
+        }
+    }
+
+    /** The counts at one moment. Questions and answers count as messages. */
+    public record Sums(long messagesSent, long bytesSent, long messagesReceived, long bytesReceived, long replaced,
+            long panics, Map<String, Long> refused) {}
+
+    Sums sums() {
+        Map<String, Long> byReason = new TreeMap<>();
+        refused.forEach((reason, count) -> byReason.put(name(reason), count.sum()));
+        return new Sums(messagesSent.sum(), bytesSent.sum(), messagesReceived.sum(), bytesReceived.sum(),
+                replaced.sum(), panics.sum(), byReason);
+    }
+
+    /** A constant as texts and meters have it, such as {@code foreign-id}. */
+    static String name(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

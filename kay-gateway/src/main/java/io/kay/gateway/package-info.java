@@ -1,0 +1,5 @@
+/** The server's side of the protocol of pages, with its limits. A web framework carries the frames. Not for users. */
+@NullMarked
+package io.kay.gateway;
+
+import org.jspecify.annotations.NullMarked;

@@ -18,6 +18,11 @@
         <javadoc.internal.packages>io.kay.guard:io.kay.state:io.kay.message:io.kay.dispatch:io.kay.store:io.kay.inbox:io.kay.file:io.kay.journal:io.kay.snapshot:io.kay.lifecycle:io.kay.route:io.kay.panic:io.kay.timer:io.kay.reply:io.kay.turn:io.kay.world:io.kay.worker:io.kay.ingress:io.kay.guest:io.kay.link:io.kay.persistence</javadoc.internal.packages>
         <!-- With all of the JIT: it is the second tier that reorders reads and writes. -->
         <argLine/>
+        <!-- Tests start processes with their own class path. ModulesIT of the starter tries the module. -->
+        <surefire.useModulePath>false</surefire.useModulePath>
+        <failsafe.useModulePath>false</failsafe.useModulePath>
+        <!-- Else Javadoc shows all that is exported, also for generated code. -->
+        <legacyMode>true</legacyMode>
         <jcstress.skip>true</jcstress.skip>
         <!--
             A few seconds per test. Thorough: -Djcstress.mode=default -Djcstress.time=1000 -Djcstress.split=true
@@ -55,10 +60,17 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
+                <configuration>
+                    <compilerArgs combine.children="append">
+                        <!-- Public methods for kay's other modules name internal types. -->
+                        <arg>-Xlint:-exports</arg>
+                    </compilerArgs>
+                </configuration>
                 <executions>
                     <execution>
                         <id>default-testCompile</id>
                         <configuration>
+                            <useModulePath>false</useModulePath>
                             <annotationProcessorPaths>
                                 <path>
                                     <groupId>io.kay</groupId>

@@ -50,7 +50,7 @@ class ModulesGuideIT {
         Path module = Files.createDirectory(folder.resolve("module"));
         Path descriptor = Files.writeString(folder.resolve("module-info.java"), declaration);
 
-        Documentation.compile(CounterTest.blocks(), module, "-Xlint:-requires-automatic", "--module-path",
+        Documentation.compile(CounterTest.blocks(), module, "--module-path",
                 Programs.path(jars), descriptor.toString());
         return Programs.run(folder, "--module-path", Programs.path(jars, module), "--module",
                 "com.example/com.example.CounterApplication");

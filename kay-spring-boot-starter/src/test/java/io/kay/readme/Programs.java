@@ -35,7 +35,7 @@ final class Programs {
     }
 
     /** A module of this build is its jar once it is packaged, and until then its folder of classes. */
-    private static List<Path> artifacts(String names) {
+    static List<Path> artifacts(String names) {
         Pattern artifact = Pattern.compile(".*/(" + names + ")(-\\d[^/]*\\.jar|/target/classes)");
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> artifact.matcher(entry.replace(File.separatorChar, '/')).matches())

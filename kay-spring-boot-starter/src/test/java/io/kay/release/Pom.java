@@ -67,7 +67,7 @@ record Pom(Path file, Element project) {
             return List.of();
         }
         try (Stream<Path> files = Files.walk(sources)) {
-            return files.filter(path -> path.toString().endsWith(".java"))
+            return files.filter(path -> path.toString().endsWith(".java") && !path.endsWith("module-info.java"))
                     .map(path -> sources.relativize(path.getParent()).toString().replace('/', '.'))
                     .distinct()
                     .toList();

@@ -25,6 +25,7 @@ import io.kay.Question;
 import io.kay.Spawning;
 import io.kay.engine.Engine;
 import io.kay.guard.Durations;
+import io.kay.lifecycle.EngineModule;
 import io.kay.simulation.SimulatedNetwork;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.SimulationFaults;
@@ -40,6 +41,10 @@ import io.kay.simulation.Trace.Kind;
  * by a simulated {@link #network}.
  */
 public final class ActorTestKit implements AutoCloseable {
+
+    static {
+        EngineModule.shareWith(ActorTestKit.class);
+    }
 
     private final Engine engine;
     private final TestRun run;

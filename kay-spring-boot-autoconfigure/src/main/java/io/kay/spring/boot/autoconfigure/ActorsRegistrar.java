@@ -19,12 +19,17 @@ import org.springframework.core.type.AnnotationMetadata;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.lifecycle.EngineModule;
 
 /**
  * Registers the result of the scan for actor types: {@link ActorTypeClasses}, and for each class {@code Car} a lazy
  * bean {@code Actors<Car>}.
  */
 final class ActorsRegistrar implements ImportBeanDefinitionRegistrar {
+
+    static {
+        EngineModule.shareWith(ActorsRegistrar.class);
+    }
 
     private final Environment environment;
     private final BeanFactory beanFactory;

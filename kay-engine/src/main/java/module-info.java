@@ -1,0 +1,42 @@
+/** Off-heap actors, messages and workers. An application opens each package with actor types to this module. */
+@SuppressWarnings({"module", "requires-automatic"}) // kay's other modules are built later; Reactor declares none
+module io.kay.engine {
+    requires jdk.management;
+    requires org.jctools.core.jdk11;
+    requires org.slf4j;
+    requires static org.jspecify;
+    requires static org.reactivestreams;
+    requires static reactor.core;
+
+    // For users
+    exports io.kay;
+    exports io.kay.annotation;
+    exports io.kay.domain;
+    exports io.kay.engine;
+    exports io.kay.inspect;
+    exports io.kay.reactive;
+    exports io.kay.run;
+
+    // For generated code
+    exports io.kay.dispatch;
+    exports io.kay.message;
+    exports io.kay.state;
+
+    // Internal but for the named types, which the API hands to users
+    exports io.kay.lifecycle; // LifeCycle.Phase
+    exports io.kay.link; // DomainIdentity, LinkView, Topology
+    exports io.kay.persistence; // Snapshots
+    exports io.kay.route; // DuplicateNameException, GuestType
+    exports io.kay.turn; // Watch.End
+
+    // For kay's other modules
+    exports io.kay.file to io.kay.cluster;
+    exports io.kay.guard to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.guest to io.kay.gateway, io.kay.spring.boot.autoconfigure;
+    exports io.kay.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;
+    exports io.kay.ingress to io.kay.cluster, io.kay.test;
+    exports io.kay.reply to io.kay.test;
+    exports io.kay.store to io.kay.cluster, io.kay.test;
+    exports io.kay.timer to io.kay.test;
+    exports io.kay.worker to io.kay.test;
+}

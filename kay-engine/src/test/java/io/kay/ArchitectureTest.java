@@ -92,6 +92,15 @@ class ArchitectureTest {
     }
 
     @Test
+    void theEngineHasNoSocketCode() {
+        noClasses().should()
+                .dependOnClassesThat()
+                .haveNameMatching("javax\\.net\\..*|java\\.(net|nio)\\..*(Socket|SocketChannel|DatagramChannel|Selector)")
+                .because("the transport belongs to kay-cluster")
+                .check(CLASSES);
+    }
+
+    @Test
     void onlyTheReactivePackageNeedsReactor() {
         noClasses().that()
                 .resideOutsideOfPackage("io.kay.reactive")

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.kay.Id;
+import io.kay.cluster.table.StoredDomain;
 
 /**
  * The numbers of actor types and traits in ids, by name. Ids carry them from machine to machine, so all machines of a
@@ -38,6 +39,10 @@ public record AgreedNumbers(SortedMap<String, Integer> types, SortedMap<String, 
      */
     public AgreedNumbers(Map<String, Integer> types, Map<String, Integer> traits) {
         this(new TreeMap<>(types), new TreeMap<>(traits));
+    }
+
+    static AgreedNumbers of(StoredDomain label) {
+        return new AgreedNumbers(label.types(), label.traits());
     }
 
     /**

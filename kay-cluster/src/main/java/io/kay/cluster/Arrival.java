@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.Set;
 
 import io.kay.cluster.ClusterTable.Outcome;
-import io.kay.cluster.DomainFacts.Knowledge;
 import io.kay.cluster.HostEntry.Arrive;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFacts.Knowledge;
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StoredDomain;
 import io.kay.route.PageIncarnations;
 
 /**
@@ -32,11 +35,11 @@ final class Arrival {
         if (known != null) {
             return Admission.repeated(table, known, arrive.incarnation());
         }
-        if (table.facts().id() != ClusterFacts.NO_ID) {
+        if (table.facts().id() != StoredDomain.NO_ID) {
             return new Arrival(table, arrive).decide();
         }
         ClusterTable founded = Founding.after(table, arrive);
-        if (founded.facts().id() == ClusterFacts.NO_ID) {
+        if (founded.facts().id() == StoredDomain.NO_ID) {
             return founded.accepted();
         }
         // The others need the new table even if the last founder is refused. It hears why when it asks again.
@@ -101,7 +104,7 @@ final class Arrival {
                     .stream()
                     .filter(folder -> folder.number() == number)
                     .flatMap(folder -> folder.label().stream())
-                    .forEach(label -> table = table.with(table.numbers().with(label.numbers())));
+                    .forEach(label -> table = table.with(table.numbers().with(AgreedNumbers.of(label))));
             table = table.with(domain.isVacant() ? domain.runBy(name) : domain);
         } else {
             refusals.add(verdict.refusal() + verdict.lastResort());
@@ -124,7 +127,7 @@ final class Arrival {
     /** Whether a label without an id claims for this machine a number that began on another one. */
     private boolean isImpostor(DomainFolder folder) {
         DomainFacts facts = table.facts().of(folder.number());
-        return folder.cluster() == ClusterFacts.NO_ID && facts.knowledge() != Knowledge.UNRECORDED
+        return folder.cluster() == StoredDomain.NO_ID && facts.knowledge() != Knowledge.UNRECORDED
                 && !facts.origin().equals(name)
                 && folder.label().filter(label -> label.home().equals(name)).isPresent();
     }

@@ -34,8 +34,9 @@ import io.kay.cluster.ClusterEntry.SnapshotStep;
 import io.kay.cluster.ClusterEntry.Up;
 import io.kay.file.FileFormat;
 
-/** The binary form of entries and tables, as it is sent to other machines and kept on disk. */
-final class ClusterCodec {
+/** @hidden The binary form of entries and tables, as it is sent to other machines and kept on disk. */
+@SuppressWarnings("doclint:missing")
+public final class ClusterCodec {
 
     /** Raised with each change of the form. */
     static final int VERSION = 3;
@@ -57,22 +58,22 @@ final class ClusterCodec {
         return written(entry, ClusterCodec::writeEntry);
     }
 
-    static byte[] write(ClusterTable table) {
+    public static byte[] write(ClusterTable table) {
         return written(table, ClusterCodec::writeTable);
     }
 
     /** @throws IllegalArgumentException if the bytes are no entry, or one of a newer version */
-    static ClusterEntry entry(byte[] bytes) {
+    public static ClusterEntry entry(byte[] bytes) {
         return read(bytes, ClusterCodec::readEntry);
     }
 
     /** @throws IllegalArgumentException if the bytes are no table, or one of a newer version */
-    static ClusterTable table(byte[] bytes) {
+    public static ClusterTable table(byte[] bytes) {
         return read(bytes, in -> bytes[0] == OLDEST ? readTable(in) : readTable(in).with(FactsCodec.readFacts(in)));
     }
 
     /** @throws ClusterException if a table or an entry that is stored in this file has a newer version */
-    static void requireKnownFormat(Path file, byte[] bytes) {
+    public static void requireKnownFormat(Path file, byte[] bytes) {
         int version = bytes.length == 0 ? 0 : Byte.toUnsignedInt(bytes[0]);
         if (FORMAT.isNewer(version)) {
             throw new ClusterException(FORMAT.refusal(file, version));

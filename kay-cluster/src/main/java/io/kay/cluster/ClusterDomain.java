@@ -88,8 +88,9 @@ public record ClusterDomain(int number, String home, String owner, String target
                 state == State.CRASHED ? State.RECOVERING : State.RESTORING, sharesKeysSince);
     }
 
-    /** The only place that raises the epoch: the new owner has confirmed. */
-    ClusterDomain runBy(String machine) {
+    /** @hidden The only place that raises the epoch: the new owner has confirmed. */
+    @SuppressWarnings("doclint:missing")
+    public ClusterDomain runBy(String machine) {
         boolean older = state == State.CRASHED || state == State.RECOVERING;
         return new ClusterDomain(number, home, machine, "", epoch + 1, incarnation + (older ? 1 : 0), State.RUNNING,
                 sharesKeysSince);

@@ -7,8 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.kay.cluster.DomainFacts.Transfer;
 import io.kay.cluster.HostEntry.Arrive;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFacts.Transfer;
+import io.kay.cluster.table.StoredDomain;
 
 /**
  * The part of the table that only kay reads.
@@ -22,10 +24,8 @@ import io.kay.cluster.HostEntry.Arrive;
 record ClusterFacts(long id, boolean rebuilt, SortedMap<String, Arrive> founders,
         SortedMap<Integer, DomainFacts> domains, Set<String> drained, VoterSettings voterSettings) {
 
-    /** Of a table that is not founded yet, and of formats that have no id. */
-    static final long NO_ID = 0;
-    static final ClusterFacts NONE =
-            new ClusterFacts(NO_ID, false, new TreeMap<>(), new TreeMap<>(), Set.of(), VoterSettings.NONE);
+    static final ClusterFacts NONE = new ClusterFacts(StoredDomain.NO_ID, false, new TreeMap<>(), new TreeMap<>(),
+            Set.of(), VoterSettings.NONE);
 
     ClusterFacts {
         founders = Collections.unmodifiableSortedMap(new TreeMap<>(founders));

@@ -46,6 +46,10 @@ import io.kay.guard.Durations;
  */
 public final class ClusterMember implements Cluster, AutoCloseable {
 
+    /** @hidden Between two attempts to join. */
+    @SuppressWarnings("doclint:missing")
+    public static final long TICK_MILLIS = Membership.TICK_MILLIS;
+
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
     /** How long a machine that leaves waits for the others, in nanoseconds. The last ones wait in vain. */
     private static final long LEAVE = 3_000_000_000L;
@@ -83,7 +87,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
      * @param incarnation a random number of this start of the process
      */
     public ClusterMember(ClusterSettings settings, long incarnation) {
-        this(settings, incarnation, new NetworkConsensus(settings, incarnation));
+        this(settings, incarnation, ClusterProvider.load().consensus(settings, incarnation));
     }
 
     /**
@@ -116,13 +120,13 @@ public final class ClusterMember implements Cluster, AutoCloseable {
                 settings.voters(), luggage.numbers(), luggage.domain(), luggage.incarnation()));
     }
 
-    /** As {@link #join(Luggage)}, with a new entry for each attempt. It passes on what the supplier throws. */
-    ClusterDomain join(Supplier<? extends ClusterEntry> entries) {
+    /** @hidden As {@link #join(Luggage)}, with a new entry for each attempt. It passes on what the supplier throws. */
+    @SuppressWarnings("doclint:missing")
+    public ClusterDomain join(Supplier<? extends ClusterEntry> entries) {
         long since = System.nanoTime();
         consensus.start(membership.replica());
         CompletableFuture<Void> admitted = membership.join(entries, since);
-        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(this::step, Membership.TICK_MILLIS, Membership.TICK_MILLIS,
-                TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(this::step, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         try {
             admitted.get(); // the steps keep the join timeout
         } catch (ExecutionException e) {
@@ -276,8 +280,9 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         change(new RollBack(self.name(), self().incarnation()));
     }
 
-    /** Rolls back the locked directory of a domain. It asks first, as this machine's table may be old. */
-    void rollBack(int domain, LongConsumer toSnapshot) {
+    /** @hidden Rolls back the locked directory of a domain. It asks first, as this machine's table may be old. */
+    @SuppressWarnings("doclint:missing")
+    public void rollBack(int domain, LongConsumer toSnapshot) {
         change(new RollBackDomain(self.name(), self.incarnation(), domain, false));
         toSnapshot.accept(snapshots().complete().snapshotOf(domain));
         change(new RollBackDomain(self.name(), self.incarnation(), domain, true));
@@ -326,8 +331,9 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         events.shutdown();
     }
 
-    /** Proposes an entry until it is agreed. The result is the reason for a refusal, or empty. */
-    CompletableFuture<String> propose(ClusterEntry entry) {
+    /** @hidden Proposes an entry until it is agreed. The result is the reason for a refusal, or empty. */
+    @SuppressWarnings("doclint:missing")
+    public CompletableFuture<String> propose(ClusterEntry entry) {
         return membership.propose(entry);
     }
 

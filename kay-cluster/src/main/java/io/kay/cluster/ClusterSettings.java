@@ -148,8 +148,9 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
                 detection, patience, failover, interval, afterFailure);
     }
 
-    /** How long a machine waits for a decision, in nanoseconds. After that time a silent machine is removed. */
-    long decisionNanos() {
+    /** @hidden How long a machine waits for a decision, in nanoseconds. After that time a silent machine is removed. */
+    @SuppressWarnings("doclint:missing")
+    public long decisionNanos() {
         return Durations.nanos(detection.plus(patience));
     }
 }

@@ -46,13 +46,15 @@ public record ClusterSnapshot(long number, Instant time, Map<Integer, Part> part
         parts = Collections.unmodifiableMap(new TreeMap<>(parts));
     }
 
-    /** Whether all domains have taken a step. */
-    boolean hasReached(Step step) {
+    /** @hidden Whether all domains have taken a step. */
+    @SuppressWarnings("doclint:missing")
+    public boolean hasReached(Step step) {
         return parts.values().stream().allMatch(part -> part.step().compareTo(step) >= 0);
     }
 
-    /** The number of a domain's own snapshot, 0 if it has none in this one. */
-    long snapshotOf(int domain) {
+    /** @hidden The number of a domain's own snapshot, 0 if it has none in this one. */
+    @SuppressWarnings("doclint:missing")
+    public long snapshotOf(int domain) {
         return parts.getOrDefault(domain, Part.REQUESTED).snapshot();
     }
 

@@ -41,7 +41,9 @@ public record ClusterSnapshots(ClusterSnapshot complete, ClusterSnapshot attempt
         return attempt.number() > complete.number() && failure.isEmpty();
     }
 
-    boolean isUnderWay(long number) {
+    /** @hidden */
+    @SuppressWarnings("doclint:missing")
+    public boolean isUnderWay(long number) {
         return isUnderWay() && attempt.number() == number;
     }
 

@@ -39,6 +39,11 @@ import io.kay.cluster.OperatorEntry.Assign;
 import io.kay.cluster.OperatorEntry.ChangeVoters;
 import io.kay.cluster.OperatorEntry.Drain;
 import io.kay.cluster.OperatorEntry.GiveUp;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StateMark;
+import io.kay.cluster.table.StoredDomain;
+import io.kay.cluster.table.StoredDomain.Other;
 import io.kay.link.Location;
 import io.kay.link.Topology;
 import io.kay.route.PageIncarnations;
@@ -227,13 +232,60 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return new Drains(this).whyNotDrained(machine);
     }
 
-    /** The domains that are not lost. */
-    List<ClusterDomain> living() {
+    /** @hidden The label for the directory of a domain. */
+    @SuppressWarnings("doclint:missing")
+    public StoredDomain label(ClusterDomain domain, StateMark mark) {
+        List<Other> others = domains.values()
+                .stream()
+                .filter(other -> other.number() != domain.number())
+                .map(other -> new Other(other.number(), other.home(), facts.of(other.number()).mark().epoch(),
+                        other.incarnation(), other.sharesKeysSince(),
+                        other.state() == ClusterDomain.State.LOST || endsWithOwner(other)))
+                .toList();
+        return new StoredDomain(domain.number(), domain.home(), domain.incarnation(), numbers.types(), numbers.traits(),
+                facts.id(), facts.of(domain.number()).origin(), mark, domain.sharesKeysSince(), others);
+    }
+
+    /** @hidden Throws, with the place and the way out, unless a folder has the state of a domain. */
+    @SuppressWarnings("doclint:missing")
+    public void requireState(ClusterDomain domain, String root, DomainFolder folder) {
+        DirectoryVerdict verdict = DirectoryVerdict.of(this, domain, root, List.of(folder));
+        if (!verdict.isIntact()) {
+            String lastResort = domain.isRunning() ? ""
+                    : verdict.kind() == DirectoryVerdict.Kind.MISSING
+                            ? ". If its state is gone for good, give the domain up"
+                            : verdict.lastResort();
+            throw new ClusterException(ClusterException.Reason.REFUSED, verdict.refusal() + lastResort, null);
+        }
+    }
+
+    /** @hidden What only kay reads of a domain. */
+    @SuppressWarnings("doclint:missing")
+    public DomainFacts factsOf(int domain) {
+        return facts.of(domain);
+    }
+
+    /** @hidden The numbers of the domains that began together, from the first ones to the last. */
+    @SuppressWarnings("doclint:missing")
+    public List<List<Integer>> keyShares() {
+        SortedMap<Integer, List<Integer>> begun = new TreeMap<>();
+        for (ClusterDomain domain : living()) {
+            if (domain.sharesKeysSince() != ClusterDomain.NOT_YET) {
+                begun.computeIfAbsent(domain.sharesKeysSince(), _ -> new ArrayList<>()).add(domain.number());
+            }
+        }
+        return List.copyOf(begun.values());
+    }
+
+    /** @hidden The domains that are not lost. */
+    @SuppressWarnings("doclint:missing")
+    public List<ClusterDomain> living() {
         return domains.values().stream().filter(domain -> domain.state() != ClusterDomain.State.LOST).toList();
     }
 
-    /** The domain of a machine's application: the last one created for it, even if others have settled there. */
-    Optional<ClusterDomain> ownDomain(String machine) {
+    /** @hidden The domain of a machine's application: the last one created for it, even if others settled there. */
+    @SuppressWarnings("doclint:missing")
+    public Optional<ClusterDomain> ownDomain(String machine) {
         return living().stream()
                 .filter(domain -> domain.home().equals(machine))
                 .reduce((one, later) -> facts.of(later.number()).origin().equals(machine) ? later : one);
@@ -250,7 +302,9 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 .toList();
     }
 
-    boolean isTargetReady(int domain) {
+    /** @hidden */
+    @SuppressWarnings("doclint:missing")
+    public boolean isTargetReady(int domain) {
         return facts.of(domain).transfer().ready();
     }
 
@@ -267,7 +321,9 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return domain.isRunning() && owner != null && !owner.keepsState();
     }
 
-    boolean canTake(String name) {
+    /** @hidden */
+    @SuppressWarnings("doclint:missing")
+    public boolean canTake(String name) {
         ClusterMachine machine = machines.get(name);
         return machine != null && machine.keepsState() && machine.state() == ClusterMachine.State.UP
                 && !facts.drained().contains(name);

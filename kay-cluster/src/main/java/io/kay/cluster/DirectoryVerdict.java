@@ -6,8 +6,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-import io.kay.cluster.DomainFacts.Knowledge;
-import io.kay.cluster.StoredDomain.Other;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFacts.Knowledge;
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StateMark;
+import io.kay.cluster.table.StoredDomain;
+import io.kay.cluster.table.StoredDomain.Other;
 
 /**
  * Whether a machine has the state of a domain. A pure function of the table and of what the machine has found.
@@ -51,7 +55,7 @@ record DirectoryVerdict(Kind kind, int domain, String finding, StateMark found, 
             return origin;
         }
         String path = DomainFolder.path(root, number);
-        boolean hasId = folder.cluster() != ClusterFacts.NO_ID;
+        boolean hasId = folder.cluster() != StoredDomain.NO_ID;
         if (facts.knowledge() == Knowledge.NEW) {
             return !hasId && (folder.label().isPresent() || folder.snapshot() > 0) ? unknown(root, number) : origin;
         }
@@ -76,7 +80,7 @@ record DirectoryVerdict(Kind kind, int domain, String finding, StateMark found, 
         if (label != null && label.number() != number) {
             return plain(Kind.FOREIGN, number, path + " has the state of domain " + label.number());
         }
-        if (label == null || label.cluster() == ClusterFacts.NO_ID) {
+        if (label == null || label.cluster() == StoredDomain.NO_ID) {
             DomainFacts facts = table.facts().of(number);
             boolean hasRun = facts.knowledge() == Knowledge.UNRECORDED || facts.mark().epoch() > 0;
             boolean unknown = domain == null ? !folder.isEmpty() : hasRun && label != null && label.isOfSingleSystem();
@@ -130,7 +134,7 @@ record DirectoryVerdict(Kind kind, int domain, String finding, StateMark found, 
             String finding) {
         StateMark expected = expected(table, domain.number());
         // A table of format 2 gets its id with the first machine that it admits, perhaps after this refusal.
-        long cluster = expected.epoch() == 0 ? ClusterFacts.NO_ID : table.facts().id();
+        long cluster = expected.epoch() == 0 ? StoredDomain.NO_ID : table.facts().id();
         CRC32C hash = new CRC32C();
         hash.update((kind + " " + cluster + " " + expected.describe() + " " + found.describe())
                 .getBytes(StandardCharsets.UTF_8));

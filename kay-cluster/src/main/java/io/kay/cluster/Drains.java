@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 import io.kay.cluster.ClusterTable.Outcome;
+import io.kay.cluster.table.DomainFolder;
 
 /** How a machine is emptied for good. {@link Placement#drains} chooses where its domains go. */
 record Drains(ClusterTable table) {

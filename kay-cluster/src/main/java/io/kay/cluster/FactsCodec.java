@@ -17,8 +17,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import io.kay.cluster.DomainFacts.Knowledge;
-import io.kay.cluster.DomainFacts.Transfer;
 import io.kay.cluster.HostEntry.Arrive;
 import io.kay.cluster.HostEntry.Blocked;
 import io.kay.cluster.HostEntry.CallOff;
@@ -29,7 +27,13 @@ import io.kay.cluster.OperatorEntry.Assign;
 import io.kay.cluster.OperatorEntry.ChangeVoters;
 import io.kay.cluster.OperatorEntry.Drain;
 import io.kay.cluster.OperatorEntry.GiveUp;
-import io.kay.cluster.StoredDomain.Other;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFacts.Knowledge;
+import io.kay.cluster.table.DomainFacts.Transfer;
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StateMark;
+import io.kay.cluster.table.StoredDomain;
+import io.kay.cluster.table.StoredDomain.Other;
 
 /** The part of {@link ClusterCodec} for {@link ClusterFacts} and the entries that change them, from format 3 on. */
 final class FactsCodec {
@@ -173,7 +177,7 @@ final class FactsCodec {
         out.writeInt(label.number());
         out.writeUTF(label.home());
         out.writeInt(label.incarnation());
-        writeNumbers(label.numbers(), out);
+        writeNumbers(AgreedNumbers.of(label), out);
         out.writeLong(label.cluster());
         out.writeUTF(label.origin());
         writeMark(label.mark(), out);
@@ -182,8 +186,12 @@ final class FactsCodec {
     }
 
     private static StoredDomain readLabel(DataInputStream in) throws IOException {
-        return new StoredDomain(in.readInt(), in.readUTF(), in.readInt(), readNumbers(in), in.readLong(), in.readUTF(),
-                readMark(in), in.readInt(), readAll(in, FactsCodec::readOther));
+        int number = in.readInt();
+        String home = in.readUTF();
+        int incarnation = in.readInt();
+        AgreedNumbers numbers = readNumbers(in);
+        return new StoredDomain(number, home, incarnation, numbers.types(), numbers.traits(), in.readLong(),
+                in.readUTF(), readMark(in), in.readInt(), readAll(in, FactsCodec::readOther));
     }
 
     private static void writeOther(Other other, DataOutputStream out) throws IOException {

@@ -9,9 +9,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-import io.kay.cluster.DomainFacts.Knowledge;
 import io.kay.cluster.HostEntry.Arrive;
-import io.kay.cluster.StoredDomain.Other;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFacts.Knowledge;
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StateMark;
+import io.kay.cluster.table.StoredDomain;
+import io.kay.cluster.table.StoredDomain.Other;
 import io.kay.route.PageIncarnations;
 
 /**
@@ -25,7 +29,7 @@ final class Founding {
 
     /** The table after an arrival at one that has no id. It still has none if voters are missing. */
     static ClusterTable after(ClusterTable table, Arrive arrive) {
-        long fresh = arrive.incarnation() == ClusterFacts.NO_ID ? 1 : arrive.incarnation();
+        long fresh = arrive.incarnation() == StoredDomain.NO_ID ? 1 : arrive.incarnation();
         if (!table.domains().isEmpty()) {
             return upgraded(table, fresh);
         }
@@ -55,7 +59,7 @@ final class Founding {
     private static Optional<Long> commonId(Collection<Arrive> founders) {
         SortedMap<Long, Long> counts = founders.stream()
                 .flatMap(founder -> founder.folders().stream().map(DomainFolder::cluster).distinct())
-                .filter(id -> id != ClusterFacts.NO_ID)
+                .filter(id -> id != StoredDomain.NO_ID)
                 .collect(Collectors.groupingBy(id -> id, TreeMap::new, Collectors.counting()));
         return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }
@@ -66,7 +70,7 @@ final class Founding {
             return table;
         }
         List<StoredDomain> labels = folders.stream()
-                .filter(folder -> folder.cluster() == table.facts().id() || folder.cluster() == ClusterFacts.NO_ID)
+                .filter(folder -> folder.cluster() == table.facts().id() || folder.cluster() == StoredDomain.NO_ID)
                 .flatMap(folder -> folder.label().filter(label -> label.number() == folder.number()).stream())
                 .sorted(Comparator.comparing(StoredDomain::isOfSingleSystem))
                 .toList();
@@ -75,12 +79,12 @@ final class Founding {
             next = learn(next, other, new StateMark(other.epoch(), 0, false), "", incarnationFloor);
         }
         for (StoredDomain label : labels) {
-            boolean hasId = label.cluster() != ClusterFacts.NO_ID;
+            boolean hasId = label.cluster() != StoredDomain.NO_ID;
             if (numbersFit(next, label) && (hasId || hasRoom(next, label))) {
                 // Without a recorded order, domains began to share the keys in the order of their numbers.
                 Other own = new Other(label.number(), label.home(), label.mark().epoch(), label.incarnation(),
                         hasId ? label.sharesKeysSince() : label.number() + 1, false);
-                next = learn(next.with(next.numbers().with(label.numbers())), own, label.mark(), label.origin(),
+                next = learn(next.with(next.numbers().with(AgreedNumbers.of(label))), own, label.mark(), label.origin(),
                         incarnationFloor);
             }
         }
@@ -104,7 +108,7 @@ final class Founding {
     /** The machine of a label that does not fit is refused when it asks for its domain. */
     private static boolean numbersFit(ClusterTable table, StoredDomain label) {
         try {
-            var _ = table.numbers().with(label.numbers());
+            var _ = table.numbers().with(AgreedNumbers.of(label));
             return true;
         } catch (AgreedNumbers.ConflictException e) {
             return false;

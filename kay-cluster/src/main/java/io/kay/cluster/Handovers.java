@@ -8,8 +8,6 @@ import io.kay.cluster.ClusterEntry.Lost;
 import io.kay.cluster.ClusterEntry.Move;
 import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.ClusterTable.Outcome;
-import io.kay.cluster.DomainFacts.Knowledge;
-import io.kay.cluster.DomainFacts.Transfer;
 import io.kay.cluster.HostEntry.Blocked;
 import io.kay.cluster.HostEntry.CallOff;
 import io.kay.cluster.HostEntry.Ready;
@@ -17,6 +15,10 @@ import io.kay.cluster.HostEntry.Released;
 import io.kay.cluster.HostEntry.Stored;
 import io.kay.cluster.OperatorEntry.Assign;
 import io.kay.cluster.OperatorEntry.GiveUp;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFacts.Knowledge;
+import io.kay.cluster.table.DomainFacts.Transfer;
+import io.kay.cluster.table.StateMark;
 
 /** How a domain passes from one machine to another. Each method applies one kind of entry to the table. */
 record Handovers(ClusterTable table) {

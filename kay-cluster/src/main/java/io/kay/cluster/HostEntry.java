@@ -2,8 +2,12 @@ package io.kay.cluster;
 
 import java.util.List;
 
-/** What a machine reports about its directories, and about the domains that it runs or is to run. */
-sealed interface HostEntry extends ClusterEntry {
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StateMark;
+
+/** @hidden What a machine reports about its directories, and about the domains that it runs or is to run. */
+@SuppressWarnings("doclint:missing")
+public sealed interface HostEntry extends ClusterEntry {
 
     /**
      * A machine wants to belong to the cluster, and tells what it has found on its disk. While the table waits for

@@ -3,11 +3,9 @@ package io.kay.cluster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 import io.kay.cluster.ClusterDomain.State;
-import io.kay.cluster.DomainFacts.Knowledge;
+import io.kay.cluster.table.DomainFacts.Knowledge;
 
 /**
  * Since when each domain shares the keys of instances. Domains begin when a machine is {@link ClusterMachine.State#UP},
@@ -40,16 +38,5 @@ final class KeyShares {
             begun.add(domain.sharingKeysSince(next));
         }
         return begun;
-    }
-
-    /** The numbers of the domains that began together, from the first ones to the last. */
-    static List<List<Integer>> of(ClusterTable table) {
-        SortedMap<Integer, List<Integer>> begun = new TreeMap<>();
-        for (ClusterDomain domain : table.domains().values()) {
-            if (domain.sharesKeysSince() != ClusterDomain.NOT_YET && domain.state() != State.LOST) {
-                begun.computeIfAbsent(domain.sharesKeysSince(), _ -> new ArrayList<>()).add(domain.number());
-            }
-        }
-        return List.copyOf(begun.values());
     }
 }

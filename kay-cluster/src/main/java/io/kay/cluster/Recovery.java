@@ -15,8 +15,9 @@ public enum Recovery {
      */
     CLUSTER;
 
-    /** The entry that removes a failed machine. One that was still joining has run no handler, so nothing is to be undone. */
-    ClusterEntry removal(ClusterMachine failed, ClusterTable table) {
+    /** @hidden Removes a failed machine. One that was still joining has run no handler, so nothing is undone. */
+    @SuppressWarnings("doclint:missing")
+    public ClusterEntry removal(ClusterMachine failed, ClusterTable table) {
         return this == CLUSTER && failed.state() != ClusterMachine.State.JOINING
                 && table.snapshots().newest().isPresent()
                         ? new RollBack(failed.name(), failed.incarnation())

@@ -6,7 +6,9 @@ import io.kay.cluster.ClusterEntry.BeginSnapshot;
 import io.kay.cluster.ClusterEntry.RollBack;
 import io.kay.cluster.ClusterEntry.RollBackDomain;
 import io.kay.cluster.ClusterTable.Outcome;
-import io.kay.cluster.DomainFacts.Knowledge;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFacts.Knowledge;
+import io.kay.cluster.table.StateMark;
 
 /** When the snapshot of a cluster may begin, and what a rollback does to the table. */
 record SnapshotRules(ClusterTable table) {

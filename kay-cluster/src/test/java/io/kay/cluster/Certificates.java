@@ -16,25 +16,25 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** An authority of its own, made by keytool, and certificates of it. */
-final class Certificates {
+public final class Certificates {
 
     private static final String PASSWORD = "changeit";
 
     private final Path directory;
 
-    Certificates(Path directory) throws IOException, InterruptedException {
+    public Certificates(Path directory) throws IOException, InterruptedException {
         this.directory = Files.createDirectories(directory);
         keytool("-genkeypair", "-alias", "ca", "-dname", "CN=" + directory.getFileName(), "-ext", "bc:c", "-keyalg",
                 "EC");
     }
 
     /** A key store with a certificate of this authority, which it also trusts. */
-    Path issue(String name) throws IOException, InterruptedException {
+    public Path issue(String name) throws IOException, InterruptedException {
         return issue(name, "-ext", "san=ip:127.0.0.1");
     }
 
     /** The same with other options of keytool. The store has no other key, so it shows this certificate. */
-    Path issue(String name, String... options) throws IOException, InterruptedException {
+    public Path issue(String name, String... options) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(
                 List.of("-genkeypair", "-alias", name, "-dname", "CN=" + name, "-signer", "ca", "-keyalg", "EC"));
         arguments.addAll(List.of(options));
@@ -66,7 +66,7 @@ final class Certificates {
     }
 
     /** From a key store; one without keys has no certificate to show. */
-    static SSLContext context(Path keyStore) throws IOException {
+    public static SSLContext context(Path keyStore) throws IOException {
         try (InputStream in = Files.newInputStream(keyStore)) {
             KeyStore keys = KeyStore.getInstance("PKCS12");
             keys.load(in, PASSWORD.toCharArray());

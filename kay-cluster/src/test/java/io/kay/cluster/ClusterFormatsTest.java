@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.cluster.DomainFacts.Knowledge;
-import io.kay.cluster.DomainFacts.Transfer;
 import io.kay.cluster.HostEntry.Arrive;
 import io.kay.cluster.HostEntry.Blocked;
 import io.kay.cluster.HostEntry.CallOff;
@@ -29,7 +27,14 @@ import io.kay.cluster.OperatorEntry.Assign;
 import io.kay.cluster.OperatorEntry.ChangeVoters;
 import io.kay.cluster.OperatorEntry.Drain;
 import io.kay.cluster.OperatorEntry.GiveUp;
-import io.kay.cluster.StoredDomain.Other;
+import io.kay.cluster.hosting.LabelFile;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFacts.Knowledge;
+import io.kay.cluster.table.DomainFacts.Transfer;
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StateMark;
+import io.kay.cluster.table.StoredDomain;
+import io.kay.cluster.table.StoredDomain.Other;
 
 /** The formats of the table and of a domain's label, against files that never change. */
 class ClusterFormatsTest {
@@ -39,7 +44,7 @@ class ClusterFormatsTest {
 
     private static final AgreedNumbers NUMBERS = new AgreedNumbers(Map.of("Größe", 2), Map.of("Painted", 3));
     private static final StateMark MARK = new StateMark(4, 5, true);
-    private static final StoredDomain LABEL = new StoredDomain(1, "b", 6, NUMBERS, -7, "a", MARK, 8,
+    private static final StoredDomain LABEL = new StoredDomain(1, "b", 6, NUMBERS.types(), NUMBERS.traits(), -7, "a", MARK, 8,
             List.of(new Other(0, "c d", 9, 10, 11, false), new Other(12, "e", 13, 14, 15, true)));
     private static final Arrive ARRIVE = new Arrive("a", -16, "host", 7800, List.of("a", "b", "c"), NUMBERS, "/state",
             List.of(new DomainFolder(1, Optional.of(LABEL), 17, true), new DomainFolder(2, Optional.empty(), 0, false)),
@@ -89,16 +94,16 @@ class ClusterFormatsTest {
 
         assertThat(ClusterCodec.table(samples.getFirst())).isEqualTo(table());
         assertThat(samples.stream().skip(1).map(ClusterCodec::entry)).containsExactlyElementsOf(ENTRIES);
-        assertThat(StoredDomain.read(ROOT.resolve("label-2"))).contains(LABEL);
+        assertThat(LabelFile.read(ROOT.resolve("label-2"))).contains(LABEL);
     }
 
     @Test
     void everyVersionThatIsWrittenHasAStoredFile() throws IOException {
-        LABEL.write(directory);
+        LabelFile.write(LABEL, directory);
 
         assertThat(Files.readAllLines(ROOT.resolve("table-" + ClusterCodec.VERSION + ".txt"))).as(ADVICE)
                 .isEqualTo(written());
-        assertThat(properties(ROOT.resolve("label-" + StoredDomain.VERSION))).as(ADVICE)
+        assertThat(properties(ROOT.resolve("label-" + LabelFile.VERSION))).as(ADVICE)
                 .isEqualTo(properties(directory));
         assertThat(ENTRIES.stream().map(entry -> entry.getClass().getName())).as(ADVICE)
                 .containsAll(kinds(ClusterEntry.class).map(Class::getName).toList());
@@ -106,7 +111,7 @@ class ClusterFormatsTest {
 
     /** Writes the files of the present versions. Run it in the directory of the module. */
     public static void main(String[] args) throws IOException {
-        LABEL.write(ROOT.resolve("label-" + StoredDomain.VERSION));
+        LabelFile.write(LABEL, ROOT.resolve("label-" + LabelFile.VERSION));
         Files.write(ROOT.resolve("table-" + ClusterCodec.VERSION + ".txt"), written());
     }
 }

@@ -157,20 +157,20 @@ class ClusterTableTest {
     @Test
     void domainsThatJoinBeforeAnyMachineIsUpShareTheKeysAndLaterOnesTakeSomeOver() {
         apply(empty("a", 1), empty("b", 2));
-        assertThat(KeyShares.of(table)).isEmpty();
+        assertThat(table.keyShares()).isEmpty();
         apply(new Up("b", 2), empty("c", 3), new Up("a", 1), empty("d", 4), new Up("c", 3), new Up("d", 4));
-        assertThat(KeyShares.of(table)).isEqualTo(List.of(List.of(0, 1), List.of(2), List.of(3)));
+        assertThat(table.keyShares()).isEqualTo(List.of(List.of(0, 1), List.of(2), List.of(3)));
 
         apply(new Remove("a", 1, true), new Lost(0, 1));
 
-        assertThat(KeyShares.of(table)).isEqualTo(List.of(List.of(1), List.of(2), List.of(3)));
+        assertThat(table.keyShares()).isEqualTo(List.of(List.of(1), List.of(2), List.of(3)));
     }
 
     @Test
     void aDomainThatCameWithStateHasTheKeysBeforeNewOnes() {
         apply(empty("a", 1), join("b", 2, AgreedNumbers.NONE, 12), new Up("a", 1));
 
-        assertThat(KeyShares.of(table)).isEqualTo(List.of(List.of(12), List.of(0)));
+        assertThat(table.keyShares()).isEqualTo(List.of(List.of(12), List.of(0)));
     }
 
     @Test

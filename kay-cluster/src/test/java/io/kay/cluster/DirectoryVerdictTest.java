@@ -20,6 +20,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import io.kay.cluster.ClusterDomain.State;
 import io.kay.cluster.ClusterEntry.BeginSnapshot;
 import io.kay.cluster.ClusterEntry.RollBack;
+import io.kay.cluster.hosting.LabelFile;
+import io.kay.cluster.table.StateMark;
+import io.kay.cluster.table.StoredDomain;
 
 /** A domain runs only on a directory that has its state. */
 class DirectoryVerdictTest {
@@ -206,7 +209,7 @@ class DirectoryVerdictTest {
         Path folder = spoil("d", Fault.OTHER_CLUSTER);
         assertThat(cluster.refusedStart("d")).contains("another cluster", "move that folder away");
 
-        new StoredDomain(1, "d", 1, AgreedNumbers.NONE).write(folder);
+        LabelFile.write(new StoredDomain(1, "d", 1, Map.of(), Map.of()), folder);
         assertThat(cluster.refusedStart("d")).contains("domain-1 has state that this cluster did not store");
 
         delete(folder.resolve(StoredDomain.FILE));

@@ -30,6 +30,10 @@ import io.kay.cluster.HostEntry.Arrive;
 import io.kay.cluster.HostEntry.Released;
 import io.kay.cluster.HostEntry.Stored;
 import io.kay.cluster.OperatorEntry.Assign;
+import io.kay.cluster.hosting.DomainEngine;
+import io.kay.cluster.hosting.DomainHost;
+import io.kay.cluster.hosting.DomainRuntime;
+import io.kay.cluster.table.StateMark;
 
 /** Hosts and a real table, with given time. Machine a has domain 0, b has 1, and c has 2. */
 class DomainHostTest {

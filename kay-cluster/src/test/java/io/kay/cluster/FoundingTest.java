@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,6 +23,8 @@ import io.kay.cluster.ClusterEntry.Join;
 import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterEntry.Up;
 import io.kay.cluster.OperatorEntry.GiveUp;
+import io.kay.cluster.hosting.LabelFile;
+import io.kay.cluster.table.StoredDomain;
 
 /** A table that is lost, or has format 2, learns from the directories of the domains. */
 class FoundingTest {
@@ -56,7 +59,7 @@ class FoundingTest {
 
         cluster.start(order.split(" "));
 
-        assertThat(KeyShares.of(cluster.table)).isEqualTo(List.of(List.of(0, 1, 2), List.of(3, 4), List.of(5)));
+        assertThat(cluster.table.keyShares()).isEqualTo(List.of(List.of(0, 1, 2), List.of(3, 4), List.of(5)));
         assertThat(cluster.table.living()).isEqualTo(
                 before.living().stream().map(domain -> domain.vacant(false).runBy(domain.home())).toList());
     }
@@ -71,7 +74,7 @@ class FoundingTest {
         assertThat(cluster.table.awaitedVoters()).containsExactly("a", "b", "c");
         cluster.start("a", "b", "c", "new");
 
-        assertThat(KeyShares.of(cluster.table))
+        assertThat(cluster.table.keyShares())
                 .isEqualTo(List.of(List.of(0, 1, 2), List.of(3, 4), List.of(5), List.of(6)));
         assertThat(cluster.table.whyNotRunning(5).orElseThrow()).contains("Start f with its volume");
         cluster.start("f");
@@ -153,7 +156,7 @@ class FoundingTest {
 
         assertThat(cluster.table.living()).extracting(ClusterDomain::home)
                 .containsExactly("c", "d", "b", "e", "f", "a");
-        assertThat(KeyShares.of(cluster.table)).isEqualTo(IntStream.range(0, 6).mapToObj(List::of).toList());
+        assertThat(cluster.table.keyShares()).isEqualTo(IntStream.range(0, 6).mapToObj(List::of).toList());
     }
 
     @Test
@@ -161,7 +164,7 @@ class FoundingTest {
         for (int domain : List.of(0, 1)) {
             String machine = TableOnDisks.VOTERS.get(domain);
             writeFormat1(machine, domain);
-            new StoredDomain(domain, machine, 0, AgreedNumbers.NONE).write(cluster.folder(machine, domain));
+            LabelFile.write(new StoredDomain(domain, machine, 0, Map.of(), Map.of()), cluster.folder(machine, domain));
         }
         TableOnDisks.VOTERS.forEach(machine -> cluster.apply(cluster.arrival(machine)));
         cluster.start("c", "a");
@@ -200,7 +203,7 @@ class FoundingTest {
         cluster.start("b");
 
         assertThat(cluster.domain(1)).isEqualTo(new ClusterDomain(1, "b", "b", "", 2, 2, State.RUNNING, 2));
-        assertThat(StoredDomain.read(cluster.folder("b", 1)).orElseThrow().cluster()).isNotZero()
+        assertThat(LabelFile.read(cluster.folder("b", 1)).orElseThrow().cluster()).isNotZero()
                 .isEqualTo(cluster.table.facts().id());
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.Membership.State;
+import io.kay.cluster.hosting.DomainDirectories;
 
 /** The states of a member, with given times. Its consensus applies entries only when the test says so. */
 class MembershipTest {

@@ -13,6 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.cluster.consensus.NetworkConsensus;
+
 /** Two machines in one process, connected by JGroups. Only a is a voter, so it leads. */
 class NetworkConsensusTest {
 

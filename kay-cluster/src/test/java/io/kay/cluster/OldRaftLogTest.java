@@ -19,6 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.kay.cluster.consensus.NetworkConsensus;
+import io.kay.cluster.consensus.OldRaftLog;
 import io.kay.file.Disk;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;

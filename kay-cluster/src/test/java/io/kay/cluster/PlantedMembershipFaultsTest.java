@@ -29,10 +29,10 @@ class PlantedMembershipFaultsTest {
 
     /** Some classes no longer call a method. If it has a result, they take that to be true. */
     enum Fault {
-        A_FAILED_LAST_SNAPSHOT_COUNTS_AS_SAVED(Invariant.NO_FRAME_DROPPED, "isSaved", "LocalDomain"),
-        AN_EMPTY_DIRECTORY_IS_BELIEVED(Invariant.NO_DEPOSIT_LOST, "isIntact", "Arrival", "DomainDirectories"),
-        A_DOMAIN_STARTS_BEFORE_IT_IS_TAKEN(Invariant.ONE_OWNER, "fitsEngine", "LocalDomain"),
-        A_RAFT_SNAPSHOT_IS_NOT_RESTORED(Invariant.ONE_TABLE, "restore", "raft.ReplicatedState");
+        A_FAILED_LAST_SNAPSHOT_COUNTS_AS_SAVED(Invariant.NO_FRAME_DROPPED, "isSaved", "hosting.LocalDomain"),
+        AN_EMPTY_DIRECTORY_IS_BELIEVED(Invariant.NO_DEPOSIT_LOST, "isIntact", "Arrival", "ClusterTable"),
+        A_DOMAIN_STARTS_BEFORE_IT_IS_TAKEN(Invariant.ONE_OWNER, "fitsEngine", "hosting.LocalDomain"),
+        A_RAFT_SNAPSHOT_IS_NOT_RESTORED(Invariant.ONE_TABLE, "restore", "consensus.ReplicatedState");
 
         private final Invariant broken;
         private final String method;

@@ -25,6 +25,8 @@ import io.kay.cluster.HostEntry.Stored;
 import io.kay.cluster.OperatorEntry.Assign;
 import io.kay.cluster.OperatorEntry.Drain;
 import io.kay.cluster.OperatorEntry.GiveUp;
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StateMark;
 
 /** Entries by a seed: most of them fit the table, some do not. */
 final class RandomEntries {
@@ -82,7 +84,7 @@ final class RandomEntries {
                 .stream()
                 .filter(_ -> !rarely())
                 .map(domain -> new DomainFolder(domain.number(),
-                        Optional.of(StoredDomain.of(table, domain, mark(domain.epoch()))), random.nextInt(5), true))
+                        Optional.of(table.label(domain, mark(domain.epoch()))), random.nextInt(5), true))
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package io.kay.cluster;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-import io.kay.cluster.raft.EventLoop;
+import io.kay.cluster.consensus.EventLoop;
 
 /** The share of one process in the simulated time. It can be frozen, and ended. */
 final class SimulatedLoop implements EventLoop {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.kay.cluster.raft.RaftFile;
+import io.kay.cluster.consensus.RaftFile;
 
 /** What outlives a process: the disks of a machine, their faults, and a supervisor that starts the next process. */
 final class SimulatedMachine implements RaftFile {

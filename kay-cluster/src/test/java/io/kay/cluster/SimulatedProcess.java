@@ -7,12 +7,13 @@ import java.util.concurrent.Future;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.cluster.network.Network.Node;
-import io.kay.cluster.raft.RaftConsensus;
+import io.kay.cluster.consensus.RaftConsensus;
+import io.kay.cluster.hosting.DomainHost;
+import io.kay.cluster.transport.Network.Node;
 
 /**
  * One start of a machine, with the real {@link RaftConsensus}, {@link Membership} and {@link DomainHost}. It stands for
- * {@link ClusterMember} and {@link HostDriver}: each of their waits is a phase here.
+ * {@link ClusterMember} and {@code HostDriver}: each of their waits is a phase here.
  */
 final class SimulatedProcess implements Cluster.Listener {
 

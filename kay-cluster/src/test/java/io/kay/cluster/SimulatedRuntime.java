@@ -8,8 +8,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.DirectoryInUseException;
+import io.kay.cluster.hosting.DomainDirectories;
+import io.kay.cluster.hosting.DomainEngine;
+import io.kay.cluster.hosting.DomainRuntime;
+import io.kay.cluster.table.StateMark;
 
-/** Stands for {@link EngineRuntime}. Its engines journal deposits, and send one frame for each. */
+/** Stands for {@code EngineRuntime}. Its engines journal deposits, and send one frame for each. */
 final class SimulatedRuntime implements DomainRuntime {
 
     private final SimulatedMachine machine;

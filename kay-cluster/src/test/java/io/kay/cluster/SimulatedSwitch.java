@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-import io.kay.cluster.network.Network;
-import io.kay.cluster.network.Network.Node;
+import io.kay.cluster.transport.Network;
+import io.kay.cluster.transport.Network.Node;
 
 /** Stands for JGroups: it carries, loses, repeats and delays messages, and detects failures by heartbeats. */
 final class SimulatedSwitch {

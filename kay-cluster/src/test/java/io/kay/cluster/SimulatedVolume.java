@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
+import io.kay.cluster.hosting.DomainDirectories;
+import io.kay.cluster.table.DomainFolder;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
 

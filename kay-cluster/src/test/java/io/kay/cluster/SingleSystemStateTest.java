@@ -19,6 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.DirectoryInUseException;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
+import io.kay.cluster.hosting.LabelFile;
+import io.kay.cluster.hosting.SingleSystemImport;
+import io.kay.cluster.hosting.SingleSystemState;
+import io.kay.cluster.table.StateMark;
+import io.kay.cluster.table.StoredDomain;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
@@ -53,8 +58,8 @@ class SingleSystemStateTest {
     }
 
     private static void label(Path folder, int number, StoredDomain.Other... others) {
-        new StoredDomain(number, "a", 1, new AgreedNumbers(Map.of(PASSBOOK, 1), Map.of()), 7, "a",
-                new StateMark(1, 1, true), 1, List.of(others)).write(folder);
+        LabelFile.write(new StoredDomain(number, "a", 1, Map.of(PASSBOOK, 1), Map.of(), 7, "a",
+                new StateMark(1, 1, true), 1, List.of(others)), folder);
     }
 
     private static StoredDomain.Other other(int number, boolean lost) {
@@ -81,8 +86,8 @@ class SingleSystemStateTest {
 
         Path folder = root.resolve("domain-" + domain);
         assertThat(Disk.REAL.list(root)).containsExactlyInAnyOrder(folder, foreign, root.resolve("lock"));
-        assertThat(StoredDomain.read(folder))
-                .contains(new StoredDomain(domain, "b", 0, new AgreedNumbers(Map.of(PASSBOOK, 1), Map.of())));
+        assertThat(LabelFile.read(folder))
+                .contains(new StoredDomain(domain, "b", 0, Map.of(PASSBOOK, 1), Map.of()));
         books.runAlone(Passbooks.builder(root).domain(domain));
     }
 
@@ -98,7 +103,7 @@ class SingleSystemStateTest {
 
         state(root).convert("a");
 
-        assertThat(StoredDomain.read(root.resolve("domain-0")).orElseThrow().numbers().types())
+        assertThat(LabelFile.read(root.resolve("domain-0")).orElseThrow().types())
                 .isEqualTo(Map.of("retired-1", 1, PASSBOOK, 2, ActorTypeDefinitions.of(Customer.class).name(), 3));
     }
 
@@ -145,7 +150,7 @@ class SingleSystemStateTest {
             state(root).convert("b");
 
             assertThat(FileTrees.contents(root.resolve("domain-0"))).containsAllEntriesOf(FileTrees.contents(original));
-            assertThat(StoredDomain.read(root.resolve("domain-0"))).map(StoredDomain::home).contains("b");
+            assertThat(LabelFile.read(root.resolve("domain-0"))).map(StoredDomain::home).contains("b");
         }
         assertThat(halfWay).isGreaterThan(3);
     }
@@ -164,7 +169,7 @@ class SingleSystemStateTest {
 
         assertThat(voter.step(ClusterTable.EMPTY)).isEmpty();
         assertThat(follower.step(ClusterTable.EMPTY)).isEmpty();
-        assertThat(StoredDomain.read(root.resolve("domain-0"))).map(StoredDomain::home).contains("b");
+        assertThat(LabelFile.read(root.resolve("domain-0"))).map(StoredDomain::home).contains("b");
     }
 
     @ParameterizedTest
@@ -273,7 +278,7 @@ class SingleSystemStateTest {
         assertRefusedAlone(root, "has neither a snapshot nor a journal");
 
         Files.writeString(root.resolve("domain-0").resolve(StoredDomain.FILE), "format=99");
-        assertRefusedAlone(root, "reads up to format " + StoredDomain.VERSION);
+        assertRefusedAlone(root, "reads up to format " + LabelFile.VERSION);
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.SnapshotSettings;
+import io.kay.cluster.table.StoredDomain;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;

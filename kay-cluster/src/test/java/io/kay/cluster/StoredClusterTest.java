@@ -24,6 +24,7 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.cluster.StoredCluster.Guest;
+import io.kay.cluster.hosting.LabelFile;
 import io.kay.fixtures.FreePorts;
 
 /** What a released commit stored of a cluster opens whole. What a newer one stored is refused and stays as it is. */
@@ -150,7 +151,7 @@ class StoredClusterTest {
         Path file = Files.writeString(directory.resolve("a/domain-0/domain.properties"), "format=99\nnumber=zero\n");
 
         assertRefused(ClusterException.class, file,
-                "domain format 99, but this version reads up to format " + StoredDomain.VERSION);
+                "domain format 99, but this version reads up to format " + LabelFile.VERSION);
     }
 
     @Test

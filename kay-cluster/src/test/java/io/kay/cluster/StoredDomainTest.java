@@ -14,6 +14,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.cluster.hosting.LabelFile;
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StoredDomain;
+
 class StoredDomainTest {
 
     private static final AgreedNumbers NUMBERS =
@@ -25,10 +29,10 @@ class StoredDomainTest {
     void aMachineFindsItsDomainAgainBeforeAnythingWasSaved() {
         TableOnDisks cluster = new TableOnDisks(directory, 0);
         assertThat(cluster.arrival("city-2").folders()).isEmpty();
-        new StoredDomain(0, "city-1", 1, NUMBERS).write(cluster.folder("city-1", 0));
-        new StoredDomain(1, "city-2", 1, NUMBERS).write(cluster.folder("city-2", 1));
-        StoredDomain again = new StoredDomain(1, "city-2", 2, NUMBERS);
-        again.write(cluster.folder("city-2", 1));
+        LabelFile.write(new StoredDomain(0, "city-1", 1, NUMBERS.types(), NUMBERS.traits()), cluster.folder("city-1", 0));
+        LabelFile.write(new StoredDomain(1, "city-2", 1, NUMBERS.types(), NUMBERS.traits()), cluster.folder("city-2", 1));
+        StoredDomain again = new StoredDomain(1, "city-2", 2, NUMBERS.types(), NUMBERS.traits());
+        LabelFile.write(again, cluster.folder("city-2", 1));
 
         assertThat(cluster.arrival("city-2").folders())
                 .containsExactly(new DomainFolder(1, Optional.of(again), 0, false));
@@ -49,11 +53,11 @@ class StoredDomainTest {
 
     @Test
     void aDamagedFileIsNamed() throws IOException {
-        new StoredDomain(0, "city-1", 1, NUMBERS).write(directory);
+        LabelFile.write(new StoredDomain(0, "city-1", 1, NUMBERS.types(), NUMBERS.traits()), directory);
         Path file = directory.resolve("domain.properties");
         Files.writeString(file, "home=city-1\nnumber=x");
 
-        assertThatThrownBy(() -> StoredDomain.read(directory)).isInstanceOf(ClusterException.class)
+        assertThatThrownBy(() -> LabelFile.read(directory)).isInstanceOf(ClusterException.class)
                 .hasMessageContaining(file + " is damaged");
     }
 }

@@ -24,6 +24,7 @@ import io.kay.cluster.HostEntry.Ready;
 import io.kay.cluster.HostEntry.Released;
 import io.kay.cluster.OperatorEntry.Assign;
 import io.kay.cluster.OperatorEntry.Drain;
+import io.kay.cluster.hosting.DomainDirectories;
 
 /**
  * A table and the directories of its machines, without consensus, engines or threads. It takes the steps of a host;

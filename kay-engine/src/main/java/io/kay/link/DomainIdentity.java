@@ -30,9 +30,4 @@ public record DomainIdentity(int number, int incarnation, long start, Map<String
     public DomainIdentity(int number, int incarnation, long start, Map<String, Integer> typeNumbers) {
         this(number, incarnation, start, typeNumbers, Set.of());
     }
-
-    /** Whether this is {@link #REHEARSAL}. */
-    public boolean isRehearsal() {
-        return equals(REHEARSAL);
-    }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * All streams of one domain. Their state belongs to the domain and moves with it. The machine that runs the domain creates
- * this object together with the engine and passes it to {@link Links}. Any thread.
+ * this object together with the engine and passes it to {@code Links}. Any thread.
  */
 public final class DomainStreams {
 
@@ -99,7 +99,7 @@ public final class DomainStreams {
      *
      * @return number of messages to them that they had not confirmed
      */
-    long forget(Set<Integer> ended) {
+    public long forget(Set<Integer> ended) {
         return gate.still(() -> {
             incoming.keySet().removeIf(id -> ended.contains(id.from()));
             long lost = 0;
@@ -114,7 +114,7 @@ public final class DomainStreams {
     }
 
     /** Whether these other domains have confirmed all that this one sent. */
-    boolean isDrained(Set<Integer> others) {
+    public boolean isDrained(Set<Integer> others) {
         return others.stream()
                 .filter(to -> to != domain())
                 .allMatch(to -> Stream.of(Channel.values())
@@ -125,27 +125,27 @@ public final class DomainStreams {
         return Runs.incarnation(run);
     }
 
-    DomainEndpoint endpoint() {
+    public DomainEndpoint endpoint() {
         return endpoint;
     }
 
-    StreamGate gate() {
+    public StreamGate gate() {
         return gate;
     }
 
-    Outgoing outgoing(StreamId id) {
+    public Outgoing outgoing(StreamId id) {
         return outgoing.computeIfAbsent(id, _ -> new Outgoing(id, endpoint, gate, run));
     }
 
-    Incoming incoming(StreamId id) {
+    public Incoming incoming(StreamId id) {
         return incoming.computeIfAbsent(id, _ -> new Incoming(id, endpoint, gate, window));
     }
 
-    Collection<Outgoing> outgoing() {
+    public Collection<Outgoing> outgoing() {
         return outgoing.values();
     }
 
-    Collection<Incoming> incoming() {
+    public Collection<Incoming> incoming() {
         return incoming.values();
     }
 }

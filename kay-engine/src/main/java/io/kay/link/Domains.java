@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Where domains run, and the streams of those that run here. Any thread. */
-final class Domains {
+public final class Domains {
 
     /** Where a domain runs that is in no topology. */
     private static final Location NOWHERE = new Location("", Integer.MIN_VALUE, 0);
@@ -18,16 +18,16 @@ final class Domains {
     /** Written by {@link #update}, read by all threads of links: they may see it late, and are told to look again. */
     private volatile Topology topology = new Topology(Long.MIN_VALUE, List.of(), Map.of());
 
-    Domains(String machine) {
+    public Domains(String machine) {
         this.machine = machine;
     }
 
     /** The name of this machine. */
-    String machine() {
+    public String machine() {
         return machine;
     }
 
-    Topology topology() {
+    public Topology topology() {
         return topology;
     }
 
@@ -36,7 +36,7 @@ final class Domains {
      *
      * @return false if it is older than the present one
      */
-    synchronized boolean update(Topology newer) {
+    public synchronized boolean update(Topology newer) {
         if (newer.version() < topology.version()) {
             return false;
         }
@@ -44,7 +44,7 @@ final class Domains {
         return true;
     }
 
-    Location location(int domain) {
+    public Location location(int domain) {
         return topology.domains().getOrDefault(domain, NOWHERE);
     }
 
@@ -58,24 +58,24 @@ final class Domains {
      *
      * @throws IllegalStateException if the domain has some already
      */
-    void add(DomainStreams streams) {
+    public void add(DomainStreams streams) {
         if (here.putIfAbsent(streams.domain(), streams) != null) {
             throw new IllegalStateException("Domain " + streams.domain() + " is connected already");
         }
     }
 
     @Nullable
-    DomainStreams remove(int domain) {
+    public DomainStreams remove(int domain) {
         return here.remove(domain);
     }
 
     /** The streams of a domain that runs here; null for all others. */
     @Nullable
-    DomainStreams streams(int domain) {
+    public DomainStreams streams(int domain) {
         return here.get(domain);
     }
 
-    Collection<DomainStreams> all() {
+    public Collection<DomainStreams> all() {
         return here.values();
     }
 }

@@ -23,7 +23,7 @@ import io.kay.link.Frame.Reopen;
  *
  * <p>One thread sends and one receives; all other methods are for any thread.
  */
-final class Exchange {
+public final class Exchange {
 
     /** How many streams may wait to be opened. A peer that opens more is broken. */
     private static final int MOST_WAITING = 1 << 16;
@@ -49,7 +49,7 @@ final class Exchange {
      * @param theirs the message classes of the other machine
      * @param wake runs when there is something to send; returns at once
      */
-    Exchange(String peer, Domains domains, PeerMessages theirs, Runnable wake) {
+    public Exchange(String peer, Domains domains, PeerMessages theirs, Runnable wake) {
         this.peer = peer;
         this.domains = domains;
         this.theirs = theirs;
@@ -57,7 +57,7 @@ final class Exchange {
     }
 
     /** Looks again at all domains. Call at the start, and when the topology or the domains of this machine changed. */
-    void refresh() {
+    public void refresh() {
         synchronized (waiting) {
             new ArrayList<>(waiting.values()).forEach(this::open);
         }
@@ -71,7 +71,7 @@ final class Exchange {
     }
 
     /** Messages may wait in a domain of this machine for one of the other. */
-    void depart(DomainStreams from, int to) {
+    public void depart(DomainStreams from, int to) {
         for (Channel channel : Channel.values()) {
             ready(from.outgoing(new StreamId(from.domain(), to, channel)));
         }
@@ -91,7 +91,7 @@ final class Exchange {
 
     /** The next frame to send, other than those of {@link #nextConfirm}; null if there is none. */
     @Nullable
-    Outbound next() {
+    public Outbound next() {
         Supplier<Frame> reply = replies.poll();
         if (reply != null) {
             return Outbound.of(reply.get());
@@ -102,7 +102,7 @@ final class Exchange {
 
     /** The next confirmation of received messages; null if there is none. It may be sent a little later. */
     @Nullable
-    Frame nextConfirm() {
+    public Frame nextConfirm() {
         Incoming received = unconfirmed.poll();
         return received == null ? null : confirm(received);
     }
@@ -130,12 +130,12 @@ final class Exchange {
     }
 
     /** Whether a sender waits for room in a domain of this machine. Then call {@link #lookForRoom} now and then. */
-    boolean withholds() {
+    public boolean withholds() {
         return !withheld.isEmpty();
     }
 
     /** Lets senders continue if their domains have room again. */
-    void lookForRoom() {
+    public void lookForRoom() {
         List<Incoming> full = new ArrayList<>();
         for (Incoming stream = withheld.poll(); stream != null; stream = withheld.poll()) {
             if (stream.hasRoom()) {
@@ -155,7 +155,7 @@ final class Exchange {
      *
      * @throws MalformedFrameException if it is not what the protocol allows; the connection must then be closed
      */
-    void receive(OfStream frame) {
+    public void receive(OfStream frame) {
         switch (frame) {
             case Open open -> {
                 synchronized (waiting) {
@@ -238,7 +238,7 @@ final class Exchange {
     }
 
     /** Whether received messages are to be confirmed. */
-    boolean hasUnconfirmed() {
+    public boolean hasUnconfirmed() {
         return !unconfirmed.isEmpty();
     }
 }

@@ -4,7 +4,10 @@ import io.kay.inbox.BlockPool;
 import io.kay.message.Block;
 
 /** What travels between two machines. */
-sealed interface Frame permits Frame.OfStream, Frame.Heartbeat, Hello {
+public sealed interface Frame {
+
+    /** The first frame of a connection; the transport defines its content. */
+    non-sealed interface Greeting extends Frame {}
 
     /** A frame about one stream. */
     sealed interface OfStream extends Frame {
@@ -40,10 +43,10 @@ sealed interface Frame permits Frame.OfStream, Frame.Heartbeat, Hello {
             Block block) implements OfStream {
 
         /** Maximum size of the payload: one message of the largest size. */
-        static final int MOST_BYTES = BlockPool.MAX_MESSAGE_BYTES;
+        public static final int MOST_BYTES = BlockPool.MAX_MESSAGE_BYTES;
 
         /** The same frame with its messages in another block. */
-        Messages with(Block copy) {
+        public Messages with(Block copy) {
             return new Messages(stream, opening, epoch, run, number, position, copy);
         }
     }

@@ -18,7 +18,7 @@ import io.kay.link.Frame.Open;
  * The receiving end of a stream. It delivers each message once and in order, and tells the sender how far it may send.
  * Any thread.
  */
-final class Incoming {
+public final class Incoming {
 
     /** How many incarnations of the sender are remembered. What comes from an older one counts as received. */
     private static final int REMEMBERED = 8;
@@ -73,7 +73,7 @@ final class Incoming {
         this.window = window;
     }
 
-    StreamId id() {
+    public StreamId id() {
         return id;
     }
 
@@ -254,7 +254,7 @@ final class Incoming {
     }
 
     /** Whether the sender has to wait for room, or for a confirmation. */
-    synchronized boolean withholds() {
+    public synchronized boolean withholds() {
         return silent || allowed <= position;
     }
 
@@ -268,7 +268,7 @@ final class Incoming {
     }
 
     /** Number of messages that were lost before they arrived. */
-    synchronized long missing() {
+    public synchronized long missing() {
         return progress.values().stream().mapToLong(Incoming::missingIn).sum();
     }
 }

@@ -5,7 +5,7 @@ package io.kay.link;
  *
  * @param written runs when the frame was written, or never will be; its block may then be used again
  */
-record Outbound(Frame frame, Runnable written) {
+public record Outbound(Frame frame, Runnable written) {
 
     /** A frame without a block. */
     static Outbound of(Frame frame) {

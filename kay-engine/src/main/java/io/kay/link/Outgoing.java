@@ -19,7 +19,7 @@ import io.kay.message.Block;
  * The sending end of a stream. It numbers frames, keeps them until the receiver has confirmed them, and sends the rest
  * again when the stream is opened anew. Any thread.
  */
-final class Outgoing {
+public final class Outgoing {
 
     /** A frame until it is confirmed, and until nobody writes its block any longer. */
     private static final class Kept {
@@ -64,7 +64,7 @@ final class Outgoing {
         this.run = run;
     }
 
-    StreamId id() {
+    public StreamId id() {
         return id;
     }
 
@@ -301,12 +301,12 @@ final class Outgoing {
     }
 
     /** Bytes that the receiver has not confirmed. */
-    synchronized long unconfirmedBytes() {
+    public synchronized long unconfirmedBytes() {
         return unconfirmedBytes;
     }
 
     /** Number of frames that were sent more than once. */
-    synchronized long resent() {
+    public synchronized long resent() {
         return resent;
     }
 }

@@ -47,7 +47,7 @@ public final class PeerMessages {
     }
 
     /** The same messages, of a build with these {@link #otherKeys}. */
-    PeerMessages withKeys(Map<String, String> keys) {
+    public PeerMessages withKeys(Map<String, String> keys) {
         return new PeerMessages(tags, names, Map.copyOf(keys));
     }
 

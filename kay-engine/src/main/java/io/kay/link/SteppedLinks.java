@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.message.MessageTypes;
 
 /**
- * The links of a simulated machine: the streams are those of {@link Links}, but frames travel through memory, and only
+ * The links of a simulated machine: the streams are those of {@code Links}, but frames travel through memory, and only
  * when they are told to. One thread.
  */
 public final class SteppedLinks {

@@ -5,7 +5,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
 /** Lets all streams of a domain run side by side, or makes them stand still at once. Any thread. */
-final class StreamGate {
+public final class StreamGate {
 
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private boolean closed;
@@ -43,16 +43,16 @@ final class StreamGate {
     }
 
     /** Closes the gate for good and returns when nobody is inside. */
-    void close() {
+    public void close() {
         still(() -> closed = true);
     }
 
     /** Streams send nothing and confirm nothing until each hold is released. They still receive. */
-    synchronized void hold() {
+    public synchronized void hold() {
         holds++;
     }
 
-    synchronized void release() {
+    public synchronized void release() {
         holds--;
     }
 
@@ -76,7 +76,7 @@ final class StreamGate {
      *
      * @return false if one still does after these milliseconds
      */
-    synchronized boolean awaitWritten(long millis) {
+    public synchronized boolean awaitWritten(long millis) {
         long start = System.nanoTime();
         boolean interrupted = false;
         long left = millis;

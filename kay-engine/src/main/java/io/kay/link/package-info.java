@@ -1,6 +1,4 @@
-/**
- * Carries messages between domains: numbered frames in streams, and the links between machines that transport them.
- */
+/** Carries messages between domains as numbered frames in streams. Their transport is in kay-cluster. */
 @NullMarked
 package io.kay.link;
 

@@ -5,16 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,12 +25,10 @@ import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
-import io.kay.UnknownMessageException;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.SnapshotDirectory;
-import io.kay.inbox.BlockPool;
 import io.kay.keys.Seats.Equivalent;
 import io.kay.keys.Seats.First;
 import io.kay.keys.Seats.Hall;
@@ -45,18 +38,12 @@ import io.kay.keys.Seats.Place;
 import io.kay.keys.Seats.Pokable;
 import io.kay.keys.Seats.Reordered;
 import io.kay.link.DomainIdentity;
-import io.kay.link.LinkSettings;
-import io.kay.link.Links;
-import io.kay.link.Location;
-import io.kay.link.Machine;
-import io.kay.link.Topology;
 import io.kay.route.KeySchema;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
-import io.kay.store.ChunkStorage;
 
 /** A version in which the bytes of a key mean something else rebuilds the index or refuses, like its dry run. */
 class ChangedKeyTest {
@@ -208,53 +195,5 @@ class ChangedKeyTest {
         assertRefused(builder(First.class, 4), "fewer than its 4 partitions", "kay.partitions");
 
         assertThat(find(First.class, 2, ChangedKeyTest::place)).isEqualTo(ids);
-    }
-
-    @Test
-    void aMachineWithAnotherKeyReachesNoInstanceByIt() throws IOException {
-        // Row 2, number 1, whose bytes are those of row 1, number 2 on the other machine.
-        assertThatThrownBy(pokeFrom(Reordered.class, new Reordered.Turned(Hall.EAST, 1, 2))::join)
-                .hasCauseInstanceOf(UnknownMessageException.class);
-        assertThatThrownBy(pokeFrom(Moved.class, "code 2")::join).hasCauseInstanceOf(UnknownMessageException.class);
-        assertThat(pokeFrom(Equivalent.class, spot(2))).isCompletedWithValue(true);
-    }
-
-    /** Asks over a link; the machine with the first version has all keys. */
-    private static <A extends Pokable> CompletableFuture<Boolean> pokeFrom(Class<A> version, Object key)
-            throws IOException {
-        try (ChunkStorage memory = new ChunkStorage();
-                Engine home = domain(0, First.class);
-                Engine away = domain(1, version);
-                Links homeLinks = links(home, memory);
-                Links awayLinks = links(away, memory)) {
-            Topology topology = new Topology(1,
-                    List.of(new Machine("m0", 0, homeLinks.address()), new Machine("m1", 1, awayLinks.address())),
-                    Map.of(0, new Location("m0", 1, 1), 1, new Location("m1", 1, 1)));
-            homeLinks.update(topology);
-            awayLinks.update(topology);
-            homeLinks.add(home.streams());
-            awayLinks.add(away.streams());
-            home.findOrSpawn(new First.Birth(place(2))).join();
-            CompletableFuture<Boolean> answer = away.ask(new KeyAddress<>(version, key), new Pokable.Poke());
-            answer.exceptionally(_ -> false).join();
-            return answer;
-        }
-    }
-
-    private static Engine domain(int number, Class<?> version) {
-        Engine engine = new ActorSystemBuilder().workers(1)
-                .askTimeout(Duration.ofMinutes(1))
-                .domain(new DomainIdentity(number, 1, 4, Map.of()))
-                .actorType(version)
-                .start();
-        engine.gate().add(1 - number);
-        engine.gate().shareKeys(List.of(List.of(0)));
-        return engine;
-    }
-
-    private static Links links(Engine engine, ChunkStorage memory) throws IOException {
-        return new Links(new LinkSettings("test", "m" + engine.domain(), engine.domain(),
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), engine.gate().messages(),
-                new BlockPool(memory, 1 << 14), Optional.empty()));
     }
 }

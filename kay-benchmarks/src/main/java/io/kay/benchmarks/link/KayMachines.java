@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
+import io.kay.cluster.transport.LinkSettings;
+import io.kay.cluster.transport.Links;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
-import io.kay.link.LinkSettings;
-import io.kay.link.Links;
 import io.kay.link.Location;
 import io.kay.link.Machine;
 import io.kay.link.Topology;

@@ -14,7 +14,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslStoreBundle;
 
-import io.kay.cluster.network.OwnCertificate;
+import io.kay.cluster.transport.OwnCertificate;
 
 /**
  * The certificate and the trusted authorities of an SSL bundle. When the bundle is updated, new connections use the new

@@ -18,8 +18,8 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.cluster.network.Network;
-import io.kay.cluster.network.Network.Topic;
+import io.kay.cluster.transport.Network;
+import io.kay.cluster.transport.Network.Topic;
 import io.kay.guard.Durations;
 
 /**

@@ -18,7 +18,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.kay.cluster.network.Network;
+import io.kay.cluster.transport.Network;
 
 /** Passes views of domains between machines as JSON, after their values are sanitized. Needs Jackson 3. Any thread. */
 final class RemoteViews {

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.cluster.network.Network;
-import io.kay.cluster.network.Network.Topic;
+import io.kay.cluster.transport.Network;
+import io.kay.cluster.transport.Network.Topic;
 
 /** Machine a calls machine b, over a network that delivers each message twice. */
 class RemoteCallsTests {

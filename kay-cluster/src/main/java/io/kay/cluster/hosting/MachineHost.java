@@ -1,0 +1,230 @@
+package io.kay.cluster.hosting;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import io.kay.cluster.AgreedNumbers;
+import io.kay.cluster.ClusterDomain;
+import io.kay.cluster.ClusterException;
+import io.kay.cluster.ClusterMember;
+import io.kay.cluster.ClusterProvider;
+import io.kay.cluster.ClusterSettings;
+import io.kay.cluster.DomainFactory;
+import io.kay.cluster.DomainListener;
+import io.kay.cluster.HostEntry;
+import io.kay.cluster.consensus.NetworkConsensus;
+import io.kay.cluster.rehearsal.MoveRehearsal;
+import io.kay.cluster.transport.LinkSettings;
+import io.kay.cluster.transport.Links;
+import io.kay.cluster.transport.Network;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.engine.Engine;
+import io.kay.file.Disk;
+import io.kay.inbox.BlockPool;
+import io.kay.link.LinkView;
+import io.kay.message.MessageTypes;
+import io.kay.route.GuestType;
+import io.kay.route.KeySchema;
+import io.kay.store.ChunkStorage;
+
+/** Puts together the links, the membership and the domains of one machine, and ends them. Any thread. */
+final class MachineHost implements ClusterProvider.Host {
+
+    /** Before the first cluster. */
+    private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
+    private static final int LINK_BLOCK_BYTES = 64 << 10;
+
+    private final ClusterMember member;
+    private final Network network;
+    private final Links links;
+    private final HostDriver driver;
+    private final Engine system;
+    /** How to end each part, the newest first. */
+    private final Deque<Runnable> endings = new ArrayDeque<>();
+    private boolean started;
+    private boolean closed;
+
+    MachineHost(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
+            Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory,
+            String acceptLoss) {
+        DomainDirectories directories = new DomainDirectories(directory.orElse(null));
+        long incarnation = ThreadLocalRandom.current().nextLong();
+        AgreedNumbers declared = names(types, guestTypes);
+        Optional<SingleSystemState> single =
+                directory.map(root -> new SingleSystemState(root.toAbsolutePath(), declared, Disk.REAL));
+        Optional<SingleSystemImport> importing = single.map(state -> new SingleSystemImport(state, settings));
+        AgreedNumbers names = single.map(SingleSystemState::namesToJoin).orElse(declared);
+        Supplier<HostEntry.Arrive> arrival =
+                () -> directories.arrival(settings, incarnation, names, acceptLoss, secondsSinceBeginning());
+        var _ = arrival.get(); // refuses the state of a newer version before anything is written
+        try {
+            ChunkStorage memory = new ChunkStorage(ChunkStorage.CHUNK_BYTES);
+            endings.push(memory::close);
+            links = links(settings, messages(types, guestTypes), incarnation, memory);
+            endings.push(links::close);
+            NetworkConsensus consensus = new NetworkConsensus(settings, incarnation);
+            network = consensus.network();
+            member = new ClusterMember(settings, incarnation, consensus);
+            endings.push(member::close); // a domain that is not released by then counts as crashed
+            CompletableFuture<Void> rehearsal = // while this thread waits for the other machines
+                    settings.failover() ? MoveRehearsal.begin() : CompletableFuture.completedFuture(null);
+            endings.push(rehearsal::join);
+            ClusterDomain home =
+                    member.join(() -> importing.flatMap(first -> first.step(member.table())).orElseGet(arrival));
+            rehearsal.join();
+            driver = new HostDriver(settings, incarnation, member, network, home,
+                    wake -> new EngineRuntime(member, directories, links, factory, drainTimeout, wake));
+            endings.push(driver::stop);
+            system = driver.awaitHome();
+        } catch (RuntimeException | Error e) {
+            endAfter(e);
+            throw e;
+        }
+    }
+
+    /** Those of the systems: their tags travel. */
+    private static MessageTypes messages(Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes) {
+        return new MessageTypes(Stream.concat(types.stream().flatMap(type -> type.handled().stream()),
+                guestTypes.stream().flatMap(type -> type.messages().stream())).toList(), KeySchema.entries(types));
+    }
+
+    private static Links links(ClusterSettings settings, MessageTypes messages, long incarnation,
+            ChunkStorage memory) {
+        InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
+        try {
+            return new Links(new LinkSettings(settings.cluster(), settings.machine(), incarnation, address, messages,
+                    new BlockPool(memory, LINK_BLOCK_BYTES), settings.tls()));
+        } catch (IOException e) {
+            throw new ClusterException(ClusterException.Reason.ADDRESS, "No links can be accepted at " + address + ": "
+                    + e.getMessage()
+                    + ". Set kay.cluster.host to an address of this machine, and kay.cluster.port to a free port", e);
+        }
+    }
+
+    private static AgreedNumbers names(Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes) {
+        Map<String, Integer> typeNumbers = new TreeMap<>();
+        Map<String, Integer> traitNumbers = new TreeMap<>();
+        types.forEach(type -> {
+            typeNumbers.put(type.name(), AgreedNumbers.ANY);
+            type.traits().forEach(trait -> traitNumbers.put(trait.getName(), AgreedNumbers.ANY));
+        });
+        guestTypes.forEach(type -> traitNumbers.put(type.type().getName(), AgreedNumbers.ANY));
+        return new AgreedNumbers(typeNumbers, traitNumbers);
+    }
+
+    /**
+     * Higher than any incarnation since it last began here: if the cluster has forgotten the domain, nobody else knows how
+     * often it has crashed.
+     */
+    private static int secondsSinceBeginning() {
+        return Math.toIntExact(Instant.now().getEpochSecond() - BEGINNING.getEpochSecond());
+    }
+
+    @Override
+    public synchronized void start() {
+        if (started || closed) {
+            return;
+        }
+        started = true;
+        try {
+            driver.start();
+        } catch (RuntimeException | Error e) {
+            endAfter(e);
+            throw e;
+        }
+    }
+
+    @Override
+    public Optional<String> whyNotServing() {
+        return driver.host().whyNotServing();
+    }
+
+    @Override
+    public void addDomainListener(DomainListener listener) {
+        driver.runtime().running().addListener(listener);
+    }
+
+    @Override
+    public ClusterMember member() {
+        return member;
+    }
+
+    @Override
+    public Network network() {
+        return network;
+    }
+
+    @Override
+    public Engine system() {
+        return system;
+    }
+
+    @Override
+    public List<LinkView> links() {
+        return links.views();
+    }
+
+    @Override
+    public List<Engine> systems() {
+        return driver.runtime().running().all();
+    }
+
+    @Override
+    public void close() {
+        driver.runtime()
+                .built()
+                .stream()
+                .filter(Engine::isInHandler)
+                .findFirst()
+                .ifPresentOrElse(caller -> {
+                    var _ = caller.stopInBackground(Duration.ZERO).whenComplete((_, _) -> end());
+                }, this::end);
+    }
+
+    private synchronized void end() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        endParts();
+    }
+
+    /** Ends all of them, even if one throws or the thread was interrupted. */
+    private void endParts() {
+        Runnable ending = endings.poll();
+        if (ending == null) {
+            return;
+        }
+        boolean interrupted = Thread.interrupted();
+        try {
+            ending.run();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+            endParts();
+        }
+    }
+
+    private void endAfter(Throwable failure) {
+        try {
+            end();
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+    }
+}

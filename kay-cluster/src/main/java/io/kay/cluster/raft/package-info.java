@@ -1,5 +1,0 @@
-/** Internal: runs MicroRaft over a network, with a store, and lets machines that do not vote follow it. */
-@NullMarked
-package io.kay.cluster.raft;
-
-import org.jspecify.annotations.NullMarked;

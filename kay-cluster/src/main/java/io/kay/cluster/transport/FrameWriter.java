@@ -1,0 +1,71 @@
+package io.kay.cluster.transport;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+import io.kay.link.Frame;
+
+/** Writes frames to a connection, several at once, straight from their blocks. One thread. */
+final class FrameWriter {
+
+    /** Most frames that one call of the operating system takes. */
+    static final int MOST = 8;
+
+    private final Wire wire;
+    private final ByteBuffer headers =
+            ByteBuffer.allocateDirect(MOST * FrameHeader.BYTES).order(ByteOrder.nativeOrder());
+    private final ByteBuffer[] buffers = new ByteBuffer[2 * MOST];
+    private int count;
+    private long bytes;
+
+    FrameWriter(Wire wire) {
+        this.wire = wire;
+    }
+
+    /** Writes the first bytes of a connection. */
+    void writePreamble() throws IOException {
+        wire.write(new ByteBuffer[] {Preamble.ours()}, 1);
+    }
+
+    /** Adds a frame to those to be written; at most {@link #MOST}. */
+    void add(Frame frame) {
+        ByteBuffer payload = FrameCodec.payload(frame);
+        int start = headers.position();
+        FrameCodec.header(frame, payload.remaining()).write(headers, FrameHeader.covered(payload, wire));
+        bytes += FrameHeader.BYTES + payload.remaining();
+        buffers[count++] = headers.slice(start, FrameHeader.BYTES);
+        if (payload.hasRemaining()) {
+            buffers[count++] = payload;
+        }
+    }
+
+    boolean isFull() {
+        return headers.remaining() == 0;
+    }
+
+    boolean isEmpty() {
+        return count == 0;
+    }
+
+    /** Number of added frames. */
+    int frames() {
+        return headers.position() / FrameHeader.BYTES;
+    }
+
+    /**
+     * Writes the added frames.
+     *
+     * @return number of bytes
+     */
+    long write() throws IOException {
+        try {
+            wire.write(buffers, count);
+            return bytes;
+        } finally {
+            headers.clear();
+            count = 0;
+            bytes = 0;
+        }
+    }
+}

@@ -62,8 +62,8 @@
                 <artifactId>maven-compiler-plugin</artifactId>
                 <configuration>
                     <compilerArgs combine.children="append">
-                        <!-- Public methods for kay's other modules name internal types. -->
-                        <arg>-Xlint:-exports</arg>
+                        <!-- Exported packages also have classes and methods that only kay uses. -->
+                        <arg>-Xlint:-exports,-missing-explicit-ctor</arg>
                     </compilerArgs>
                 </configuration>
                 <executions>

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 import io.kay.guard.Durations;
+import io.kay.lifecycle.EngineModule;
 
 /**
  * How a machine takes part in a cluster.
@@ -42,6 +43,10 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
     public static final Duration DETECTION = Duration.ofSeconds(8);
     /** The default patience. */
     public static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    static {
+        EngineModule.shareWith(ClusterSettings.class);
+    }
 
     private static final Duration MAX = Duration.ofDays(1);
     private static final Duration SHORTEST_DETECTION = Duration.ofSeconds(2);

@@ -18,7 +18,7 @@ import io.kay.route.GuestType;
  *
  * @hidden
  */
-@SuppressWarnings("doclint:missing")
+@SuppressWarnings({"doclint:missing", "InvalidBlockTag"}) // Error Prone does not know @hidden on a type
 public interface ClusterProvider {
 
     /** A machine that has joined; {@link ClusteredSystem} describes the methods. */

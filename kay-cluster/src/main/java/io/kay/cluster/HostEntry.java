@@ -6,7 +6,7 @@ import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StateMark;
 
 /** @hidden What a machine reports about its directories, and about the domains that it runs or is to run. */
-@SuppressWarnings("doclint:missing")
+@SuppressWarnings({"doclint:missing", "InvalidBlockTag"}) // Error Prone does not know @hidden on a type
 public sealed interface HostEntry extends ClusterEntry {
 
     /**

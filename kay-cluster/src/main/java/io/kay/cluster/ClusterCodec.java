@@ -34,8 +34,8 @@ import io.kay.cluster.ClusterEntry.SnapshotStep;
 import io.kay.cluster.ClusterEntry.Up;
 import io.kay.file.FileFormat;
 
-/** @hidden The binary form of entries and tables, as it is sent to other machines and kept on disk. */
-@SuppressWarnings({"doclint:missing", "InvalidBlockTag"}) // Error Prone does not know @hidden on a type
+/** Internal: the binary form of entries and tables, as it is sent to other machines and kept on disk. */
+@SuppressWarnings("doclint:missing")
 public final class ClusterCodec {
 
     /** Raised with each change of the form. */

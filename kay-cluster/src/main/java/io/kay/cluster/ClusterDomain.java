@@ -88,7 +88,7 @@ public record ClusterDomain(int number, String home, String owner, String target
                 state == State.CRASHED ? State.RECOVERING : State.RESTORING, sharesKeysSince);
     }
 
-    /** @hidden The only place that raises the epoch: the new owner has confirmed. */
+    /** Internal: the only place that raises the epoch: the new owner has confirmed. */
     @SuppressWarnings("doclint:missing")
     public ClusterDomain runBy(String machine) {
         boolean older = state == State.CRASHED || state == State.RECOVERING;

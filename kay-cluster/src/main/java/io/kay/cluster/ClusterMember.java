@@ -46,7 +46,7 @@ import io.kay.guard.Durations;
  */
 public final class ClusterMember implements Cluster, AutoCloseable {
 
-    /** @hidden Between two attempts to join. */
+    /** Internal: between two attempts to join. */
     @SuppressWarnings("doclint:missing")
     public static final long TICK_MILLIS = Membership.TICK_MILLIS;
 
@@ -120,7 +120,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
                 settings.voters(), luggage.numbers(), luggage.domain(), luggage.incarnation()));
     }
 
-    /** @hidden As {@link #join(Luggage)}, with a new entry for each attempt. It passes on what the supplier throws. */
+    /** Internal: as {@link #join(Luggage)}, with a new entry for each attempt. It passes on what the supplier throws. */
     @SuppressWarnings("doclint:missing")
     public ClusterDomain join(Supplier<? extends ClusterEntry> entries) {
         long since = System.nanoTime();
@@ -280,7 +280,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         change(new RollBack(self.name(), self().incarnation()));
     }
 
-    /** @hidden Rolls back the locked directory of a domain. It asks first, as this machine's table may be old. */
+    /** Internal: rolls back the locked directory of a domain. It asks first, as this machine's table may be old. */
     @SuppressWarnings("doclint:missing")
     public void rollBack(int domain, LongConsumer toSnapshot) {
         change(new RollBackDomain(self.name(), self.incarnation(), domain, false));
@@ -331,7 +331,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         events.shutdown();
     }
 
-    /** @hidden Proposes an entry until it is agreed. The result is the reason for a refusal, or empty. */
+    /** Internal: proposes an entry until it is agreed. The result is the reason for a refusal, or empty. */
     @SuppressWarnings("doclint:missing")
     public CompletableFuture<String> propose(ClusterEntry entry) {
         return membership.propose(entry);

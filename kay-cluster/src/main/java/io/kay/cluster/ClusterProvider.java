@@ -16,9 +16,9 @@ import io.kay.route.GuestType;
 /**
  * Leads from the two entry points of this package to the packages that implement them, which use its other types.
  *
- * @hidden
+ * <p>Internal: not for applications.
  */
-@SuppressWarnings({"doclint:missing", "InvalidBlockTag"}) // Error Prone does not know @hidden on a type
+@SuppressWarnings("doclint:missing")
 public interface ClusterProvider {
 
     /** A machine that has joined; {@link ClusteredSystem} describes the methods. */

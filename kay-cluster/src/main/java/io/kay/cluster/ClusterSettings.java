@@ -153,7 +153,7 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
                 detection, patience, failover, interval, afterFailure);
     }
 
-    /** @hidden How long a machine waits for a decision, in nanoseconds. After that time a silent machine is removed. */
+    /** Internal: how long a machine waits for a decision, in nanoseconds. After that time a silent machine is removed. */
     @SuppressWarnings("doclint:missing")
     public long decisionNanos() {
         return Durations.nanos(detection.plus(patience));

@@ -46,13 +46,13 @@ public record ClusterSnapshot(long number, Instant time, Map<Integer, Part> part
         parts = Collections.unmodifiableMap(new TreeMap<>(parts));
     }
 
-    /** @hidden Whether all domains have taken a step. */
+    /** Internal: whether all domains have taken a step. */
     @SuppressWarnings("doclint:missing")
     public boolean hasReached(Step step) {
         return parts.values().stream().allMatch(part -> part.step().compareTo(step) >= 0);
     }
 
-    /** @hidden The number of a domain's own snapshot, 0 if it has none in this one. */
+    /** Internal: the number of a domain's own snapshot, 0 if it has none in this one. */
     @SuppressWarnings("doclint:missing")
     public long snapshotOf(int domain) {
         return parts.getOrDefault(domain, Part.REQUESTED).snapshot();

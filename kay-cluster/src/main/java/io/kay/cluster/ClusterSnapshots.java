@@ -41,7 +41,7 @@ public record ClusterSnapshots(ClusterSnapshot complete, ClusterSnapshot attempt
         return attempt.number() > complete.number() && failure.isEmpty();
     }
 
-    /** @hidden */
+    /** Internal: whether the snapshot of this number is being taken. */
     @SuppressWarnings("doclint:missing")
     public boolean isUnderWay(long number) {
         return isUnderWay() && attempt.number() == number;

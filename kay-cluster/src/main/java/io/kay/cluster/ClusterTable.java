@@ -232,7 +232,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return new Drains(this).whyNotDrained(machine);
     }
 
-    /** @hidden The label for the directory of a domain. */
+    /** Internal: the label for the directory of a domain. */
     @SuppressWarnings("doclint:missing")
     public StoredDomain label(ClusterDomain domain, StateMark mark) {
         List<Other> others = domains.values()
@@ -246,7 +246,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 facts.id(), facts.of(domain.number()).origin(), mark, domain.sharesKeysSince(), others);
     }
 
-    /** @hidden Throws, with the place and the way out, unless a folder has the state of a domain. */
+    /** Internal: throws, with the place and the way out, unless a folder has the state of a domain. */
     @SuppressWarnings("doclint:missing")
     public void requireState(ClusterDomain domain, String root, DomainFolder folder) {
         DirectoryVerdict verdict = DirectoryVerdict.of(this, domain, root, List.of(folder));
@@ -259,13 +259,13 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         }
     }
 
-    /** @hidden What only kay reads of a domain. */
+    /** Internal: what only kay reads of a domain. */
     @SuppressWarnings("doclint:missing")
     public DomainFacts factsOf(int domain) {
         return facts.of(domain);
     }
 
-    /** @hidden The numbers of the domains that began together, from the first ones to the last. */
+    /** Internal: the numbers of the domains that began together, from the first ones to the last. */
     @SuppressWarnings("doclint:missing")
     public List<List<Integer>> keyShares() {
         SortedMap<Integer, List<Integer>> begun = new TreeMap<>();
@@ -277,13 +277,13 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return List.copyOf(begun.values());
     }
 
-    /** @hidden The domains that are not lost. */
+    /** Internal: the domains that are not lost. */
     @SuppressWarnings("doclint:missing")
     public List<ClusterDomain> living() {
         return domains.values().stream().filter(domain -> domain.state() != ClusterDomain.State.LOST).toList();
     }
 
-    /** @hidden The domain of a machine's application: the last one created for it, even if others settled there. */
+    /** Internal: the domain of a machine's application: the last one created for it, even if others settled there. */
     @SuppressWarnings("doclint:missing")
     public Optional<ClusterDomain> ownDomain(String machine) {
         return living().stream()
@@ -302,7 +302,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 .toList();
     }
 
-    /** @hidden */
+    /** Internal: whether the target of a move sees the domain's directory. */
     @SuppressWarnings("doclint:missing")
     public boolean isTargetReady(int domain) {
         return facts.of(domain).transfer().ready();
@@ -321,7 +321,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return domain.isRunning() && owner != null && !owner.keepsState();
     }
 
-    /** @hidden */
+    /** Internal: whether a machine can take domains. */
     @SuppressWarnings("doclint:missing")
     public boolean canTake(String name) {
         ClusterMachine machine = machines.get(name);

@@ -5,8 +5,8 @@ import java.util.List;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StateMark;
 
-/** @hidden What a machine reports about its directories, and about the domains that it runs or is to run. */
-@SuppressWarnings({"doclint:missing", "InvalidBlockTag"}) // Error Prone does not know @hidden on a type
+/** Internal: what a machine reports about its directories, and about the domains that it runs or is to run. */
+@SuppressWarnings("doclint:missing")
 public sealed interface HostEntry extends ClusterEntry {
 
     /**

@@ -15,7 +15,7 @@ public enum Recovery {
      */
     CLUSTER;
 
-    /** @hidden Removes a failed machine. One that was still joining has run no handler, so nothing is undone. */
+    /** Internal: removes a failed machine. One that was still joining has run no handler, so nothing is undone. */
     @SuppressWarnings("doclint:missing")
     public ClusterEntry removal(ClusterMachine failed, ClusterTable table) {
         return this == CLUSTER && failed.state() != ClusterMachine.State.JOINING

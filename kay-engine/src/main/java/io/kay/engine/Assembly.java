@@ -1,28 +1,17 @@
 package io.kay.engine;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Supplier;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.Snapshot;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
+import io.kay.door.Backpressure;
+import io.kay.door.InboxRoom;
+import io.kay.door.Ingress;
 import io.kay.guest.GuestGate;
+import io.kay.guest.GuestNumbers;
 import io.kay.inbox.BlockPool;
-import io.kay.ingress.Arrivals;
+import io.kay.ingress.AnswerPages;
 import io.kay.ingress.Asks;
-import io.kay.ingress.Backpressure;
 import io.kay.ingress.DomainGate;
-import io.kay.ingress.InboxRoom;
-import io.kay.ingress.Ingress;
-import io.kay.ingress.IngressLog;
-import io.kay.ingress.Pages;
 import io.kay.inspect.Inspection;
 import io.kay.inspect.Scans;
 import io.kay.lifecycle.Callbacks;
@@ -76,6 +65,14 @@ import io.kay.world.BlockingTasks;
 import io.kay.world.DomainQuestions;
 import io.kay.world.Questions;
 import io.kay.world.TurnWorld;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of one system, built in the order in which they need each other, and restored from what is on disk. Each part
@@ -95,7 +92,6 @@ final class Assembly {
     final Routing routing;
     final Callbacks callbacks;
     final Panics panics;
-    final IngressLog log = new IngressLog();
     private final Outputs outputs = new Outputs();
     final Ingress ingress;
     final Timers timers;
@@ -112,7 +108,7 @@ final class Assembly {
     final @Nullable DomainGate gate;
     /** What other domains sent and received; present under the same condition. */
     final @Nullable DomainStreams streams;
-    /** Present if pages of browsers can join. */
+    /** Present if guests can join. */
     final @Nullable GuestGate guests;
     final Scans scans;
     final Inspection inspection;
@@ -159,40 +155,33 @@ final class Assembly {
         panics = new Panics(registry, execution, settings.panicListeners());
         Diagnosis.Source diagnoses = this::diagnosis;
         InboxRoom room = new InboxRoom(registry, settings.inboxLimit(), settings.inboxTotal());
-        Backpressure backpressure =
-                new Backpressure(registry, room, lifeCycle, execution, execution, workers::isCurrent,
-                        settings.inboxWait(), diagnoses);
-        ingress = new Ingress(routing, lifeCycle, execution, workers::isCurrent, workers::isRepeated, log, room,
-                backpressure, settings.inboxWait());
-        timers = new Timers(routing, ingress, panics, lifeCycle, callbacks, execution, execution.clock(name));
-        results = new Results(lifeCycle, execution, workers::isCurrent, diagnoses);
+        Backpressure backpressure = new Backpressure(room, lifeCycle, execution, workers, settings.inboxWait(),
+                full -> diagnosis().of(full));
         DomainIdentity identity = settings.identity();
+        long run = identity == null ? 0 : Runs.of(identity);
+        ingress = new Ingress(routing, lifeCycle, execution, workers, backpressure, run);
+        timers = new Timers(routing, ingress, panics, lifeCycle, callbacks, execution, execution.clock(name));
+        results = new Results(lifeCycle, execution, workers, outputs, diagnoses);
         // No question gets the number of one that this domain asked before a restart; 0 means that nobody asked.
         long firstAsk = identity == null ? 0 : identity.start() >>> 2;
-        pendingAsks = new PendingAsks(results, firstAsk);
-        domainAnswers = new DomainAnswers(firstAsk);
+        pendingAsks = new PendingAsks(results, callbacks, firstAsk);
+        domainAnswers = pendingAsks.ofMany();
         List<PendingReplies> replies = new ArrayList<>();
-        expiry = new AskExpiry(pendingAsks, domainAnswers, replies, panics, timers, callbacks, execution);
+        expiry = new AskExpiry(pendingAsks, replies, panics, timers, callbacks, execution);
         partitions = new Partitions(registry, new PartitionServices(storage, routing, deadLetters, panics, timers,
-                replies, expiry, diagnoses, ingress, ingress, workers, execution, execution, firstAsk));
+                replies, expiry, diagnoses, ingress, workers, execution, execution, firstAsk));
         partitions.all().forEach(partition -> replies.add(partition.replies()));
         execution.built(partitions);
         slowCalls = new SlowCalls(workers, partitions, execution, settings.slowHandler());
         offloaded = new BlockingTasks(execution.blockingTasks(name));
         DomainQuestions elsewhere = new DomainQuestions(routing, domainAnswers, results, callbacks);
-        questions = new Questions(routing, lifeCycle, execution, panics, pendingAsks, expiry, results, ingress,
-                partitions, elsewhere, settings.askTimeout());
-        Pages pages = new Pages(registry, questions, elsewhere, ingress);
-        asks = new Asks(registry, questions, ingress, pages);
-        gate = identity == null ? null
-                : new DomainGate(room,
-                        new Arrivals.Services(routing, ingress, pendingAsks, domainAnswers, questions, pages, callbacks,
-                                execution),
-                        expiry, log, Runs.of(identity));
+        questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, settings.askTimeout());
+        AnswerPages pages = new AnswerPages(questions, elsewhere, ingress);
+        asks = new Asks(ingress, questions, expiry, pages);
+        gate = identity == null ? null : new DomainGate(ingress, questions, pages, pendingAsks, expiry);
         SnapshotReader newest = persistence == null ? null : persistence.newest();
         StoredKeys keys = orReturnMemory(() -> StoredKeys.of(registry, newest, settings.chunkBytes()));
-        streams = gate == null || identity == null ? null
-                : orReturnMemory(() -> StreamsReader.resume(gate, Runs.of(identity), newest, keys));
+        streams = gate == null ? null : orReturnMemory(() -> StreamsReader.resume(gate, run, newest, keys));
         guests = settings.guestTypes() == null ? null : guests(settings.guestTypes(), persistence);
         hire();
         scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
@@ -204,11 +193,10 @@ final class Assembly {
     }
 
     private GuestGate guests(List<GuestType> guestTypes, @Nullable Persistence persistence) {
-        GuestGate.Services meets =
-                new GuestGate.Services(settings.name(), guestTypes, routing, ingress, questions, expiry, pendingAsks,
-                        callbacks);
-        return persistence == null ? new GuestGate(meets, null, 0)
-                : new GuestGate(meets, persistence.ids(), persistence.ids().slotsBefore(GuestGate.NO_TYPE));
+        PageIncarnations own = registry.others().ownGuests();
+        GuestNumbers numbers = persistence == null ? new GuestNumbers(null, own, 0)
+                : new GuestNumbers(persistence.ids(), own, persistence.ids().slotsBefore(GuestGate.NO_TYPE));
+        return new GuestGate(settings.name(), guestTypes, numbers, ingress, pendingAsks, expiry, callbacks);
     }
 
     private TypeNumbers numbers(@Nullable Persistence persistence) {
@@ -298,9 +286,7 @@ final class Assembly {
     private IngressJournal journal(Persistence persistence) {
         IngressJournal journal = new IngressJournal(settings.name(), partitions, persistence.directory(),
                 persistence.journalSettings(), persistence.journal(), () -> outputs.take() || workers.isIdle());
-        if (journal.isOn()) {
-            ingress.keep(journal, streams);
-        }
+        ingress.confirmBy(journal.journal(), streams);
         return journal;
     }
 

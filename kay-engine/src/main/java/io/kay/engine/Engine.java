@@ -1,19 +1,5 @@
 package io.kay.engine;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collector;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.Actors;
@@ -32,10 +18,13 @@ import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.Spawning;
 import io.kay.Timer;
+import io.kay.door.Entry;
+import io.kay.door.Ingress;
+import io.kay.door.Input;
+import io.kay.door.Policy;
+import io.kay.door.SendBatch;
 import io.kay.guest.GuestGate;
 import io.kay.ingress.DomainGate;
-import io.kay.ingress.Ingress;
-import io.kay.ingress.SendBatch;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
@@ -50,6 +39,18 @@ import io.kay.route.MessageFinder;
 import io.kay.route.RegisteredType;
 import io.kay.timer.Timers.Missed;
 import io.kay.worker.Worker;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An actor system in this process, built by {@link ActorSystemBuilder}. It accepts messages immediately, and handles
@@ -157,13 +158,7 @@ public class Engine implements ActorSystem {
     public <A> void send(Id<A> to, Message<? super A> message) {
         MessageType type = finder.find(message.getClass()); // see Outbox.find
         limits.check(type, message);
-        if (type.runsUserCode()) {
-            ingress.sendEncoded(to.bits(), type, ingress.encoded(type, message));
-        } else if (ingress.isKept()) {
-            ingress.sendKept(to.bits(), type, message);
-        } else {
-            ingress.send(to.bits(), type, message);
-        }
+        ingress.send(to.bits(), type, message);
     }
 
     @Override
@@ -171,7 +166,7 @@ public class Engine implements ActorSystem {
             Function<? super T, ? extends Message<? super A>> message) {
         boolean[] begun = {false};
         try {
-            if (ingress.isKept()) {
+            if (ingress.log().isOn()) {
                 together(() -> items.forEach(item -> {
                     send(to.apply(item), message.apply(item));
                     begun[0] = true;
@@ -179,7 +174,7 @@ public class Engine implements ActorSystem {
                 return;
             }
             parts.lifeCycle.whileRunning(() -> {
-                try (SendBatch batch = new SendBatch(parts.routing, ingress)) {
+                try (SendBatch batch = new SendBatch(ingress)) {
                     for (T item : items) {
                         add(batch, to.apply(item), message.apply(item));
                         begun[0] = true;
@@ -207,29 +202,33 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A> Id<A> spawn(Spawning<A> spawning) {
-        MessageType type = parts.registry.messages().of(spawning);
-        limits.check(type, spawning);
-        EncodedMessage encoded = type.runsUserCode() ? ingress.encoded(type, spawning) : null;
-        ingress.backpressure().awaitRoom(parts.registry.spawned(type), type);
-        return new Id<>(
-                ingress.writeKept(outbox -> encoded == null ? outbox.spawn(spawning) : outbox.spawn(encoded)));
+        return new Id<>(ingress.submit(Policy.USER, ingress.encode(Envelope.SPAWN, limits.checked(spawning))));
     }
 
     @Override
     public <A> CompletableFuture<Id<A>> trySpawn(Spawning<A> spawning) {
-        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN);
+        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN, parts.settings.askTimeout());
     }
 
     @Override
     public <A> void send(KeyAddress<A> to, Message<? super A> message) {
-        ingress.sendByKey(parts.registry.recipient(to), limits.checked(message));
+        ingress.submit(Policy.USER, ingress.encode(Envelope.MESSAGE, parts.registry.recipient(to),
+                finder.find(message.getClass()), limits.checked(message)));
     }
 
     @Override
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
-        limits.check(finder.find(birth.getClass()), birth);
-        limits.check(finder.find(message.getClass()), message);
-        ingress.sendAfterBirth(birth, message);
+        Input spawning = ingress.encode(Envelope.SPAWN, limits.checked(birth));
+        MessageType type = finder.find(message.getClass());
+        KeyedRecipient to = Objects.requireNonNull(spawning.key()).afterBirth(type);
+        // A message that cannot be encoded or finds no room spawns nothing.
+        EncodedMessage encoded = ingress.encoded(type, limits.checked(message));
+        try (Entry entry = ingress.admit(Policy.USER, to.to(), type.essential() ? spawning.type() : type)) {
+            entry.append(spawning, 0, 0);
+        }
+        try (Entry entry = ingress.admit(Policy.USER)) {
+            entry.append(new Input(Envelope.MESSAGE, to.to(), type, encoded, to, false), 0, 0);
+        }
     }
 
     @Override
@@ -249,12 +248,12 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A> CompletableFuture<Id<A>> findOrSpawn(KeyedSpawning<A> spawning) {
-        return parts.asks.spawn(limits.checked(spawning), Envelope.FIND_OR_SPAWN);
+        return parts.asks.spawn(limits.checked(spawning), Envelope.FIND_OR_SPAWN, parts.settings.askTimeout());
     }
 
     @Override
     public <A> CompletableFuture<Id<A>> trySpawn(KeyedSpawning<A> spawning) {
-        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN);
+        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN, parts.settings.askTimeout());
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.kay.engine;
 
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.file.FileProblems;
+import io.kay.message.MessageCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,14 +14,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.file.FileProblems;
-import io.kay.message.MessageCodec;
 
 /**
  * Makes HotSpot inline code that it would not inline by default: the generated accessors of actor types in the loops
@@ -40,7 +38,7 @@ final class InliningDirectives {
     static final List<String> METHODS = List.of("io/kay/world/TurnWorld.send", "io/kay/world/TurnWorld.spawn",
             "io/kay/world/TurnWorld.ask", "io/kay/reply/PendingReply.thenSend", "io/kay/reply/PendingReply.orElseSend",
             "io/kay/reply/PendingReply.message", "io/kay/reply/PendingReply.send",
-            "io/kay/engine/Engine.send", "io/kay/ingress/Ingress.send", "io/kay/route/Outbox.send",
+            "io/kay/engine/Engine.send", "io/kay/door/Ingress.send", "io/kay/route/Outbox.send",
             "io/kay/route/Outbox.spawn",
             "io/kay/route/Outbox.ask", "io/kay/route/Outbox.write", "io/kay/guard/UserCode.call",
             "io/kay/dispatch/Dispatcher.requireHere");

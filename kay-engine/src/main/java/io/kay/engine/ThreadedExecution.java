@@ -1,5 +1,22 @@
 package io.kay.engine;
 
+import io.kay.DeadLetter;
+import io.kay.Snapshot;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.Dispatcher;
+import io.kay.guard.Durations;
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.Clock;
+import io.kay.lifecycle.LifeCycle;
+import io.kay.persistence.SnapshotJob;
+import io.kay.reply.SystemFuture;
+import io.kay.route.Routing;
+import io.kay.route.SendProbe;
+import io.kay.timer.Timers;
+import io.kay.turn.Partitions;
+import io.kay.turn.TurnPublisher;
+import io.kay.turn.TurnState;
+import io.kay.worker.Worker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -15,29 +32,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import io.kay.DeadLetter;
-import io.kay.Snapshot;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.Dispatcher;
-import io.kay.guard.Durations;
-import io.kay.guard.UserCode;
-import io.kay.ingress.IngressLog;
-import io.kay.ingress.IngressOutbox;
-import io.kay.lifecycle.Clock;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.persistence.SnapshotJob;
-import io.kay.reply.SystemFuture;
-import io.kay.route.Routing;
-import io.kay.timer.Timers;
-import io.kay.turn.Partitions;
-import io.kay.turn.TurnOutbox;
-import io.kay.turn.TurnState;
-import io.kay.worker.Worker;
 
 /** Uses the machine's time, a thread per worker, one for timers, and virtual threads for blocking work. */
 final class ThreadedExecution implements Execution {
@@ -109,12 +106,12 @@ final class ThreadedExecution implements Execution {
 
     @Override
     public Worker worker(Worker.Services services, int index) {
-        return new Worker(services, index, new TurnOutbox(services.routing()));
+        return new Worker(services, index, new TurnPublisher(services.routing(), new SendProbe()));
     }
 
     @Override
-    public IngressOutbox ingressOutbox(Routing routing, int number, IngressLog log) {
-        return new IngressOutbox(routing, number, this, log);
+    public SendProbe probe(Routing routing) {
+        return new SendProbe();
     }
 
     @Override

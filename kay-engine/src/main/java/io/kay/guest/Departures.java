@@ -1,10 +1,5 @@
 package io.kay.guest;
 
-import java.util.function.Consumer;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.Id;
 import io.kay.guest.Guest.Asked;
 import io.kay.guest.Guest.Receiver;
@@ -19,10 +14,13 @@ import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes what the server sends to guests from their two inboxes, and hands it to their receivers. One thread does that for
- * all guests, so a broadcast costs its sender one message, and no worker ever waits for a page.
+ * all guests, so a broadcast costs its sender one message, and no worker ever waits for a guest.
  */
 final class Departures implements AutoCloseable {
 
@@ -102,14 +100,14 @@ final class Departures implements AutoCloseable {
         }
     }
 
-    /** Only what is made for pages leaves the server: a type in pages may have other traits, for use there. */
-    private static boolean isForPages(MessageType type) {
+    /** Only what is made for guests leaves the server: a type at guests may have other traits, for use there. */
+    private static boolean isForGuests(MessageType type) {
         BrowserCodec codec = type.codec().browser();
         return codec != null && codec.received();
     }
 
     private void message(MessageType type, long to, Block block, int at, int bytes) {
-        if (!isForPages(type)) {
+        if (!isForGuests(type)) {
             routing.unrouted().unrouted(to, type, () -> EncodedMessage.shown(type, block, at));
             return;
         }
@@ -131,7 +129,7 @@ final class Departures implements AutoCloseable {
         long number = Envelope.number(block, offset);
         int asker = Envelope.asker(block, offset);
         Asked asked = new Asked(type, number, asker);
-        Guest guest = isForPages(type) ? gate.guest(Id.domain(to)) : null;
+        Guest guest = isForGuests(type) ? gate.guest(Id.domain(to)) : null;
         long open = guest != null && guest.owns(to) ? guest.expect(asked) : 0;
         if (guest == null || open == 0) {
             gate.answer(Id.domain(to), asked, Envelope.NO_INSTANCE, NO_DESCRIPTION);

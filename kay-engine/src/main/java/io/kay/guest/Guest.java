@@ -1,17 +1,16 @@
 package io.kay.guest;
 
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.Id;
+import io.kay.door.Input;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One page of a browser, as the engine sees it: a domain of its own. It sends by one thread at a time; all other methods
@@ -138,7 +137,7 @@ public final class Guest {
      * @param payload checked bytes
      */
     public Outcome send(long to, MessageType type, byte[] payload) {
-        return gate.send(this, to, type, outbox -> outbox.send(to, EncodedMessage.checked(type, payload)));
+        return gate.send(this, new Input(Envelope.MESSAGE, to, EncodedMessage.checked(type, payload), true), 0);
     }
 
     /**
@@ -148,8 +147,7 @@ public final class Guest {
      * @param payload checked bytes
      */
     public Outcome ask(long to, MessageType type, long number, byte[] payload) {
-        return gate.ask(this, to, EncodedMessage.checked(type, payload), number,
-                Envelope.askerOf(use.number(), use.incarnation()));
+        return gate.send(this, new Input(Envelope.QUESTION, to, EncodedMessage.checked(type, payload), true), number);
     }
 
     /** Notes a question of a server. Returns its number for the guest, 0 if too many are open or the guest is gone. */

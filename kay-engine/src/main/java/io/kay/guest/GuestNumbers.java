@@ -1,21 +1,20 @@
 package io.kay.guest;
 
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Queue;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.route.OtherDomains;
 import io.kay.route.PageIncarnations;
 import io.kay.store.IdMarks;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The domain numbers of guests. A number is used again when its guest is gone, but each use has another incarnation, which is
  * part of all ids of the guest. So an old id reaches no new guest, until millions of others have come and gone. Any thread.
  */
-final class GuestNumbers {
+public final class GuestNumbers {
 
+    final int before;
     private final @Nullable IdMarks marks;
     private final PageIncarnations incarnations;
     /** By number, how many incarnations came before its next one. */
@@ -35,9 +34,10 @@ final class GuestNumbers {
      * @param marks keeps ids of this process from being given out by a later one, null if no state outlives the process
      * @param before how many incarnations earlier processes may have used
      */
-    GuestNumbers(@Nullable IdMarks marks, PageIncarnations incarnations, int before) {
+    public GuestNumbers(@Nullable IdMarks marks, PageIncarnations incarnations, int before) {
         this.marks = marks;
         this.incarnations = incarnations;
+        this.before = before;
         this.noted = before;
         Arrays.fill(used, before);
     }
@@ -48,15 +48,15 @@ final class GuestNumbers {
         if (number == null) {
             return null;
         }
-        int before = used[number - OtherDomains.FIRST_GUEST]++;
-        if (before >= noted) {
-            noted = before + 1;
+        int earlier = used[number - OtherDomains.FIRST_GUEST]++;
+        if (earlier >= noted) {
+            noted = earlier + 1;
             if (marks != null) {
                 marks.note(GuestGate.NO_TYPE, noted, 1);
                 var _ = marks.save(); // reports by itself that it cannot
             }
         }
-        return new Use(number, incarnations.after(before));
+        return new Use(number, incarnations.after(earlier));
     }
 
     /** Takes back the number of a guest that is gone. */

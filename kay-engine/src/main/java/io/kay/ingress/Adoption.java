@@ -1,8 +1,5 @@
 package io.kay.ingress;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
-
 import io.kay.link.MalformedFrameException;
 import io.kay.link.PeerMessages;
 import io.kay.message.Block;
@@ -12,6 +9,8 @@ import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageTypes;
 import io.kay.message.PageRequest;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
  * Checks the messages of another domain and gives them the tags of this build. A block that passes can be read without
@@ -101,7 +100,7 @@ final class Adoption {
         }
     }
 
-    /** Whether a page of another build has sent what pages of this build may not send. */
+    /** Whether a guest of another build has sent what guests of this build may not send. */
     private boolean isRefused(Block block, int offset, short tag) {
         BrowserCodec browser = messages.of(tag).codec().browser();
         return Envelope.isFromGuest(block, offset) && (browser == null || browser.authority() == null);

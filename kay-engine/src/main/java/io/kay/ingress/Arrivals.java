@@ -1,14 +1,9 @@
 package io.kay.ingress;
 
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-
 import io.kay.Id;
-import io.kay.guard.UserCode;
+import io.kay.door.Ingress;
+import io.kay.door.IngressLog;
 import io.kay.inbox.BlockPool;
-import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.Arrival;
 import io.kay.link.MalformedFrameException;
@@ -19,52 +14,47 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.message.PageRequest;
-import io.kay.reply.AskFuture;
 import io.kay.reply.DomainAnswers;
-import io.kay.reply.InstanceOutcome;
-import io.kay.reply.NoAnswer;
 import io.kay.reply.PendingAsks;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Mailbox;
 import io.kay.route.OtherDomains;
+import io.kay.route.Outbox;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
-import io.kay.turn.TurnOutbox;
+import io.kay.route.SendProbe;
+import io.kay.route.Stamp;
+import io.kay.turn.TurnPublisher;
 import io.kay.world.Questions;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 
 /** Puts the messages of another domain into the inboxes of this one, in their order. One thread at a time. */
-public final class Arrivals {
+final class Arrivals {
 
     private static final byte[] NO_DESCRIPTION = {};
     /** The tag of an answer that says only that there is none. */
     private static final short NO_TAG = 0;
 
     private final int from;
-    private final Services services;
+    private final Routing routing;
+    private final TimeSource time;
+    private final Questions questions;
+    private final AnswerPages pages;
+    private final PendingAsks asks;
     private final IngressLog log;
     private final Forwarding forwarding;
     private final SeenStamps seen;
     private final Registry registry;
     private final MessageTypes messages;
-    private final TurnOutbox outbox;
+    private final TurnPublisher publisher;
+    private final Outbox outbox;
     /** Those that received answers of the block that is being delivered, in the order of their first answer. */
     private final Set<DomainAnswers.Receiver> collecting = new LinkedHashSet<>();
     private final Adoption adoption;
     private final Run run = new Run();
-
-    /**
-     * The parts of a system that arriving messages meet.
-     *
-     * @param ingress gives ids to instances that other domains spawn by their keys
-     * @param asks the questions of external threads, which answers complete
-     * @param answers receives the answers of many instances
-     * @param questions asks many instances
-     * @param pages asks many instances page by page
-     * @param callbacks completes them, as their continuations are user code
-     */
-    public record Services(Routing routing, Ingress ingress, PendingAsks asks, DomainAnswers answers,
-            Questions questions, Pages pages,
-            Callbacks callbacks, TimeSource time) {}
 
     /** Messages that follow one another to the same inbox. They are copied together. */
     private final class Run {
@@ -100,16 +90,22 @@ public final class Arrivals {
         }
     }
 
-    Arrivals(StreamId stream, Services services, IngressLog log, Forwarding forwarding) {
+    Arrivals(StreamId stream, Ingress ingress, Forwarding forwarding, Questions questions, AnswerPages pages,
+            PendingAsks asks) {
         this.from = stream.from();
         this.forwarding = forwarding;
         this.seen = forwarding.seen(stream);
-        this.services = services;
-        this.log = log;
-        this.registry = services.routing().registry();
+        this.routing = ingress.routing();
+        this.time = ingress.time();
+        this.log = ingress.log();
+        this.questions = questions;
+        this.pages = pages;
+        this.asks = asks;
+        this.registry = routing.registry();
         this.messages = registry.messages();
-        this.outbox = new TurnOutbox(services.routing());
-        this.adoption = new Adoption(messages, new KeyArrivals(registry, services.ingress(), seen));
+        this.publisher = new TurnPublisher(routing, new SendProbe());
+        this.outbox = publisher.outbox();
+        this.adoption = new Adoption(messages, new KeyArrivals(registry, ingress, seen));
     }
 
     /**
@@ -122,10 +118,12 @@ public final class Arrivals {
         Block block = arrival.messages();
         adoption.adoptAll(block, theirs);
         if (adoption.hasKeys() && log.isOn()) {
-            var _ = services.ingress().inOrderOfKeys(() -> {
+            log.lockKeys();
+            try {
                 deliver(arrival);
-                return block;
-            });
+            } finally {
+                log.unlockKeys();
+            }
         } else {
             deliver(arrival);
         }
@@ -135,7 +133,7 @@ public final class Arrivals {
         if (adoption.hasKeys() && forwarding.concerns(arrival.messages())) {
             deliverStamped(forwarding.restamp(arrival));
         } else {
-            keep(new ArrivalRecord(arrival, List.of()));
+            append(new ArrivalRecord(arrival, List.of()));
             publish(arrival.messages());
         }
     }
@@ -143,26 +141,30 @@ public final class Arrivals {
     private void deliverStamped(ArrivalRecord stamped) {
         Block block = stamped.arrival().messages();
         try {
-            keep(stamped);
+            append(stamped);
             if (log.isOn()) {
                 forwarding.gate().journaled(forwarding.stamper().next());
             }
             publish(block);
-            stamped.stamps().forEach(seen::add);
+            for (Stamp stamp : stamped.stamps()) {
+                seen.add(stamp);
+            }
         } finally {
-            services.routing().blocks().release(block);
+            routing.blocks().release(block);
         }
     }
 
     private void publish(Block block) {
-        outbox.begin(services.time().nanoTime());
+        publisher.begin(time.nanoTime());
         int offset = 0;
         while (offset < block.end()) {
             offset = Envelope.kind(block, offset) == Envelope.MESSAGE ? messages(block, offset) : other(block, offset);
         }
         run.end(block);
-        outbox.flush();
-        collecting.forEach(DomainAnswers.Receiver::flush);
+        publisher.flush();
+        for (DomainAnswers.Receiver receiver : collecting) {
+            receiver.flush();
+        }
         collecting.clear();
     }
 
@@ -177,13 +179,13 @@ public final class Arrivals {
         return offset + Envelope.length(block, offset);
     }
 
-    private void keep(ArrivalRecord arrival) {
+    private void append(ArrivalRecord arrival) {
         if (log.isOn()) {
-            Block record = arrival.write(services.routing().blocks());
+            Block record = arrival.write(routing.blocks());
             try {
                 log.append(record, 0, record.end());
             } finally {
-                services.routing().blocks().release(record);
+                routing.blocks().release(record);
             }
         }
     }
@@ -216,30 +218,30 @@ public final class Arrivals {
         return registry.lane(Envelope.recipient(block, offset), type);
     }
 
-    /** Passes on a message that is not for one partition: it is for many instances, for a page, or for nobody. */
+    /** Passes on a message that is not for one partition: it is for many instances, for a guest, or for nobody. */
     private void toNoPartition(Block block, int offset, short tag) {
         long to = Envelope.recipient(block, offset);
         if (Id.domain(to) == Id.EVERYWHERE) { // its sender has written to every domain
-            passToPages(block, offset, tag, to);
+            passToGuests(block, offset, tag, to);
             to = Id.here(to);
             Envelope.adopt(block, offset, tag, to);
         }
         if (tag == PeerMessages.UNKNOWN) {
-            services.routing().unrouted().unknown(to, adoption.nextUnknown());
+            routing.unrouted().unknown(to, adoption.nextUnknown());
             return;
         }
         MessageType type = messages.of(tag);
         int lane = laneHere(to, type);
         if (lane == registry.lanes()) {
             run.end(block);
-            outbox.passToMany(block, offset, type, to);
+            outbox.pass(block, offset, Envelope.length(block, offset), 1, lane);
         } else {
             run.add(block, offset, lane);
         }
     }
 
-    /** Passes a broadcast to the pages that are connected to this domain, if it is for pages. */
-    private void passToPages(Block block, int offset, short tag, long to) {
+    /** Passes a broadcast to the guests that are connected to this domain, if it is for guests. */
+    private void passToGuests(Block block, int offset, short tag, long to) {
         int lane = tag == PeerMessages.UNKNOWN ? registry.lanes() : registry.laneToGuests(to, messages.of(tag));
         if (lane != registry.lanes()) {
             run.end(block);
@@ -247,9 +249,9 @@ public final class Arrivals {
         }
     }
 
-    /** The lane to an instance of this domain, or to one in a page that is connected to it. */
+    /** The lane to an instance of this domain, or to one at a guest that is connected to it. */
     private int laneHere(long to, MessageType type) {
-        boolean here = registry.isHere(to) || registry.others().ownGuests().containsPage(to);
+        boolean here = registry.isHere(to) || registry.others().ownGuests().containsGuest(to);
         return here ? registry.lane(to, type) : registry.lanes();
     }
 
@@ -257,7 +259,7 @@ public final class Arrivals {
     private void birth(Block block, int offset, short tag) {
         long id = Envelope.recipient(block, offset);
         if (tag == PeerMessages.UNKNOWN) {
-            services.routing().unrouted().unknown(id, adoption.nextUnknown());
+            routing.unrouted().unknown(id, adoption.nextUnknown());
         } else {
             Mailbox owner = Objects.requireNonNull(registry.mailboxOf(id));
             boolean finds = Envelope.kind(block, offset) == Envelope.FIND;
@@ -266,7 +268,7 @@ public final class Arrivals {
     }
 
     /**
-     * The asker of a question in terms of this domain. A page or a third domain has its name already. A question by key may
+     * The asker of a question in terms of this domain. A guest or a third domain has its name already. A question by key may
      * even come back to this domain, if the one in between does not have the key.
      */
     private int asker(int sent) {
@@ -305,11 +307,11 @@ public final class Arrivals {
         long to = Envelope.recipient(block, offset);
         EncodedMessage question = EncodedMessage.at(type, block, offset);
         if (Envelope.kind(block, offset) == Envelope.COLLECT) {
-            services.questions().collectFor(asker, number, outbox, to, question);
+            questions.collectFor(asker, number, outbox, to, question);
         } else {
-            outbox.flush(); // the request takes another way, and must not overtake the messages before it
+            publisher.flush(); // the request takes another way, and must not overtake the messages before it
             PageRequest request = PageRequest.read(block, offset + Envelope.size(Envelope.PAGE));
-            services.pages().answer(asker, number, to, question.afterPageRequest(), request);
+            pages.answer(asker, number, to, question.afterPageRequest(), request);
         }
     }
 
@@ -317,7 +319,7 @@ public final class Arrivals {
         int asker = Envelope.asker(block, offset);
         MessageType question = messages.of(tag == PeerMessages.UNKNOWN ? NO_TAG : tag);
         if (Envelope.isAway(asker) && OtherDomains.isGuest(Envelope.domain(asker))) {
-            answerPage(block, offset, question, asker);
+            answerGuest(block, offset, question, asker);
             return;
         }
         if (!Envelope.isAway(asker) || Envelope.domain(asker) != registry.domain()) {
@@ -326,40 +328,26 @@ public final class Arrivals {
         int home = Envelope.home(asker);
         long number = Envelope.recipient(block, offset);
         if (home == Envelope.COLLECTING) {
-            DomainAnswers.Receiver receiver = services.answers().of(number);
+            DomainAnswers.Receiver receiver = asks.ofMany().of(number);
             if (receiver != null && receiver.domain() == from) {
                 collecting.add(receiver);
                 receiver.arrived(block, offset);
             }
         } else if (home == Envelope.ASKED_FROM_OUTSIDE) {
             run.end(block);
-            outbox.flush(); // what the asker sends next must not overtake the messages before the answer
-            complete(block, offset, question, number);
+            publisher.flush(); // what the asker sends next must not overtake the messages before the answer
+            asks.answered(number, question, block, offset);
         } else if (home < registry.mailboxes().size()) { // else a former start of this domain asked
             Envelope.adopt(block, offset, question.tag(), number);
             run.add(block, offset, registry.laneOf(home, question.essential()));
         }
     }
 
-    private void answerPage(Block block, int offset, MessageType question, int asker) {
+    private void answerGuest(Block block, int offset, MessageType question, int asker) {
         int lane = registry.laneOf(asker, question.essential());
-        if (lane != registry.lanes()) { // else the page is gone
+        if (lane != registry.lanes()) { // else the guest is gone
             Envelope.adopt(block, offset, question.tag(), Envelope.recipient(block, offset));
             run.add(block, offset, lane);
         }
-    }
-
-    private void complete(Block block, int offset, MessageType question, long number) {
-        AskFuture ask = services.asks().take(number);
-        if (ask == null) {
-            return; // too late
-        }
-        int payload = offset + Envelope.size(Envelope.ANSWER);
-        UserCode.Outcome<Object> outcome = switch (block.getByte(payload)) {
-            case Envelope.ANSWERED -> UserCode.call(() -> question.question().readAnswer(block, payload + 1));
-            case Envelope.INSTANCE -> new UserCode.Outcome<>(InstanceOutcome.read(block, offset).id(), null);
-            default -> new UserCode.Outcome<>(null, NoAnswer.reason(ask.question(), ask.to(), block, offset));
-        };
-        services.callbacks().run(() -> UserCode.complete(ask, outcome));
     }
 }

@@ -1,29 +1,32 @@
 package io.kay.ingress;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.stream.Collector;
-import java.util.stream.Collectors;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.ActorSystemStoppedException;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.Question;
+import io.kay.door.Entry;
+import io.kay.door.Ingress;
+import io.kay.door.Input;
+import io.kay.door.Policy;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.reply.AskExpiry;
+import io.kay.reply.AskFuture;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.world.Questions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Questions from external threads. Any thread. */
 public final class Asks {
@@ -31,10 +34,12 @@ public final class Asks {
     private final Registry registry;
     private final Questions questions;
     private final Ingress ingress;
-    private final Pages pages;
+    private final AskExpiry expiry;
+    private final AnswerPages pages;
 
-    public Asks(Registry registry, Questions questions, Ingress ingress, Pages pages) {
-        this.registry = registry;
+    public Asks(Ingress ingress, Questions questions, AskExpiry expiry, AnswerPages pages) {
+        this.registry = ingress.routing().registry();
+        this.expiry = expiry;
         this.questions = questions;
         this.ingress = ingress;
         this.pages = pages;
@@ -47,13 +52,8 @@ public final class Asks {
         }
         MessageType type = registry.messages().of(question);
         Throwable refused = refusal(to.bits(), type, question);
-        if (refused != null) {
-            return CompletableFuture.failedFuture(refused); // no wait: the inbox of a paused partition may stay full
-        }
-        EncodedMessage encoded = type.runsUserCode() ? ingress.encoded(type, question) : null;
-        ingress.backpressure().awaitRoom(to.bits(), type);
-        return typed(ingress.writeKept(to.bits(), type,
-                outbox -> questions.ask(outbox, to.bits(), type, question, encoded, timeout)));
+        return refused != null ? CompletableFuture.failedFuture(refused)
+                : ask(ingress.encode(Envelope.QUESTION, to.bits(), type, question), timeout);
     }
 
     /** Asks whichever instance has a key. */
@@ -61,11 +61,8 @@ public final class Asks {
         KeyedRecipient to = registry.recipient(address);
         MessageType type = registry.messages().of(question);
         Throwable refused = refusal(to.to(), type, question);
-        if (refused != null) {
-            return CompletableFuture.failedFuture(refused); // no wait, as above
-        }
-        return typed(ingress.writeByKey(to, type, question,
-                (outbox, encoded) -> questions.ask(outbox, to.to(), type, question, encoded, timeout)));
+        return refused != null ? CompletableFuture.failedFuture(refused)
+                : ask(ingress.encode(Envelope.QUESTION, to, type, question), timeout);
     }
 
     /**
@@ -73,19 +70,23 @@ public final class Asks {
      *
      * @param kind {@link Envelope#TRY_SPAWN} or {@link Envelope#FIND_OR_SPAWN}
      */
-    public <A> CompletableFuture<Id<A>> spawn(Object spawning, byte kind) {
-        MessageType type = registry.messages().of(spawning);
-        RegisteredType<?> born = registry.spawned(type);
-        EncodedMessage encoded = questions.spawning(spawning);
-        long to = registry.birthplace(encoded);
-        Throwable refused = questions.refusal(to, type);
-        if (refused != null) {
-            return CompletableFuture.failedFuture(refused); // no wait, as above
+    public <A> CompletableFuture<Id<A>> spawn(Object spawning, byte kind, Duration timeout) {
+        Input birth = ingress.encode(kind, spawning);
+        Throwable refused = expiry.refusal(birth.to(), birth.type());
+        return refused != null ? CompletableFuture.failedFuture(refused) : ask(birth, timeout);
+    }
+
+    /** Callers refuse first what a panic holds up, as the inbox of a paused partition may stay full. */
+    private <R> CompletableFuture<R> ask(Input question, Duration timeout) {
+        try (Entry entry = ingress.admit(Policy.USER, question.to(), question.type())) {
+            Throwable meanwhile = expiry.refusal(question.to(), question.type());
+            if (meanwhile != null) {
+                return CompletableFuture.failedFuture(meanwhile);
+            }
+            AskFuture answer = expiry.expect(question.to(), question.type(), timeout);
+            entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
+            return typed(answer);
         }
-        ingress.backpressure().awaitRoom(to, type);
-        Function<IngressOutbox, CompletableFuture<Id<A>>> writing =
-                outbox -> questions.spawn(outbox, ingress.stamped(encoded), kind);
-        return born.keyFormat() == null ? ingress.writeKept(writing) : ingress.writeKeyed(to, type, writing);
     }
 
     /**
@@ -97,8 +98,9 @@ public final class Asks {
         if (owner == null) {
             return findElsewhere(key);
         }
-        try {
-            return found(ingress.writeAfterAll(owner, outbox -> questions.findHere(outbox, owner, key)));
+        ingress.publish(owner); // successive requests of one client run on different threads
+        try (Entry entry = ingress.admit(Policy.LOOKUP)) {
+            return found(questions.findHere(entry.outbox(), owner, key));
         } catch (ActorSystemStoppedException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -111,8 +113,9 @@ public final class Asks {
         if (to == Id.none().bits()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        ingress.backpressure().awaitRoom(to, type.birth());
-        return found(ingress.write(outbox -> questions.findAway(outbox, to, key)));
+        try (Entry entry = ingress.admit(Policy.QUERY, to, type.birth())) {
+            return found(questions.findAway(entry.outbox(), to, key));
+        }
     }
 
     private static <A> CompletableFuture<Optional<Id<A>>> found(CompletableFuture<Object> asked) {
@@ -124,7 +127,7 @@ public final class Asks {
     }
 
     private @Nullable Throwable refusal(long to, MessageType type, Object question) {
-        Throwable refused = questions.refusal(to, type);
+        Throwable refused = expiry.refusal(to, type);
         return refused == null ? questions.misdirection(to, type, question) : refused;
     }
 
@@ -142,8 +145,9 @@ public final class Asks {
             return CompletableFuture.failedFuture(refused);
         }
         EncodedMessage encoded = to.isAll() || type.runsUserCode() ? ingress.encoded(type, question) : null;
-        ingress.backpressure().awaitRoom(to.bits(), type);
-        return ingress.write(outbox -> questions.collect(outbox, null, to.bits(), type, question, encoded, collector));
+        try (Entry entry = ingress.admit(Policy.QUERY, to.bits(), type)) {
+            return questions.collect(entry.outbox(), null, to.bits(), type, question, encoded, collector);
+        }
     }
 
     /** Asks the next instances. */
@@ -161,7 +165,7 @@ public final class Asks {
         }
         MessageType type = registry.messages().of(question);
         Throwable misdirected = questions.misdirection(to.bits(), type, question);
-        Throwable refused = misdirected == null ? questions.refusal(to.bits(), type) : misdirected;
+        Throwable refused = misdirected == null ? expiry.refusal(to.bits(), type) : misdirected;
         if (refused != null) {
             return CompletableFuture.failedFuture(refused);
         }

@@ -1,17 +1,8 @@
 package io.kay.ingress;
 
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.function.IntConsumer;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.DomainLostException;
 import io.kay.JournalException;
+import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.Inbox;
 import io.kay.inbox.InboxReader;
@@ -20,11 +11,22 @@ import io.kay.link.Arrival;
 import io.kay.link.Channel;
 import io.kay.link.DomainEndpoint;
 import io.kay.link.PeerMessages;
+import io.kay.link.StreamId;
 import io.kay.message.Block;
 import io.kay.message.MessageTypes;
 import io.kay.reply.AskExpiry;
+import io.kay.reply.PendingAsks;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
+import io.kay.world.Questions;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Where messages to other domains leave a system, and where those of other domains arrive. Any thread. */
 public final class DomainGate implements DomainEndpoint {
@@ -36,38 +38,32 @@ public final class DomainGate implements DomainEndpoint {
 
     private final Registry registry;
     private final BlockPool blocks;
-    private final InboxRoom room;
-    private final Arrivals.Services services;
+    private final Ingress ingress;
+    private final Questions questions;
+    private final AnswerPages pages;
+    private final PendingAsks asks;
     private final AskExpiry expiry;
-    private final IngressLog log;
     private final Forwarding forwarding;
     /** Whether the journal refused what arrived last, and since when. Any thread; a late value costs one more try. */
     private volatile boolean refusing;
     private volatile long refusedAt;
-    /** One for each sequence of messages, which arrives on one thread at a time. */
-    private final ConcurrentMap<Sequence, Arrivals> arrivals = new ConcurrentHashMap<>();
+    /** One for each stream, which arrives on one thread at a time. */
+    private final ConcurrentMap<StreamId, Arrivals> arrivals = new ConcurrentHashMap<>();
     /** One for each inbox of messages that leave. Streams see to it that one thread at a time uses each. */
     private final ConcurrentMap<Inbox, InboxReader> readers = new ConcurrentHashMap<>();
     /** Disconnects the system from the others. Volatile: set by the cluster, run by the thread that stops the system. */
     private volatile Runnable leave = () -> {
     };
 
-    private record Sequence(int from, Channel channel) {}
-
-    /**
-     * The gate of one system.
-     *
-     * @param log keeps what arrives
-     * @param run of the domain, see {@link io.kay.link.Runs}
-     */
-    public DomainGate(InboxRoom room, Arrivals.Services services, AskExpiry expiry, IngressLog log, long run) {
-        this.registry = services.routing().registry();
-        this.blocks = services.routing().blocks();
-        this.room = room;
-        this.services = services;
+    public DomainGate(Ingress ingress, Questions questions, AnswerPages pages, PendingAsks asks, AskExpiry expiry) {
+        this.registry = ingress.routing().registry();
+        this.blocks = ingress.routing().blocks();
+        this.ingress = ingress;
+        this.questions = questions;
+        this.pages = pages;
+        this.asks = asks;
         this.expiry = expiry;
-        this.log = log;
-        this.forwarding = new Forwarding(services.routing(), services.ingress(), log, run);
+        this.forwarding = new Forwarding(ingress);
     }
 
     /** What the domain remembers of messages that are forwarded by key. */
@@ -100,7 +96,7 @@ public final class DomainGate implements DomainEndpoint {
 
     /** What another domain must be told if this one stops now. At a cut; none of the messages may be released. */
     public Block interruptions(int to) {
-        return services.questions().interruptions(to);
+        return questions.interruptions(to);
     }
 
     private @Nullable InboxReader reader(int to, Channel channel) {
@@ -148,10 +144,13 @@ public final class DomainGate implements DomainEndpoint {
 
     @Override
     public boolean deliver(Arrival arrival, PeerMessages theirs) {
-        int from = arrival.stream().from();
+        Arrivals ofStream = arrivals.get(arrival.stream());
+        if (ofStream == null) {
+            ofStream = new Arrivals(arrival.stream(), ingress, forwarding, questions, pages, asks);
+            arrivals.put(arrival.stream(), ofStream);
+        }
         try {
-            arrivals.computeIfAbsent(new Sequence(from, arrival.stream().channel()),
-                    _ -> new Arrivals(arrival.stream(), services, log, forwarding)).deliver(arrival, theirs);
+            ofStream.deliver(arrival, theirs);
             refusing = false;
             return true;
         } catch (JournalException e) {
@@ -160,20 +159,20 @@ public final class DomainGate implements DomainEndpoint {
                         e.getMessage());
             }
             refusing = true;
-            refusedAt = services.time().nanoTime();
+            refusedAt = ingress.time().nanoTime();
             return false;
         }
     }
 
     @Override
     public boolean isKept(Runnable then) {
-        return log.isKept(then);
+        return ingress.log().isKept(then);
     }
 
     @Override
     public boolean hasRoom(Channel channel) {
-        return (channel == Channel.ESSENTIAL || room.isLeft())
-                && (!refusing || services.time().nanoTime() - refusedAt > RETRY_NANOS);
+        return (channel == Channel.ESSENTIAL || ingress.room().isLeft())
+                && (!refusing || ingress.time().nanoTime() - refusedAt > RETRY_NANOS);
     }
 
     // For the cluster
@@ -209,15 +208,13 @@ public final class DomainGate implements DomainEndpoint {
     public void remove(int domain) {
         registry.others().remove(domain);
         forwarding.forget(domain);
-        for (Channel channel : Channel.values()) {
-            arrivals.remove(new Sequence(domain, channel));
-        }
+        arrivals.keySet().removeIf(stream -> stream.from() == domain);
         interrupted(domain);
     }
 
     /**
      * The machine of another domain has failed. Questions to it fail; messages to it wait for the machine that runs it
-     * next. Its pages are gone.
+     * next. Its guests are gone.
      *
      * @param domain its number
      */

@@ -1,10 +1,8 @@
 package io.kay.ingress;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-
+import io.kay.door.Ingress;
+import io.kay.door.IngressLog;
+import io.kay.door.Stamper;
 import io.kay.inbox.BlockPool;
 import io.kay.link.Arrival;
 import io.kay.link.PeerMessages;
@@ -13,8 +11,11 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.KeyHomes;
 import io.kay.route.KeySuffix;
-import io.kay.route.Routing;
 import io.kay.route.Stamp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Lets a journaled message by key take effect once, although each replay forwards it again.
@@ -32,13 +33,12 @@ public final class Forwarding {
     private final SuccessorLog successors;
     private final Map<StreamId, SeenStamps> seen = new ConcurrentHashMap<>();
 
-    Forwarding(Routing routing, Ingress ingress, IngressLog log, long run) {
-        this.blocks = routing.blocks();
-        this.log = log;
-        this.stamper = new Stamper(routing.registry().homes(), run);
+    Forwarding(Ingress ingress) {
+        this.blocks = ingress.routing().blocks();
+        this.log = ingress.log();
+        this.stamper = log.stamper();
         this.gate = new StampGate(log);
-        this.successors = new SuccessorLog(routing.registry(), ingress, log);
-        ingress.stampBy(stamper);
+        this.successors = new SuccessorLog(ingress.routing().registry(), ingress);
     }
 
     /** Gives the stamps of this domain. */

@@ -1,10 +1,9 @@
 package io.kay.ingress;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-
 import io.kay.Id;
+import io.kay.door.Entry;
+import io.kay.door.Ingress;
+import io.kay.door.Policy;
 import io.kay.link.MalformedFrameException;
 import io.kay.link.PeerMessages;
 import io.kay.message.Block;
@@ -16,6 +15,9 @@ import io.kay.route.KeySchema;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Checks the keys in messages of another domain, and gives ids to the instances that it spawns here. One thread at a time. */
 final class KeyArrivals {
@@ -82,7 +84,10 @@ final class KeyArrivals {
         int end = offset + Envelope.length(block, offset);
         int key = named.checkKey(block.bytes(), from, end);
         if (Envelope.isSpawn(Envelope.kind(block, offset)) && !seen.contains(KeySuffix.stamp(block.bytes(), end))) {
-            Envelope.recipient(block, offset, ingress.idFor(named, KeySuffix.hash(block.bytes(), end)));
+            try (Entry entry = ingress.admit(Policy.LOOKUP)) {
+                long hash = KeySuffix.hash(block.bytes(), end);
+                Envelope.recipient(block, offset, entry.outbox().ids().of(named, hash, ingress.log().isOn()).next());
+            }
         }
         return key;
     }

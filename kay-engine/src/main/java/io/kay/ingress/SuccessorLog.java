@@ -1,15 +1,11 @@
 package io.kay.ingress;
 
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.ActorSystemStoppedException;
 import io.kay.JournalException;
+import io.kay.door.Entry;
+import io.kay.door.Ingress;
+import io.kay.door.IngressLog;
+import io.kay.door.Policy;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
@@ -18,6 +14,12 @@ import io.kay.route.Mailbox;
 import io.kay.route.Operation;
 import io.kay.route.Registry;
 import io.kay.route.Successors;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Journals which domains have joined after this one, and tells the partitions at that place among their messages; see
@@ -51,11 +53,11 @@ public final class SuccessorLog {
         }
     }
 
-    SuccessorLog(Registry registry, Ingress ingress, IngressLog log) {
+    SuccessorLog(Registry registry, Ingress ingress) {
         this.homes = registry.homes();
         this.partitions = registry.mailboxes().stream().filter(each -> each.type().keyFormat() != null).toList();
         this.ingress = ingress;
-        this.log = log;
+        this.log = ingress.log();
     }
 
     /** The domains in a record of the journal. */
@@ -92,8 +94,8 @@ public final class SuccessorLog {
             recorded = later; // for snapshots, as the next start may have a journal
             return;
         }
-        try {
-            var _ = ingress.write(_ -> ingress.inOrderOfKeys(() -> append(later)));
+        try (Entry _ = ingress.admit(Policy.ENGINE)) { // so that no cut comes between
+            append(later);
         } catch (JournalException | ActorSystemStoppedException e) { // a stamp still leads to its domain
             LOG.debug("The domains {} are journaled at the next change of the cluster", later, e);
             return;
@@ -103,7 +105,7 @@ public final class SuccessorLog {
         }
     }
 
-    private Block append(Set<Integer> domains) {
+    private void append(Set<Integer> domains) {
         Block record = EncodedMessage.open(new byte[DOMAINS + domains.size() * Integer.BYTES]);
         int end = DOMAINS;
         for (int domain : domains) {
@@ -111,9 +113,13 @@ public final class SuccessorLog {
             end += Integer.BYTES;
         }
         Envelope.write(record, 0, end, (short) 0, Envelope.SUCCESSORS, 0, 0, 0);
-        log.append(record, 0, end);
-        recorded(domains);
-        return record;
+        log.lockKeys();
+        try {
+            log.append(record, 0, end);
+            recorded(domains);
+        } finally {
+            log.unlockKeys();
+        }
     }
 
     /** Tells the partitions of some domains, behind the messages by key that were sent to them so far. */

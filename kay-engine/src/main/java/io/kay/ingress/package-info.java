@@ -1,4 +1,4 @@
-/** Producers that are not turns: the threads outside the system. They share outboxes, and block while an inbox is full. */
+/** What external threads ask, and what other domains send. */
 @NullMarked
 package io.kay.ingress;
 

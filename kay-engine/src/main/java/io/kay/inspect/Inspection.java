@@ -1,16 +1,5 @@
 package io.kay.inspect;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.Predicate;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.InspectionException;
@@ -21,6 +10,7 @@ import io.kay.NoSuchInstanceException;
 import io.kay.Panic;
 import io.kay.SlowCall;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.door.Ingress;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
@@ -30,7 +20,6 @@ import io.kay.persistence.Snapshots;
 import io.kay.reply.Results;
 import io.kay.route.Counters;
 import io.kay.route.DeadLetters;
-import io.kay.route.ExternalSender;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
@@ -49,6 +38,15 @@ import io.kay.worker.Activity;
 import io.kay.worker.SlowCalls;
 import io.kay.worker.Worker;
 import io.kay.worker.Workers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of an engine that {@code io.kay.inspect} may see. Any thread. */
 public final class Inspection {
@@ -64,7 +62,7 @@ public final class Inspection {
     private final Timers timers;
     private final Callbacks callbacks;
     private final Results results;
-    private final ExternalSender sender;
+    private final Ingress sender;
     private final Scans scans;
     private final TimeSource time;
     private final @Nullable Snapshots snapshots;
@@ -94,7 +92,7 @@ public final class Inspection {
             SlowCalls slowCalls,
             DeadLetters deadLetters, Panics panics, ChunkStorage storage, Timers timers, Callbacks callbacks,
             Results results,
-            ExternalSender sender, Scans scans, TimeSource time, @Nullable Snapshots snapshots,
+            Ingress sender, Scans scans, TimeSource time, @Nullable Snapshots snapshots,
             @Nullable IngressJournal journal) {
         this.lifeCycle = lifeCycle;
         this.registry = registry;

@@ -1,22 +1,11 @@
 package io.kay.persistence;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
+import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.RetainedBlock;
 import io.kay.ingress.DomainGate;
-import io.kay.ingress.Ingress;
 import io.kay.link.DomainStreams;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
@@ -32,6 +21,15 @@ import io.kay.turn.PartitionImage;
 import io.kay.turn.Partitions;
 import io.kay.worker.Worker;
 import io.kay.worker.Workers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The moment at which a snapshot shows a system: all workers are at a safepoint, and no external thread writes. One
@@ -164,7 +162,7 @@ public final class Cut {
         Map<Integer, EngineImage.Ids> ids = new HashMap<>();
         for (RegisteredType<?> type : registry.types()) {
             List<long[]> batches = new ArrayList<>(type.reservations().recycled());
-            outboxes.forEach(outbox -> batches.add(outbox.unusedIds(type)));
+            outboxes.forEach(outbox -> batches.add(outbox.ids().rest(type)));
             images.stream()
                     .filter(image -> image.mailbox().type().equals(type))
                     .forEach(image -> batches.add(image.freed()));

@@ -7,7 +7,7 @@ final class DomainAdvice {
 
     private DomainAdvice() {}
 
-    /** Names the setting that takes the stored number: {@code domain} refuses those of pages. */
+    /** Names the setting that takes the stored number: {@code domain} refuses those of guests. */
     static String toOpen(int stored) {
         String setting = stored < OtherDomains.FIRST_GUEST ? "domain" : "machine";
         return "Ids contain the number of their domain: set kay." + setting + "=" + stored + ", or " + setting + "("

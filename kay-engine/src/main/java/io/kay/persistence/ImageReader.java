@@ -1,29 +1,11 @@
 package io.kay.persistence;
 
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
-import io.kay.ingress.Ingress;
+import io.kay.door.Ingress;
+import io.kay.door.Input;
+import io.kay.door.Policy;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -44,6 +26,24 @@ import io.kay.timer.Timers;
 import io.kay.turn.BroadcastPassImage;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Restores a snapshot into a newly built system: the counterpart of {@link ImageWriter}. One thread, before any other
@@ -300,7 +300,7 @@ public final class ImageReader {
             long to = recipient(letter);
             if (isKnown(to)) {
                 EncodedMessage message = tags.message(letter);
-                ingress.send(to, message);
+                ingress.submit(Policy.ENGINE, new Input(Envelope.MESSAGE, to, message, false));
             }
         }
     }

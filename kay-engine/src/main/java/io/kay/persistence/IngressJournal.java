@@ -1,34 +1,30 @@
 package io.kay.persistence;
 
+import io.kay.JournalSettings;
+import io.kay.JournalStatistics;
+import io.kay.file.SnapshotDirectory;
+import io.kay.journal.Journal;
+import io.kay.journal.JournalContents;
+import io.kay.journal.JournalTables;
+import io.kay.journal.JournalTables.MessageSchema;
+import io.kay.route.Registry;
+import io.kay.route.TypeNumbers;
+import io.kay.snapshot.SnapshotReader;
+import io.kay.snapshot.SnapshotWriter;
+import io.kay.turn.Partitions;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-
 import org.jspecify.annotations.Nullable;
-
-import io.kay.JournalSettings;
-import io.kay.JournalStatistics;
-import io.kay.file.SnapshotDirectory;
-import io.kay.ingress.IngressLog;
-import io.kay.journal.Journal;
-import io.kay.journal.JournalContents;
-import io.kay.journal.JournalTables;
-import io.kay.journal.JournalTables.MessageSchema;
-import io.kay.message.Block;
-import io.kay.route.Registry;
-import io.kay.route.TypeNumbers;
-import io.kay.snapshot.SnapshotReader;
-import io.kay.snapshot.SnapshotWriter;
-import io.kay.turn.Partitions;
 
 /**
  * Keeps the messages from outside between the snapshots of a system. Without a journal it only removes the journal
  * files of earlier processes once a snapshot contains them.
  */
-public final class IngressJournal implements AtCut, IngressLog.Journal {
+public final class IngressJournal implements AtCut {
 
     private static final String SECTION = "journal";
 
@@ -103,36 +99,8 @@ public final class IngressJournal implements AtCut, IngressLog.Journal {
         return Optional.ofNullable(journal).map(Journal::statistics);
     }
 
-    /**
-     * Appends a message to the journal, as encoded in a block.
-     *
-     * @return its ticket
-     * @throws io.kay.JournalException if the message must not be sent
-     */
-    @Override
-    public long append(Block block, int start, int end) {
-        return on().append(block.bytes(), start, end - start);
-    }
-
-    /**
-     * Waits until a message is kept as durably as the settings say.
-     *
-     * @throws io.kay.JournalException if it cannot be kept
-     */
-    @Override
-    public void await(long ticket) {
-        on().await(ticket);
-    }
-
-    @Override
-    public boolean isKept(Runnable then) {
-        return on().isKept(then);
-    }
-
-    private Journal on() {
-        if (journal == null) {
-            throw new IllegalStateException("There is no journal");
-        }
+    /** The journal, null if there is none. */
+    public @Nullable Journal journal() {
         return journal;
     }
 

@@ -1,25 +1,13 @@
 package io.kay.persistence;
 
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.door.Ingress;
+import io.kay.door.Input;
+import io.kay.door.Policy;
 import io.kay.ingress.ArrivalRecord;
 import io.kay.ingress.Forwarding;
-import io.kay.ingress.Ingress;
-import io.kay.ingress.IngressOutbox;
 import io.kay.ingress.SuccessorLog;
 import io.kay.journal.JournalContents;
 import io.kay.journal.JournalTables;
@@ -28,7 +16,6 @@ import io.kay.link.PeerMessages;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
-import io.kay.reply.PendingAsks;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.Mailbox;
@@ -36,6 +23,16 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Stamp;
 import io.kay.snapshot.Manifest;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replays a journal into a system that starts, restored from a snapshot if there is one. One thread.
@@ -165,10 +162,7 @@ public final class JournalReplay implements AutoCloseable {
                 return;
             }
             inStage += Envelope.length(block, offset);
-            ingress.replay(outbox -> {
-                send(outbox, tables, block, offset);
-                return outbox;
-            });
+            send(tables, block, offset);
         });
         endStage(rest);
         ingress.publishAll();
@@ -285,24 +279,14 @@ public final class JournalReplay implements AutoCloseable {
         }
     }
 
-    private void send(IngressOutbox outbox, JournalTables tables, Block block, int offset) {
+    private void send(JournalTables tables, Block block, int offset) {
         byte kind = Envelope.kind(block, offset);
         MessageType type = tags(tables).of(Envelope.tag(block, offset));
         long to = Envelope.recipient(block, offset);
         EncodedMessage message = EncodedMessage.at(type, block, offset); // not decoded: the recipient may refuse it first
         messages++;
-        if (Envelope.isFromGuest(block, offset)) {
-            outbox.markNext();
-        }
-        if (kind == Envelope.MESSAGE) {
-            outbox.send(Id.domain(to) == Id.EVERYWHERE ? Id.here(to) : to, message); // the others received it before
-            return;
-        }
-        if (Envelope.isSpawn(kind)) {
-            outbox.spawn(Objects.requireNonNull(registry.mailboxOf(to)), to, message);
-        } else {
-            outbox.ask(Envelope.QUESTION, registry.lane(to, type), to, message, PendingAsks.NOBODY,
-                    Envelope.ASKED_FROM_OUTSIDE);
-        }
+        byte again = Envelope.isSpawn(kind) ? Envelope.SPAWN : kind == Envelope.MESSAGE ? kind : Envelope.QUESTION;
+        long here = Id.domain(to) == Id.EVERYWHERE ? Id.here(to) : to; // the others received it before
+        ingress.submit(Policy.REPLAY, new Input(again, here, message, Envelope.isFromGuest(block, offset)));
     }
 }

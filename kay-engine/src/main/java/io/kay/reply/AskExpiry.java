@@ -1,10 +1,5 @@
 package io.kay.reply;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongPredicate;
-
 import io.kay.Id;
 import io.kay.KayException;
 import io.kay.Panic;
@@ -12,9 +7,15 @@ import io.kay.QueuedBehindPanicException;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.DutyCycle;
 import io.kay.lifecycle.TimeSource;
+import io.kay.message.MessageType;
 import io.kay.panic.Panics;
 import io.kay.route.PageIncarnations;
 import io.kay.timer.Timers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Fails asks that are not answered in time, or not at all because of a panic. Any thread. */
 public final class AskExpiry {
@@ -24,7 +25,6 @@ public final class AskExpiry {
     private static final DutyCycle CHECK_SHARE = new DutyCycle(20, CHECK_INTERVAL, Duration.ofSeconds(1));
 
     private final PendingAsks asks;
-    private final DomainAnswers answers;
     private final Panics panics;
     private final Timers timers;
     private final Callbacks callbacks;
@@ -38,11 +38,9 @@ public final class AskExpiry {
      *
      * @param replies of all partitions; complete before the system is started
      */
-    public AskExpiry(PendingAsks asks, DomainAnswers answers, List<PendingReplies> replies, Panics panics,
-            Timers timers, Callbacks callbacks,
+    public AskExpiry(PendingAsks asks, List<PendingReplies> replies, Panics panics, Timers timers, Callbacks callbacks,
             TimeSource time) {
         this.asks = asks;
-        this.answers = answers;
         this.replies = replies;
         this.panics = panics;
         this.timers = timers;
@@ -57,7 +55,7 @@ public final class AskExpiry {
     public void failConcerned(Panic panic) {
         KayException reason = new QueuedBehindPanicException(panic);
         LongPredicate concerned = to -> panics.isOpen(panic) && panics.concerns(panic, to);
-        asks.fail(concerned, false, ask -> ask.completeExceptionally(reason));
+        asks.fail(concerned, false, ask -> ask.release(null, reason));
         failReplies(reason, concerned, false);
         panics.tellWaiters();
     }
@@ -71,11 +69,11 @@ public final class AskExpiry {
         }
     }
 
-    /** Fails all pending asks of the instances of another domain, and of the pages that are connected to it. */
+    /** Fails all pending asks of the instances of another domain, and of the guests that are connected to it. */
     public void failDomain(int domain, KayException reason) {
-        PageIncarnations pages = PageIncarnations.of(domain);
-        answers.failDomain(domain, reason);
-        fail(to -> Id.domain(to) == domain || pages.containsPage(to), reason);
+        PageIncarnations guests = PageIncarnations.of(domain);
+        asks.ofMany().failDomain(domain, reason);
+        fail(to -> Id.domain(to) == domain || guests.containsGuest(to), reason);
     }
 
     /** Fails all pending asks of some single instances, which may have handled them. */
@@ -83,6 +81,18 @@ public final class AskExpiry {
         KayException reason = KayException.inDoubt(failure);
         asks.fail(concerned, true, ask -> callbacks.fail(ask, reason));
         failReplies(reason, concerned, true);
+    }
+
+    /** Why a panic prevents a question from being handled, null if it may be asked. */
+    public @Nullable Throwable refusal(long to, MessageType question) {
+        return question.essential() ? null : panics.reason(to);
+    }
+
+    /** The future of a question that is about to be sent under its number. It fails after the timeout. */
+    public AskFuture expect(long to, MessageType question, Duration timeout) {
+        AskFuture ask = asks.add(to, question, time.nanoTime(), timeout);
+        begin();
+        return ask;
     }
 
     /** An answer is awaited: makes sure that asks without an answer fail in time. */
@@ -95,7 +105,7 @@ public final class AskExpiry {
     private void check() {
         checkDue.set(false);
         long start = time.nanoTime();
-        asks.expire(start, callbacks);
+        asks.expire(start);
         boolean left = !asks.isEmpty();
         for (PendingReplies partition : replies) {
             if (!partition.isEmpty()) {

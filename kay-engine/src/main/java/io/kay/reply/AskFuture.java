@@ -1,10 +1,10 @@
 package io.kay.reply;
 
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-
 import io.kay.AskTimeoutException;
 import io.kay.guard.Durations;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /** The answer to a question from an external thread. */
 public final class AskFuture extends SystemFuture<Object> {
@@ -50,6 +50,11 @@ public final class AskFuture extends SystemFuture<Object> {
     /** The bits of the id of the instance asked. */
     public long to() {
         return to;
+    }
+
+    /** As {@link Results#release}. */
+    public void release(@Nullable Object answer, @Nullable Throwable refusal) {
+        results().release(this, answer, refusal);
     }
 
     boolean essential() {

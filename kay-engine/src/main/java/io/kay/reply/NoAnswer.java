@@ -25,7 +25,7 @@ public final class NoAnswer {
      */
     public static KayException reason(String question, long askedOf, Block block, int offset) {
         KayException reason = read(question, askedOf, block, offset);
-        // A page may leave, or its actor may fail, after the handler has run.
+        // A guest may leave, or its actor may fail, after the handler has run.
         return OtherDomains.isGuest(Id.domain(askedOf)) ? KayException.inDoubt(reason) : reason;
     }
 

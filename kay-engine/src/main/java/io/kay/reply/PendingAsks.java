@@ -1,5 +1,11 @@
 package io.kay.reply;
 
+import io.kay.AskTimeoutException;
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.Callbacks;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -7,12 +13,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-
 import org.jspecify.annotations.Nullable;
-
-import io.kay.AskTimeoutException;
-import io.kay.lifecycle.Callbacks;
-import io.kay.message.MessageType;
 
 /** The pending asks of external threads. Any thread. */
 public final class PendingAsks {
@@ -21,6 +22,8 @@ public final class PendingAsks {
     public static final long NOBODY = 0;
 
     private final Results results;
+    private final Callbacks callbacks;
+    private final DomainAnswers ofMany;
     private final AtomicLong numbers;
     private final AnswerWait waits = new AnswerWait();
     private final ConcurrentMap<Long, AskFuture> pending = new ConcurrentHashMap<>();
@@ -30,8 +33,10 @@ public final class PendingAsks {
      *
      * @param start where their numbers begin, 0 or more
      */
-    public PendingAsks(Results results, long start) {
+    public PendingAsks(Results results, Callbacks callbacks, long start) {
         this.results = results;
+        this.callbacks = callbacks;
+        this.ofMany = new DomainAnswers(start);
         this.numbers = new AtomicLong(start);
     }
 
@@ -52,6 +57,26 @@ public final class PendingAsks {
         return pending.remove(number);
     }
 
+    /** Completes an ask by the answer of another domain, whose envelope starts at an offset. */
+    public void answered(long number, MessageType question, Block block, int offset) {
+        AskFuture ask = take(number);
+        if (ask == null) {
+            return; // too late
+        }
+        int payload = offset + Envelope.size(Envelope.ANSWER);
+        UserCode.Outcome<Object> outcome = switch (block.getByte(payload)) {
+            case Envelope.ANSWERED -> UserCode.call(() -> question.question().readAnswer(block, payload + 1));
+            case Envelope.INSTANCE -> new UserCode.Outcome<>(InstanceOutcome.read(block, offset).id(), null);
+            default -> new UserCode.Outcome<>(null, NoAnswer.reason(ask.question(), ask.to(), block, offset));
+        };
+        callbacks.run(() -> ask.release(outcome.value(), outcome.failure()));
+    }
+
+    /** The pending questions to many instances of other domains. */
+    public DomainAnswers ofMany() {
+        return ofMany;
+    }
+
     /** How external threads wait for answers. */
     AnswerWait waits() {
         return waits;
@@ -67,7 +92,7 @@ public final class PendingAsks {
     }
 
     /** Fails expired asks. */
-    void expire(long now, Callbacks callbacks) {
+    void expire(long now) {
         Diagnosis diagnosis = results.diagnosis();
         for (AskFuture ask : pending.values()) {
             if (ask.isLate(now) && pending.remove(ask.number(), ask)) {

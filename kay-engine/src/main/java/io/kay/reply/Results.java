@@ -1,18 +1,21 @@
 package io.kay.reply;
 
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.LifeCycle;
+import io.kay.lifecycle.Outputs;
+import io.kay.route.Mailbox;
+import io.kay.route.Scheduler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
-import io.kay.lifecycle.LifeCycle;
-import io.kay.route.Mailbox;
-
-/** Makes the futures that the workers of one system complete. Any thread. */
+/** Makes the futures of one system, and is the one place through which answers leave it. Any thread. */
 public final class Results {
 
     private final LifeCycle lifeCycle;
     private final Waiting waiting;
-    private final BooleanSupplier onWorker;
+    private final Scheduler workers;
+    private final Outputs outputs;
     private final Diagnosis.Source diagnoses;
 
     /** How threads wait for results. */
@@ -30,15 +33,12 @@ public final class Results {
         void awaits(SystemFuture<?> result, boolean onWorker);
     }
 
-    /**
-     * Results of one system.
-     *
-     * @param onWorker whether the calling thread is a worker
-     */
-    public Results(LifeCycle lifeCycle, Waiting waiting, BooleanSupplier onWorker, Diagnosis.Source diagnoses) {
+    public Results(LifeCycle lifeCycle, Waiting waiting, Scheduler workers, Outputs outputs,
+            Diagnosis.Source diagnoses) {
         this.lifeCycle = lifeCycle;
         this.waiting = waiting;
-        this.onWorker = onWorker;
+        this.workers = workers;
+        this.outputs = outputs;
         this.diagnoses = diagnoses;
     }
 
@@ -50,6 +50,12 @@ public final class Results {
      */
     public <T> CompletableFuture<T> of(String what, List<Mailbox> partitions) {
         return new OfPartitions<>(this, what, partitions);
+    }
+
+    /** Lets an answer or a refusal leave. Runs continuations, so the caller holds no lock. Never throws. */
+    public <T> void release(CompletableFuture<T> future, @Nullable T answer, @Nullable Throwable refusal) {
+        outputs.add();
+        UserCode.complete(future, new UserCode.Outcome<>(answer, refusal));
     }
 
     /** Explains why results are missing. */
@@ -66,7 +72,7 @@ public final class Results {
             throw new IllegalStateException("No instance can answer yet. " + result.about()
                     + ". Wait after start(), or use thenAccept");
         }
-        waiting.awaits(result, onWorker.getAsBoolean());
+        waiting.awaits(result, workers.isCurrent());
     }
 
     private static final class OfPartitions<T> extends SystemFuture<T> {

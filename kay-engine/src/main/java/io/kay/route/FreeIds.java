@@ -1,17 +1,15 @@
 package io.kay.route;
 
+import io.kay.Id;
+import io.kay.store.SlotRange;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
-
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Id;
-import io.kay.store.SlotRange;
-
 /** The ids that one producer may give to new instances, by actor type. One thread at a time. */
-final class FreeIds {
+public final class FreeIds {
 
     /** By number of the actor type. */
     private final @Nullable SlotRange[] slots = new SlotRange[Id.MAX_TYPE + 1];
@@ -23,7 +21,7 @@ final class FreeIds {
      *
      * @param onlySettled whether to give out only ids that are free in the newest snapshot too
      */
-    SlotRange of(RegisteredType<?> born, boolean onlySettled) {
+    public SlotRange of(RegisteredType<?> born, boolean onlySettled) {
         SlotRange range = slots[born.number()];
         if (range == null) {
             range = new SlotRange(born.reservations(), 0, onlySettled);
@@ -33,19 +31,19 @@ final class FreeIds {
     }
 
     /** As {@link #of(RegisteredType, boolean)}, for an instance whose key has this hash. */
-    SlotRange of(RegisteredType<?> born, long keyHash, boolean onlySettled) {
+    public SlotRange of(RegisteredType<?> born, long keyHash, boolean onlySettled) {
         return slotsByPartition.computeIfAbsent(born.number(), _ -> IntStream.range(0, born.mailboxes().size())
                 .mapToObj(partition -> new SlotRange(born.reservations(), partition, onlySettled))
                 .toArray(SlotRange[]::new))[born.partition(keyHash)];
     }
 
     /** As {@link #of(RegisteredType, boolean)}, for the instance that a message spawns. */
-    SlotRange of(RegisteredType<?> born, EncodedMessage spawning, boolean onlySettled) {
+    public SlotRange of(RegisteredType<?> born, EncodedMessage spawning, boolean onlySettled) {
         return born.keyFormat() == null ? of(born, onlySettled) : of(born, spawning.keyHash(), onlySettled);
     }
 
     /** The ids of a type that were not given out. */
-    long[] rest(RegisteredType<?> type) {
+    public long[] rest(RegisteredType<?> type) {
         SlotRange[] keyed = slotsByPartition.get(type.number());
         if (keyed != null) {
             return Arrays.stream(keyed).flatMapToLong(range -> Arrays.stream(range.rest())).toArray();

@@ -1,5 +1,10 @@
 package io.kay.route;
 
+import io.kay.DeadLetter;
+import io.kay.Id;
+import io.kay.NoSuchInstanceException;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.MessageType;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -8,21 +13,14 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
-
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import io.kay.DeadLetter;
-import io.kay.Id;
-import io.kay.NoSuchInstanceException;
-import io.kay.lifecycle.TimeSource;
-import io.kay.message.MessageType;
 
 /**
  * Handles messages and questions with an impossible address: no instance has it, or its type has no handler for them.
  * The compiler rejects such code, so the id was forged or its type was lost. Any thread.
  */
-public final class MisdirectedMessages implements UnroutedMessages {
+public final class MisdirectedMessages {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetter.class);
     private static final long PAUSE_NANOS = 10_000_000_000L;
@@ -75,19 +73,19 @@ public final class MisdirectedMessages implements UnroutedMessages {
         }
     }
 
-    @Override
+    /** A message to an address that does not belong to this system, or of which no actor type understands it. */
     public void unrouted(long to, MessageType type, Supplier<?> message) {
         count(to, message);
         warn(to, type);
     }
 
-    @Override
-    public void unrouted(RegisteredType<?> recipient, long to, MessageType type, Supplier<?> message) {
+    /** A message to several actor types, of which this one does not understand it. */
+    void unrouted(RegisteredType<?> recipient, long to, MessageType type, Supplier<?> message) {
         count(recipient, to, message);
         warn(to, type);
     }
 
-    @Override
+    /** A message of another build, which this one cannot read, by the name of its class. */
     public void unknown(long to, String message) {
         count(to, () -> "an unknown " + message);
         warn(Reason.BUILD, () -> message + " is a dead letter: it " + Reason.BUILD.text
@@ -110,7 +108,7 @@ public final class MisdirectedMessages implements UnroutedMessages {
         deadLetters.misdirected(recipient.name(), to, message);
     }
 
-    @Override
+    /** A question to such an address. Returns the reason why it has no answer. */
     public NoSuchInstanceException refuse(long to, MessageType type, Object question) {
         unrouted(to, type, () -> question);
         return new NoSuchInstanceException("No instance answers " + name(type) + ": " + why(to, type));
@@ -152,7 +150,7 @@ public final class MisdirectedMessages implements UnroutedMessages {
     private void warn(long to, MessageType type) {
         Reason reason = reason(to);
         if (reason == Reason.GUEST) {
-            registry.others().missed(to); // pages come and go: that is no mistake
+            registry.others().missed(to); // guests come and go: that is no mistake
             return;
         }
         warn(reason, () -> name(type) + " is a dead letter: " + why(to, type) + ". "

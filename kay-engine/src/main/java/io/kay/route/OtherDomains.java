@@ -1,17 +1,15 @@
 package io.kay.route;
 
+import io.kay.Id;
+import io.kay.inbox.Inbox;
+import io.kay.lifecycle.Outputs;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
-
 import org.jspecify.annotations.Nullable;
-
-import io.kay.Id;
-import io.kay.inbox.Inbox;
-import io.kay.lifecycle.Outputs;
 
 /**
  * The other domains, as the senders of this one see them. Each domain of a cluster has a place with two inboxes, which a
@@ -75,7 +73,7 @@ public final class OtherDomains {
     }
 
     /** Whether an address means one instance of a guest, connected or not. */
-    static boolean isPage(long address) {
+    static boolean isOfGuest(long address) {
         return isGuest(Id.domain(address)) && Id.slot(address) != Id.ALL_SLOTS;
     }
 
@@ -124,12 +122,12 @@ public final class OtherDomains {
     /** The place of the domain in an address. A guest of another domain of the cluster is reached through that one. */
     int placeOf(long address) {
         int domain = Id.domain(address);
-        return isPage(address) ? placeOfGuest(domain, Id.incarnation(address)) : place(domain);
+        return isOfGuest(address) ? placeOfGuest(domain, Id.incarnation(address)) : place(domain);
     }
 
     /** The place through which a guest is reached. */
     int placeOfGuest(int guest, int incarnation) {
-        return own.contains(incarnation) ? place(guest) : hosts[PageIncarnations.shareOfPage(incarnation)] - 1;
+        return own.contains(incarnation) ? place(guest) : hosts[PageIncarnations.shareOfGuest(incarnation)] - 1;
     }
 
     /** The incarnations of the guests of this domain. */
@@ -187,7 +185,7 @@ public final class OtherDomains {
     }
 
     /** Blocks wait at a place. */
-    void ready(int place) {
+    public void ready(int place) {
         outputs.add();
         Integer domain = domains.get(place);
         IntConsumer told = ready.get(place);

@@ -1,85 +1,67 @@
 package io.kay.route;
 
-import java.lang.foreign.MemorySegment;
-import java.util.Objects;
-
-import org.jspecify.annotations.Nullable;
-
-import io.kay.inbox.BlockPool;
 import io.kay.inbox.BlockShelf;
-import io.kay.inbox.Inbox;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.state.RowAccess;
 import io.kay.store.SlotRange;
+import java.lang.foreign.MemorySegment;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The unpublished messages of one producer: an open block for each lane it sends to. Messages to one lane stay in the
- * order in which they were written. One thread at a time.
+ * The unpublished messages of one producer: an open block for each lane it sends to. A message is first written behind
+ * the end of its block, where nobody sees it, and then appended. Messages to one lane stay in that order. One thread at
+ * a time.
  */
-public abstract class Outbox {
+public final class Outbox {
 
     /** The number or asker of message kinds that have none. */
-    private static final int UNUSED = 0;
+    public static final int UNUSED = 0;
 
-    protected final Registry registry;
-    private final BlockPool pool;
-    private final Operations operations;
-    private final UnroutedMessages unrouted;
+    private final Routing routing;
+    private final Registry registry;
+    private final Publisher publisher;
+    private final SendProbe probe;
     private final BlockShelf blocks;
     private final MessageFinder finder;
-    /** By lane. After the last lane: the block for a message to no partition or to several. */
-    private final @Nullable Block[] open;
-    /** Used instead of a lane for those messages, see {@link Registry#lane}. */
-    private final int deferred;
-    private @Nullable MessageType lastType;
     private final FreeIds free = new FreeIds();
+    /** Used instead of a lane for a message to no partition or to several, see {@link Registry#lane}. */
+    private final int many;
+    /** By lane. */
+    private final @Nullable Block[] open;
+    private final boolean[] isTouched;
+    private final int[] touched;
+    private int touchedCount;
+    private boolean births;
 
-    protected Outbox(Routing routing) {
+    /** Takes the blocks to their inboxes: at the end of a turn, or as the recipients ask for them. */
+    public interface Publisher {
+
+        /** The time at which messages start to wait, for statistics only. */
+        long now();
+
+        /** Publishes the open block of a lane although the producer is not done. */
+        void publishEarly(int lane);
+
+        /** Reports a dead letter as soon as user code may run. */
+        void report(Runnable deadLetter);
+    }
+
+    public Outbox(Routing routing, Publisher publisher, SendProbe probe) {
+        this.routing = routing;
         this.registry = routing.registry();
-        this.pool = routing.blocks();
-        this.operations = routing.operations();
-        this.unrouted = routing.unrouted();
-        this.blocks = new BlockShelf(pool);
+        this.publisher = publisher;
+        this.probe = probe;
+        this.blocks = new BlockShelf(routing.blocks());
         this.finder = registry.finder();
-        this.deferred = registry.lanes();
-        this.open = new Block[deferred + 1];
+        this.many = registry.lanes();
+        this.open = new Block[many + 1];
+        this.isTouched = new boolean[many + 1];
+        this.touched = new int[many + 1];
     }
-
-    /** A block was opened for a lane, or for a message to no partition or to several. */
-    protected void opened(int lane) {}
-
-    /** A message was written to the open block of a lane. */
-    protected abstract void written(int lane, boolean spawning);
-
-    /** The open block of a lane is about to be published although the producer is not done. */
-    protected abstract void beforePublishing();
-
-    /** The time at which messages start to wait, for statistics only. May be the time at which the turn began. */
-    protected abstract long now();
-
-    /** Whether to give out only ids that are free in the newest snapshot too. */
-    protected boolean onlySettledIds() {
-        return false;
-    }
-
-    /**
-     * A message was written and is added to its block next, unless this throws. Called once for a broadcast.
-     */
-    protected void writing(Block block, int start, int end) {}
-
-    /** A message did not reach all its recipients: notifies listeners, which are user code. */
-    protected void tell(Runnable telling) {
-        telling.run();
-    }
-
-    /** A message was sent, a question asked or an instance spawned. */
-    protected void sent(long to, Object message) {}
-
-    /** As {@link #sent(long, Object)}, for a message of which only the bytes exist. */
-    protected void sent(long to, EncodedMessage message) {}
 
     /**
      * Finds the type of a message about to be sent. HotSpot should inline it, and all of {@link #send(long,
@@ -87,171 +69,57 @@ public abstract class Outbox {
      * type and codec is free. The record is never allocated: its fields are written straight into the block. Both are
      * lost if the message escapes on any path.
      */
-    public final MessageType find(Object message) {
+    public MessageType find(Object message) {
         return finder.find(message.getClass());
     }
 
     /** Sends a message to all recipients of an address. */
-    public final void send(long to, Object message) {
-        send(to, typeOf(message), message);
-    }
-
-    /** Sends a message whose type is known. */
-    public final void send(long to, MessageType type, Object message) {
+    public void send(long to, MessageType type, Object message) {
         send(registry.lane(to, type), to, type, message);
     }
 
-    /** Sends a message whose type and {@linkplain Registry#lane(long, MessageType) lane} are known. */
-    public final void send(int lane, long to, MessageType type, Object message) {
-        send(lane, to, type, Envelope.MESSAGE, UNUSED, message);
-    }
-
-    /** Tries the last type first: a producer often sends several messages of one class. */
-    private MessageType typeOf(Object message) {
-        MessageType type = lastType;
-        if (type == null || type.codec().type() != message.getClass()) {
-            type = registry.messages().of(message);
-            lastType = type;
-        }
-        return type;
+    /** Sends a message whose {@linkplain Registry#lane(long, MessageType) lane} is known. */
+    public void send(int lane, long to, MessageType type, Object message) {
+        append(lane, write(lane, Envelope.MESSAGE, to, UNUSED, UNUSED, type, message), false);
+        probe.sent(to, message);
     }
 
     /** Sends an already encoded message. */
-    public final void send(long to, EncodedMessage message) {
-        send(to, Envelope.MESSAGE, UNUSED, message);
+    public void send(long to, EncodedMessage message) {
+        put(Envelope.MESSAGE, registry.lane(to, message.type()), to, message, UNUSED, UNUSED);
     }
 
-    /** Sends the message of a repeating timer. */
-    public final void sendTimed(long to, EncodedMessage message, long timer) {
-        send(to, Envelope.TIMED, timer, message);
-    }
-
-    private void send(long to, byte kind, long number, EncodedMessage message) {
+    /** Sends the message of a repeating timer. Only this domain knows its timers. */
+    public void sendTimed(long to, EncodedMessage message, long timer) {
         int lane = registry.lane(to, message.type());
-        // Only this domain knows its timers.
-        write(lane, registry.leaves(lane) ? Envelope.MESSAGE : kind, to, number, UNUSED, message);
-        if (lane == deferred) {
-            sendToMany(to, message.type());
-        }
-        sent(to, message);
+        put(registry.leaves(lane) ? Envelope.MESSAGE : Envelope.TIMED, lane, to, message, timer, UNUSED);
     }
 
-    private void send(int lane, long to, MessageType type, byte kind, long number, Object message) {
-        write(lane, type, kind, to, number, UNUSED, message);
-        if (lane == deferred) {
-            sendToMany(to, type);
-        }
-        sent(to, message);
+    /** Sends a question to an instance whose type handles it. */
+    public void ask(long to, MessageType type, Object question, long number, int asker) {
+        int lane = registry.lane(to, type);
+        append(lane, write(lane, Envelope.QUESTION, to, number, asker, type, question), false);
+        probe.sent(to, question);
     }
 
-    private void write(int lane, byte kind, long recipient, long number, int asker, EncodedMessage message) {
-        int envelope = Envelope.size(kind);
-        Block block = room(lane, Math.addExact(envelope, message.size()));
-        int start = block.end();
-        int end = start + envelope + message.size();
-        message.copyTo(block, start + envelope);
-        Envelope.write(block, start, end - start, message.type().tag(), kind, recipient, number, asker);
-        add(lane, block, start, end, Envelope.isSpawn(kind));
-    }
-
-    /**
-     * Copies the message that belongs to no single lane to all recipients of its address. For types without a handler
-     * it is a dead letter: only raw types or a forged id can cause that.
-     */
-    private void sendToMany(long to, MessageType type) {
-        Block block = Objects.requireNonNull(open[deferred]);
-        try {
-            if (!registry.reaches(to, type)) {
-                EncodedMessage message = EncodedMessage.at(type, block, 0);
-                tell(() -> unrouted.unrouted(to, type, () -> message.shown(pool)));
-                return;
-            }
-            RegisteredType<?>[] types = registry.types(to);
-            int[] away = registry.lanesAway(to, type);
-            reserve(types, away, type, block.end());
-            reserve(types, away, type, block.end()); // making room for one may have published a block reserved before
-            writing(block, 0, block.end());
-            for (int lane : away) {
-                copy(block, lane);
-            }
-            for (RegisteredType<?> recipient : types) {
-                if (recipient.understands(type)) {
-                    recipient.mailboxes().forEach(mailbox -> copy(block, registry.lane(mailbox, type)));
-                } else {
-                    EncodedMessage message = EncodedMessage.at(type, block, 0);
-                    tell(() -> unrouted.unrouted(recipient, to, type, () -> message.shown(pool)));
-                }
-            }
-        } finally {
-            block.clear();
-            open[deferred] = null;
-            blocks.release(block); // a large block must not be kept
+    /** Sends an already encoded message of any kind. */
+    public void put(byte kind, int lane, long to, EncodedMessage message, long number, int asker) {
+        append(lane, write(lane, kind, to, number, asker, message), Envelope.isSpawn(kind));
+        if (Envelope.isFromUser(kind) && kind != Envelope.FIND) {
+            probe.sent(to, message);
         }
-    }
-
-    /** Makes room in the blocks of all recipients: if memory runs out, none of them gets the message. */
-    private void reserve(RegisteredType<?>[] recipients, int[] away, MessageType type, int bytes) {
-        for (int lane : away) {
-            room(lane, bytes);
-        }
-        for (RegisteredType<?> recipient : recipients) {
-            recipient.mailboxes().forEach(mailbox -> room(registry.lane(mailbox, type), bytes));
-        }
-    }
-
-    private void copy(Block message, int lane) {
-        Block block = room(lane, message.end());
-        int start = block.end();
-        block.copyFrom(message, 0, start, message.end());
-        append(block, start + message.end(), false);
-        written(lane, false);
     }
 
     /** Spawns an instance and returns the bits of its id. */
-    public final long spawn(Object spawning) {
+    public long spawn(Object spawning) {
         MessageType type = find(spawning);
         RegisteredType<?> born = registry.spawned(type);
-        SlotRange range = free.of(born, onlySettledIds());
-        long id = range.next();
-        boolean written = false;
-        try {
-            write(registry.lane(born.mailbox(id), type), type, Envelope.SPAWN, id, UNUSED, UNUSED, spawning);
-            sent(id, spawning);
-            written = true;
-        } finally {
-            if (!written) {
-                range.giveBack();
-            }
-        }
-        return id;
-    }
-
-    /** As {@link #spawn(Object)}, for an already encoded message. */
-    public final long spawn(EncodedMessage spawning) {
-        return spawn(spawning, Envelope.SPAWN, UNUSED);
-    }
-
-    /**
-     * Spawns an instance. If it has a key of another domain, that one chooses its id.
-     *
-     * @param kind one of those that create their recipient
-     * @param number of the question from outside whose answer is what becomes of it
-     * @return its id, or a recipient by key
-     */
-    public final long spawn(EncodedMessage spawning, byte kind, long number) {
-        RegisteredType<?> born = registry.spawned(spawning.type());
-        long recipient = registry.birthplace(spawning);
-        if (!registry.isHere(recipient)) {
-            ask(kind, registry.lane(recipient, spawning.type()), recipient, spawning, number,
-                    Envelope.ASKED_FROM_OUTSIDE);
-            return recipient;
-        }
-        SlotRange range = free.of(born, spawning, onlySettledIds());
+        SlotRange range = free.of(born, false);
         long id = range.next();
         try {
-            write(registry.lane(born.mailbox(id), spawning.type()), kind, id, number, Envelope.ASKED_FROM_OUTSIDE,
-                    spawning);
-            sent(id, spawning);
+            int lane = registry.lane(born.mailbox(id), type);
+            append(lane, write(lane, Envelope.SPAWN, id, UNUSED, UNUSED, type, spawning), true);
+            probe.sent(id, spawning);
             return id;
         } catch (Throwable notSent) { // any of them: the id was given to nobody, so the next birth gets it
             range.giveBack();
@@ -259,258 +127,280 @@ public abstract class Outbox {
         }
     }
 
-    /** An id of this domain for an instance that another one spawns by its key. */
-    public final long idFor(RegisteredType<?> born, long keyHash) {
-        return free.of(born, keyHash, onlySettledIds()).next();
-    }
-
-    /** Spawns an instance under an id, from an already encoded message. */
-    public final void spawn(Mailbox mailbox, long id, EncodedMessage spawning) {
-        write(registry.lane(mailbox, spawning.type()), Envelope.SPAWN, id, UNUSED, UNUSED, spawning);
-        sent(id, spawning);
-    }
-
-    /** The ids of a type that this outbox may still give out. At a safepoint. */
-    public final long[] unusedIds(RegisteredType<?> type) {
-        return free.rest(type);
-    }
-
-    /** Sends a question to an instance whose type handles it. */
-    public final void ask(long to, MessageType type, Object question, long number, int asker) {
-        write(registry.lane(to, type), type, Envelope.QUESTION, to, number, asker, question);
-        sent(to, question);
-    }
-
-    /** Sends an already encoded question. Its kind is that of a question or a birth, or one that only the engine uses. */
-    public final void ask(byte kind, int lane, long to, EncodedMessage question, long number, int asker) {
-        write(lane, kind, to, number, asker, question);
-        if (kind == Envelope.QUESTION || Envelope.isSpawn(kind)) {
-            sent(to, question);
+    /**
+     * Spawns an instance. If it has a key of another domain, that one chooses its id.
+     *
+     * @param kind one of those that create their recipient
+     * @param number of the question from outside whose answer is what becomes of it
+     */
+    public void spawn(EncodedMessage spawning, byte kind, long number) {
+        MessageType type = spawning.type();
+        long to = registry.birthplace(spawning);
+        if (!registry.isHere(to)) {
+            put(kind, registry.lane(to, type), to, spawning, number, Envelope.ASKED_FROM_OUTSIDE);
+            return;
+        }
+        RegisteredType<?> born = registry.spawned(type);
+        SlotRange range = free.of(born, spawning, false);
+        long id = range.next();
+        try {
+            put(kind, registry.lane(born.mailbox(id), type), id, spawning, number, Envelope.ASKED_FROM_OUTSIDE);
+        } catch (Throwable notSent) { // as above
+            range.giveBack();
+            throw notSent;
         }
     }
 
-    /** Writes one message to the open block of a lane. */
-    private void write(int lane, MessageType type, byte kind, long recipient, long number, int asker, Object message) {
+    /** Answers a question of a partition, or of another domain. */
+    public void answer(int asker, MessageType type, long number, Object answer) {
+        int lane = registry.laneOf(asker, type.essential());
+        int envelope = Envelope.size(Envelope.ANSWER) + 1;
+        int end;
+        if (type.question().isAnswerMutable()) { // as in writeViaCopy
+            Block payload = blocks.acquire(type.answerBound(answer));
+            try {
+                end = copy(payload, 0, type.question().writeAnswer(answer, payload, 0), lane, envelope);
+            } finally {
+                blocks.release(payload);
+            }
+        } else {
+            Block block = room(lane, envelope + type.answerBound(answer));
+            end = type.question().writeAnswer(answer, block, block.end() + envelope);
+        }
+        appendAnswer(lane, end, type.tag(), number, asker, Envelope.ANSWERED);
+    }
+
+    /** Tells the asker, a partition or another domain, why there is no answer. */
+    public void noAnswer(int asker, short tag, boolean essential, long number, byte reason, byte[] description) {
+        int lane = registry.laneOf(asker, essential);
+        int envelope = Envelope.size(Envelope.ANSWER) + 1;
+        Block block = room(lane, envelope + description.length);
+        MemorySegment.copy(description, 0, block.bytes(), RowAccess.BYTE, block.end() + envelope, description.length);
+        appendAnswer(lane, block.end() + envelope + description.length, tag, number, asker, reason);
+    }
+
+    private void appendAnswer(int lane, int end, short tag, long number, int asker, byte outcome) {
+        Block block = block(lane);
+        Envelope.write(block, block.end(), end - block.end(), tag, Envelope.ANSWER, number, UNUSED, asker);
+        block.putByte(block.end() + Envelope.size(Envelope.ANSWER), outcome);
+        append(lane, end, false);
+    }
+
+    /** Sends an operation to a partition, ordered with messages. */
+    public void operation(Mailbox mailbox, boolean essential, Operation operation) {
+        int lane = essential ? registry.essentialLane(mailbox) : mailbox.lane();
+        int envelope = Envelope.size(Envelope.OPERATION);
+        Block block = room(lane, envelope);
+        long number = routing.operations().add(operation);
+        Envelope.write(block, block.end(), envelope, (short) 0, Envelope.OPERATION, number, UNUSED, UNUSED);
+        append(lane, block.end() + envelope, false);
+    }
+
+    /** Passes on messages that follow one another in a block and go to the same lane; or one that has no lane. */
+    public void pass(Block source, int start, int length, int count, int lane) {
+        int end = copy(source, start, length, lane, 0);
+        if (lane == many) {
+            distribute(end);
+        } else {
+            block(lane).appendAll(end, count);
+            probe.appended(lane);
+        }
+    }
+
+    // The two steps of each message
+
+    /** Writes a message behind the end of the open block of a lane, and returns where it ends. */
+    public int write(int lane, byte kind, long to, long number, int asker, MessageType type, Object message) {
         MessageCodec<Object> codec = type.untyped();
         int envelope = Envelope.size(kind);
         int size = type.size();
         if (size == MessageCodec.VARIABLE && type.runsUserCode()) {
-            writeViaCopy(lane, type, kind, recipient, number, asker, message);
-            return;
+            return writeViaCopy(lane, kind, to, number, asker, type, message);
         }
         Block block = room(lane, envelope + (size == MessageCodec.VARIABLE ? type.bound(message) : size));
         int start = block.end();
         int end = codec.write(message, block, start + envelope);
-        Envelope.write(block, start, end - start, type.tag(), kind, recipient, number, asker);
-        add(lane, block, start, end, kind == Envelope.SPAWN);
+        Envelope.write(block, start, end - start, type.tag(), kind, to, number, asker);
+        return end;
+    }
+
+    /** The same for an already encoded message. */
+    public int write(int lane, byte kind, long to, long number, int asker, EncodedMessage message) {
+        int length = Math.addExact(Envelope.size(kind), message.size());
+        Block block = room(lane, length);
+        message.copyTo(block, block.end() + Envelope.size(kind));
+        Envelope.write(block, block.end(), length, message.type().tag(), kind, to, number, asker);
+        return block.end() + length;
     }
 
     /** Keeps the open block out of reach of user code: a list that computes its elements may send meanwhile. */
-    private void writeViaCopy(int lane, MessageType type, byte kind, long recipient, long number, int asker,
-            Object message) {
+    private int writeViaCopy(int lane, byte kind, long to, long number, int asker, MessageType type, Object message) {
         Block payload = blocks.acquire(type.bound(message));
         try {
-            int envelope = Envelope.size(kind);
-            int length = type.untyped().write(message, payload, 0);
-            Block block = room(lane, envelope + length);
-            int start = block.end();
-            block.copyFrom(payload, 0, start + envelope, length);
-            Envelope.write(block, start, envelope + length, type.tag(), kind, recipient, number, asker);
-            add(lane, block, start, start + envelope + length, kind == Envelope.SPAWN);
+            int end = copy(payload, 0, type.untyped().write(message, payload, 0), lane, Envelope.size(kind));
+            Block block = block(lane);
+            Envelope.write(block, block.end(), end - block.end(), type.tag(), kind, to, number, asker);
+            return end;
         } finally {
             blocks.release(payload);
         }
     }
 
-    /** Adds a sent message to its block. */
-    private void add(int lane, Block block, int start, int end, boolean spawning) {
-        if (lane == deferred) {
-            byte kind = Envelope.kind(block, start);
-            if (kind == Envelope.MESSAGE || kind == Envelope.TIMED) {
-                block.append(end, spawning); // for all recipients of its address
-            } else {
-                discard();
-            }
-            return;
-        }
-        writing(block, start, end);
-        append(block, end, spawning);
-        written(lane, spawning);
+    private int copy(Block source, int start, int length, int lane, int gap) {
+        Block block = room(lane, gap + length);
+        block.copyFrom(source, start, block.end() + gap, length);
+        return block.end() + gap + length;
     }
 
-    /** Answers a question of a partition, or of another domain. */
-    public final void answer(int asker, MessageType type, long number, Object answer) {
-        int lane = registry.laneOf(asker, type.essential());
-        if (type.question().isAnswerMutable()) {
-            answerViaCopy(lane, asker, type, number, answer);
-            return;
+    /** Appends the message that was just written for a lane. */
+    public void append(int lane, int end, boolean birth) {
+        if (lane == many) {
+            distribute(end);
+        } else {
+            block(lane).append(end, birth);
+            births |= birth;
+            probe.appended(lane);
         }
-        int envelope = Envelope.size(Envelope.ANSWER) + 1;
-        Block block = room(lane, envelope + type.answerBound(answer));
-        int start = beginAnswer(block, type.tag(), number, asker, Envelope.ANSWERED);
-        int end = type.question().writeAnswer(answer, block, start + envelope);
-        finish(block, start, end, lane, false);
     }
 
-    /** As {@link #writeViaCopy}, for an answer. */
-    private void answerViaCopy(int lane, int asker, MessageType type, long number, Object answer) {
-        Block payload = blocks.acquire(type.answerBound(answer));
+    /**
+     * Copies the message that belongs to no single lane to all recipients of its address. For types without a handler
+     * it is a dead letter: only raw types or a forged id can cause that.
+     */
+    private void distribute(int length) {
+        Block block = block(many);
+        open[many] = null;
         try {
-            int envelope = Envelope.size(Envelope.ANSWER) + 1;
-            int length = type.question().writeAnswer(answer, payload, 0);
-            Block block = room(lane, envelope + length);
-            int start = beginAnswer(block, type.tag(), number, asker, Envelope.ANSWERED);
-            block.copyFrom(payload, 0, start + envelope, length);
-            finish(block, start, start + envelope + length, lane, false);
+            if (Envelope.kind(block, 0) != Envelope.MESSAGE) {
+                return; // the domain of its only recipient has ended, which an asker learns in another way
+            }
+            long to = Envelope.recipient(block, 0);
+            MessageType type = registry.messages().of(Envelope.tag(block, 0));
+            if (!reserve(to, type, length)) {
+                EncodedMessage message = EncodedMessage.at(type, block, 0);
+                publisher.report(() -> routing.unrouted().unrouted(to, type, () -> message.shown(routing.blocks())));
+                return;
+            }
+            for (int lane : registry.lanesAway(to, type)) {
+                pass(block, 0, length, 1, lane);
+            }
+            for (RegisteredType<?> recipient : registry.types(to)) {
+                if (recipient.understands(type)) {
+                    recipient.mailboxes().forEach(mailbox -> pass(block, 0, length, 1, registry.lane(mailbox, type)));
+                } else {
+                    EncodedMessage message = EncodedMessage.at(type, block, 0);
+                    publisher.report(() -> routing.unrouted()
+                            .unrouted(recipient, to, type, () -> message.shown(routing.blocks())));
+                }
+            }
         } finally {
-            blocks.release(payload);
+            blocks.release(block); // a large block must not be kept
         }
-    }
-
-    /** Tells the asker, a partition or another domain, why there is no answer. */
-    public final void noAnswer(int asker, short tag, boolean essential, long number, byte reason, byte[] description) {
-        int lane = registry.laneOf(asker, essential);
-        int envelope = Envelope.size(Envelope.ANSWER) + 1;
-        Block block = room(lane, envelope + description.length);
-        int start = beginAnswer(block, tag, number, asker, reason);
-        MemorySegment.copy(description, 0, block.bytes(), RowAccess.BYTE, start + envelope, description.length);
-        finish(block, start, start + envelope + description.length, lane, false);
-    }
-
-    private static int beginAnswer(Block block, short tag, long number, int asker, byte outcome) {
-        int start = block.end();
-        Envelope.write(block, start, tag, Envelope.ANSWER, number, UNUSED, asker);
-        block.putByte(start + Envelope.size(Envelope.ANSWER), outcome);
-        return start;
-    }
-
-    /** The domain of the only recipient has ended. Whoever waits for an answer learns that in another way. */
-    private void discard() {
-        Block block = Objects.requireNonNull(open[deferred]);
-        block.clear();
-        open[deferred] = null;
-        blocks.release(block);
     }
 
     /**
-     * Passes on a message of another domain to many instances, or to none.
+     * Makes room in the blocks of all recipients of an address: if memory runs out, none of them gets the message.
      *
-     * @param source the block with the message
-     * @param offset of its envelope
-     * @param type the message class in this build
-     * @param to the address of its recipients
+     * @return false if it has no recipients
      */
-    public final void passToMany(Block source, int offset, MessageType type, long to) {
-        pass(source, offset, Envelope.length(source, offset), 1, deferred);
-        sendToMany(to, type);
-    }
-
-    /**
-     * Passes on messages of another domain that follow one another and go to the same lane. They are already written as
-     * messages of this domain.
-     *
-     * @param source the block with the messages
-     * @param start offset of the first one
-     * @param length of all together in bytes
-     * @param count how many they are
-     * @param lane where they go
-     */
-    public final void pass(Block source, int start, int length, int count, int lane) {
-        Block block = room(lane, length);
-        int end = block.end();
-        block.copyFrom(source, start, end, length);
-        if (block.messages() == 0) {
-            block.fill(now());
+    public boolean reserve(long to, MessageType type, int bytes) {
+        if (!registry.reaches(to, type)) {
+            return false;
         }
-        block.appendAll(end + length, count);
-        written(lane, false);
-    }
-
-    /** Sends an operation to a partition, ordered with messages. */
-    public final void operation(Mailbox mailbox, boolean essential, Operation operation) {
-        int lane = essential ? registry.essentialLane(mailbox) : mailbox.lane();
-        int envelope = Envelope.size(Envelope.OPERATION);
-        Block block = room(lane, envelope);
-        int start = block.end();
-        long number = operations.add(operation);
-        Envelope.write(block, start, (short) 0, Envelope.OPERATION, number, UNUSED, UNUSED);
-        finish(block, start, start + envelope, lane, false);
-    }
-
-    private void finish(Block block, int start, int end, int lane, boolean spawning) {
-        if (lane == deferred) {
-            discard();
-            return;
+        int[] away = registry.lanesAway(to, type);
+        for (int round = 0; round < 2; round++) { // making room for one may publish a block reserved before
+            for (int lane : away) {
+                room(lane, bytes);
+            }
+            for (RegisteredType<?> recipient : registry.types(to)) {
+                recipient.mailboxes().forEach(mailbox -> room(registry.lane(mailbox, type), bytes));
+            }
         }
-        Envelope.length(block, start, end - start);
-        append(block, end, spawning);
-        written(lane, spawning);
-    }
-
-    private void append(Block block, int end, boolean spawning) {
-        if (block.messages() == 0) {
-            block.fill(now());
-        }
-        block.append(end, spawning);
+        return true;
     }
 
     private Block room(int lane, int bytes) {
         Block block = open[lane];
-        if (block != null && block.free() >= bytes) {
-            return block;
+        return block != null && block.free() >= bytes && isTouched[lane] ? block : touch(lane, bytes);
+    }
+
+    private Block touch(int lane, int bytes) {
+        Block block = open[lane];
+        if (block == null || block.free() < bytes) {
+            if (block != null) {
+                publisher.publishEarly(lane);
+            }
+            block = blocks.acquire(bytes);
+            block.fill(publisher.now());
+            open[lane] = block;
         }
-        if (block != null) {
-            beforePublishing();
-            publish(lane);
+        if (!isTouched[lane]) {
+            isTouched[lane] = true;
+            touched[touchedCount++] = lane;
         }
-        block = blocks.acquire(bytes);
-        open[lane] = block;
-        opened(lane);
         return block;
     }
 
-    /** The open block of a lane; null if there is none. */
-    protected final @Nullable Block open(int lane) {
-        return open[lane];
-    }
-
-    /** The open block of a lane has gone to its recipient. */
-    protected final void taken(int lane) {
-        open[lane] = null;
+    /** The open block of a lane that has one. */
+    public Block block(int lane) {
+        return Objects.requireNonNull(open[lane]);
     }
 
     /** Its empty blocks. Its thread may take others from there, and give back those that it has read. */
-    public final BlockShelf shelf() {
+    public BlockShelf shelf() {
         return blocks;
     }
 
-    /** Publishes the open block of a lane and has its partition scheduled. */
-    protected final void publish(int lane) {
+    /** The ids that its producer may give to new instances. */
+    public FreeIds ids() {
+        return free;
+    }
+
+    // For its publisher
+
+    /** How many messages the open block of a lane holds. */
+    public int messages(int lane) {
         Block block = open[lane];
-        if (block == null) {
-            return;
+        return block == null ? 0 : block.messages();
+    }
+
+    /** Whether the open block of a lane holds a birth. */
+    public boolean hasBirths(int lane) {
+        return messages(lane) > 0 && block(lane).spawns();
+    }
+
+    /** Whether a birth was appended since the last call. */
+    public boolean takeBirths() {
+        boolean any = births;
+        births = false;
+        return any;
+    }
+
+    /** How many lanes were written to since {@link #forgetTouched}. */
+    public int touchedCount() {
+        return touchedCount;
+    }
+
+    /** One of those lanes, in the order of their first messages. */
+    public int touched(int index) {
+        return touched[index];
+    }
+
+    /** The publisher has seen to all lanes that were written to. */
+    public void forgetTouched() {
+        while (touchedCount > 0) {
+            isTouched[touched[--touchedCount]] = false;
         }
+    }
+
+    /** Takes the open block of a lane away; null if it holds no message. */
+    public @Nullable Block take(int lane) {
+        Block block = open[lane];
         open[lane] = null;
-        if (block.messages() == 0) {
+        if (block != null && block.messages() == 0) {
             blocks.release(block);
-            return;
+            return null;
         }
-        long since = block.filledSince();
-        publish(block, blocks, registry.inbox(lane));
-        if (registry.leaves(lane)) {
-            registry.others().ready(registry.place(lane));
-        } else {
-            schedule(registry.mailbox(lane), since);
-        }
-    }
-
-    /** Publishes a non-empty block. */
-    protected void publish(Block block, BlockShelf shelf, Inbox inbox) {
-        shelf.publish(block, inbox);
-    }
-
-    /** A block was published, and its partition must be scheduled. */
-    protected void schedule(Mailbox mailbox, long since) {
-        mailbox.schedule(since);
+        return block;
     }
 }

@@ -3,8 +3,8 @@ package io.kay.route;
 import io.kay.Id;
 
 /**
- * The incarnations that one domain gives to its pages. In a cluster each domain has its own, so the id of a page tells to
- * which domain it is connected. No machine has to know which pages the others have.
+ * The incarnations that one domain gives to its guests. In a cluster each domain has its own, so the id of a guest tells to
+ * which domain it is connected. No machine has to know which guests the others have.
  *
  * @param from the lowest one
  * @param to the one after the highest
@@ -36,8 +36,8 @@ public record PageIncarnations(int from, int to, int first) {
         return domain % DOMAINS;
     }
 
-    /** The share to which the incarnation of a page belongs. */
-    static int shareOfPage(int incarnation) {
+    /** The share to which the incarnation of a guest belongs. */
+    static int shareOfGuest(int incarnation) {
         return incarnation / SHARE;
     }
 
@@ -51,8 +51,8 @@ public record PageIncarnations(int from, int to, int first) {
         return incarnation >= from && incarnation < to;
     }
 
-    /** Whether an id belongs to a page with one of these incarnations. */
-    public boolean containsPage(long id) {
-        return OtherDomains.isPage(id) && contains(Id.incarnation(id));
+    /** Whether an id belongs to a guest with one of these incarnations. */
+    public boolean containsGuest(long id) {
+        return OtherDomains.isOfGuest(id) && contains(Id.incarnation(id));
     }
 }

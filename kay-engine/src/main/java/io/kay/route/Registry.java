@@ -1,20 +1,5 @@
 package io.kay.route;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.Actor;
 import io.kay.Id;
 import io.kay.InvalidIdException;
@@ -27,6 +12,19 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses of one system: actor types and traits by number and class, partitions and their inboxes by lane,
@@ -240,7 +238,7 @@ public final class Registry {
     }
 
     /** The place of the other domain that a lane leads to. */
-    int place(int lane) {
+    public int place(int lane) {
         return (lane - firstAway) / 2;
     }
 

@@ -10,4 +10,4 @@ import io.kay.inbox.BlockPool;
  * @param operations keeps the operations under way
  * @param unrouted gets the messages that no partition of this system can take
  */
-public record Routing(Registry registry, BlockPool blocks, Operations operations, UnroutedMessages unrouted) {}
+public record Routing(Registry registry, BlockPool blocks, Operations operations, MisdirectedMessages unrouted) {}

@@ -1,20 +1,10 @@
 package io.kay.timer;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.ActorSystemStoppedException;
 import io.kay.Timer;
+import io.kay.door.Entry;
+import io.kay.door.Ingress;
+import io.kay.door.Policy;
 import io.kay.guard.Durations;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
@@ -25,8 +15,18 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.MessageType;
 import io.kay.panic.Panics;
 import io.kay.route.EncodedMessage;
-import io.kay.route.ExternalSender;
 import io.kay.route.Routing;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends messages later. Any thread. */
 public final class Timers {
@@ -37,7 +37,7 @@ public final class Timers {
     private static final long RETRY_NANOS = 1_000_000;
 
     private final Routing routing;
-    private final ExternalSender sender;
+    private final Ingress sender;
     private final Panics panics;
     private final LifeCycle lifeCycle;
     private final Callbacks callbacks;
@@ -46,7 +46,7 @@ public final class Timers {
     private final AtomicLong numbers = new AtomicLong();
     private final ConcurrentMap<Long, Armed> armed = new ConcurrentHashMap<>();
 
-    public Timers(Routing routing, ExternalSender sender, Panics panics, LifeCycle lifeCycle, Callbacks callbacks,
+    public Timers(Routing routing, Ingress sender, Panics panics, LifeCycle lifeCycle, Callbacks callbacks,
             TimeSource time, Clock clock) {
         this.routing = routing;
         this.sender = sender;
@@ -116,10 +116,12 @@ public final class Timers {
 
         /** Under the outbox's lock, the timer has fired if and only if its message is in the outbox. */
         private void fire() {
-            boolean done = send(() -> sender.send(outbox -> {
-                outbox.send(to, message);
-                armed.remove(number);
-            }));
+            boolean done = send(() -> {
+                try (Entry entry = sender.admit(Policy.ENGINE)) {
+                    entry.outbox().send(to, message);
+                    armed.remove(number);
+                }
+            });
             if (!done) {
                 schedule(RETRY_NANOS);
             }
@@ -129,10 +131,12 @@ public final class Timers {
         private void fireAgain() {
             long next = next(time.nanoTime());
             boolean done = sender.hasRoom(to, message.type())
-                    && (panics.reason(to) != null || send(() -> sender.send(outbox -> {
-                        outbox.sendTimed(to, message, number);
-                        due.set(next);
-                    })));
+                    && (panics.reason(to) != null || send(() -> {
+                        try (Entry entry = sender.admit(Policy.ENGINE)) {
+                            entry.outbox().sendTimed(to, message, number);
+                            due.set(next);
+                        }
+                    }));
             if (!done && missed == Missed.CAUGHT_UP) {
                 schedule(RETRY_NANOS);
                 return;

@@ -1,20 +1,18 @@
 package io.kay.turn;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
 import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
-import io.kay.route.ExternalSender;
 import io.kay.route.Operation;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Messages of one partition to instances that may still be born. They overtook the birth, which is still in another
@@ -38,7 +36,7 @@ public final class BirthWaitlist {
     private final InboxReader essential;
     private final IngressGate gate;
     private final TurnsUnderWay turns;
-    private final ExternalSender sender;
+    private final Ingress sender;
     private final BlockPool blocks;
     private final TimeSource time;
     private @Nullable GracePeriodMessages collected;
@@ -58,7 +56,7 @@ public final class BirthWaitlist {
         boolean haveEnded(long[] turnsUnderWay);
     }
 
-    BirthWaitlist(TurnState turn, IngressGate gate, TurnsUnderWay turns, ExternalSender sender, BlockPool blocks,
+    BirthWaitlist(TurnState turn, IngressGate gate, TurnsUnderWay turns, Ingress sender, BlockPool blocks,
             TimeSource time) {
         this.turn = turn;
         this.user = turn.user();

@@ -1,16 +1,14 @@
 package io.kay.turn;
 
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.Outputs;
+import io.kay.reply.AskFuture;
+import io.kay.reply.PendingAsks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-
 import org.jspecify.annotations.Nullable;
-
-import io.kay.guard.UserCode;
-import io.kay.lifecycle.Outputs;
-import io.kay.reply.PendingAsks;
 
 /**
  * What a worker does after a turn, once the messages of the turn are published: it answers external askers, and runs
@@ -31,16 +29,12 @@ public final class Completions {
     /** The number of the callback that runs, 0 if none does. Opaque: observers look at it repeatedly. */
     private final AtomicInteger callback = new AtomicInteger();
 
-    private record Answer(CompletableFuture<Object> future, @Nullable Object answer,
+    private record Answer(AskFuture future, @Nullable Object answer,
             @Nullable Throwable failure) implements Runnable {
 
         @Override
         public void run() {
-            if (failure != null) {
-                future.completeExceptionally(failure);
-            } else {
-                future.complete(answer);
-            }
+            future.release(answer, failure);
         }
     }
 
@@ -68,7 +62,7 @@ public final class Completions {
     }
 
     private void add(long ask, @Nullable Object answer, @Nullable Throwable failure) {
-        CompletableFuture<Object> future = asks.take(ask);
+        AskFuture future = asks.take(ask);
         if (future != null) {
             answers.add(new Answer(future, answer, failure));
         }

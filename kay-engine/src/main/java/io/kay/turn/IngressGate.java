@@ -1,5 +1,6 @@
 package io.kay.turn;
 
+import io.kay.door.Ingress;
 import io.kay.route.Mailbox;
 import io.kay.route.PendingOutboxes;
 
@@ -12,7 +13,7 @@ public final class IngressGate {
 
     private final Mailbox mailbox;
     private final PendingOutboxes pending;
-    private final Outboxes outboxes;
+    private final Ingress ingress;
 
     /** Whether messages were taken over, since when others gather, and which outboxes were asked to publish them. */
     private boolean underWay;
@@ -21,23 +22,10 @@ public final class IngressGate {
     /** Whether messages come so fast that they gather: the last turn with messages handled several. */
     private boolean crowded;
 
-    /** The outboxes of external senders. */
-    public interface Outboxes {
-
-        /**
-         * Publishes the messages that wait for a partition. Called by its owner.
-         *
-         * @param waiting a bit for each outbox
-         * @param patient whether to wait for threads that are writing now
-         * @return the outboxes skipped because a thread is writing to them
-         */
-        long publish(Mailbox mailbox, long waiting, boolean patient);
-    }
-
-    IngressGate(Mailbox mailbox, PendingOutboxes pending, Outboxes outboxes) {
+    IngressGate(Mailbox mailbox, Ingress ingress) {
         this.mailbox = mailbox;
-        this.pending = pending;
-        this.outboxes = outboxes;
+        this.pending = ingress.routing().registry().pending();
+        this.ingress = ingress;
     }
 
     /**
@@ -67,7 +55,7 @@ public final class IngressGate {
         underWay = waiting != 0 || silent != 0;
         since = runner.now();
         if (silent != 0) {
-            asked |= outboxes.publish(mailbox, silent, false);
+            asked |= ingress.publish(mailbox, silent, false);
         }
     }
 
@@ -79,7 +67,7 @@ public final class IngressGate {
     void fetch(boolean patient) {
         long waiting = pending.take(mailbox.lane()) | asked;
         if (waiting != 0) {
-            asked = outboxes.publish(mailbox, waiting, patient);
+            asked = ingress.publish(mailbox, waiting, patient);
             underWay |= asked != 0;
         }
     }

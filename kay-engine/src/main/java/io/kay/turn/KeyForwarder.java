@@ -7,6 +7,7 @@ import io.kay.reply.PendingAsks;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyHomes;
 import io.kay.route.KeySuffix;
+import io.kay.route.Outbox;
 import io.kay.route.Registry;
 import io.kay.route.Stamp;
 
@@ -36,14 +37,14 @@ final class KeyForwarder {
         }
         long to = turn.type().keyedIn(next, hash);
         EncodedMessage message = EncodedMessage.at(registry.messages().of(Envelope.tag(block, offset)), block, offset);
-        TurnOutbox outbox = turn.runner().outbox();
+        Outbox outbox = turn.runner().outbox();
         byte kind = Envelope.kind(block, offset);
         if (kind == Envelope.MESSAGE) {
             outbox.send(to, message);
         } else {
             boolean awaited = kind != Envelope.SPAWN;
             int lane = kind == Envelope.FIND ? registry.userLaneAway(to) : registry.lane(to, message.type());
-            outbox.ask(kind, lane, to, message,
+            outbox.put(kind, lane, to, message,
                     awaited ? Envelope.number(block, offset) : PendingAsks.NOBODY,
                     awaited ? Envelope.asker(block, offset) : Envelope.ASKED_FROM_OUTSIDE);
         }

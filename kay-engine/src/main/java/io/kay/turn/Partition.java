@@ -75,7 +75,7 @@ public final class Partition implements Asker {
         this.counters = mailbox.counters();
         this.turn = new TurnState(mailbox, store, blocks, time);
         this.replies = new PendingReplies(this, mailbox, services.diagnoses(), services.firstAsk());
-        this.gate = new IngressGate(mailbox, routing.registry().pending(), services.outboxes());
+        this.gate = new IngressGate(mailbox, services.sender());
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
                 new ExceededLimits(turn, services));

@@ -1,17 +1,16 @@
 package io.kay.turn;
 
-import java.util.List;
-
+import io.kay.door.Ingress;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.Panics;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
 import io.kay.reply.PendingReplies;
 import io.kay.route.DeadLetters;
-import io.kay.route.ExternalSender;
 import io.kay.route.Routing;
 import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
+import java.util.List;
 
 /**
  * The parts of a system that its partitions use. Only {@link Partition} names it, and hands each of its own parts what
@@ -25,13 +24,12 @@ import io.kay.timer.Timers;
  * @param replies the replies that partitions wait for, by lane
  * @param expiry fails asks that a panic concerns
  * @param diagnoses explains why replies are late
- * @param sender sends the marks of grace periods
- * @param outboxes the outboxes of external senders
+ * @param sender holds the messages of external senders, and takes the marks of grace periods
  * @param turns the turns of all workers
  * @param firstAsk where the numbers of questions begin
  */
 public record PartitionServices(ChunkStorage storage, Routing routing, DeadLetters deadLetters, Panics panics,
         Timers timers,
-        List<PendingReplies> replies, AskExpiry expiry, Diagnosis.Source diagnoses, ExternalSender sender,
-        IngressGate.Outboxes outboxes, BirthWaitlist.TurnsUnderWay turns, TurnExecution execution, TimeSource time,
+        List<PendingReplies> replies, AskExpiry expiry, Diagnosis.Source diagnoses, Ingress sender,
+        BirthWaitlist.TurnsUnderWay turns, TurnExecution execution, TimeSource time,
         long firstAsk) {}

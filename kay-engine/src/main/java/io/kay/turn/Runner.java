@@ -3,6 +3,7 @@ package io.kay.turn;
 import io.kay.World;
 import io.kay.dispatch.Safepoint;
 import io.kay.route.Mailbox;
+import io.kay.route.Outbox;
 
 /** The worker that runs a turn, as the turn sees it. Its own thread only. */
 public interface Runner {
@@ -18,7 +19,7 @@ public interface Runner {
     /** Between two handlers: if the worker is wanted at the safepoint, publishes everything sent and waits there. */
     void standIfWanted();
 
-    TurnOutbox outbox();
+    Outbox outbox();
 
     /** The world of the handlers. */
     World world();

@@ -1,21 +1,19 @@
 package io.kay.worker;
 
-import java.util.Objects;
-import java.util.Queue;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.message.Block;
 import io.kay.route.Mailbox;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
-import io.kay.turn.TurnOutbox;
+import io.kay.turn.TurnPublisher;
+import java.util.Objects;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the partition that a worker runs next: the first one to which the last turn sent something, else one from the
  * worker's queue, else one stolen from another worker. Its own thread only.
  */
-final class NextPartition implements TurnOutbox.NextTurn {
+final class NextPartition implements TurnPublisher.NextTurn {
 
     /** Every 16th turn is stolen from another worker, if one has a partition ready. */
     private static final int OTHERS_INTERVAL = 16;
@@ -73,7 +71,7 @@ final class NextPartition implements TurnOutbox.NextTurn {
     }
 
     /** The choice at the end of a partition's turn, which may pass blocks on. */
-    TurnOutbox.NextTurn after(Partition partition) {
+    TurnPublisher.NextTurn after(Partition partition) {
         ending = partition;
         return this;
     }

@@ -1,15 +1,5 @@
 package io.kay.worker;
 
-import java.util.Objects;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
-
-import org.jctools.queues.varhandle.MpmcVarHandleArrayQueue;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.PanicScope;
 import io.kay.World;
 import io.kay.dispatch.Safepoint;
@@ -22,14 +12,24 @@ import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
 import io.kay.reply.PendingAsks;
 import io.kay.route.Mailbox;
+import io.kay.route.Outbox;
 import io.kay.route.Routing;
+import io.kay.route.SendProbe;
 import io.kay.turn.Completions;
 import io.kay.turn.ExitDetector;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
 import io.kay.turn.Runner;
-import io.kay.turn.TurnOutbox;
+import io.kay.turn.TurnPublisher;
 import io.kay.world.TurnWorld;
+import java.util.Objects;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.jctools.queues.varhandle.MpmcVarHandleArrayQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One thread that runs turns. {@link NextPartition} chooses them; some are stolen from other workers, so a slow handler
@@ -46,7 +46,7 @@ public class Worker implements Runnable, Runner {
     private final Workers workers;
     private final TimeSource time;
     private final int index;
-    private final TurnOutbox outbox;
+    private final TurnPublisher publisher;
     private final TurnWorld world;
     private final Completions completions;
     private final MpmcVarHandleArrayQueue<Mailbox> ready;
@@ -87,19 +87,19 @@ public class Worker implements Runnable, Runner {
      * @param index its place among the workers
      */
     @SuppressWarnings("this-escape") // to a thread that starts later
-    public Worker(Services services, int index, TurnOutbox outbox) {
+    public Worker(Services services, int index, TurnPublisher publisher) {
         // A partition is in at most one queue, and only once, so the queue never overflows.
-        this(services, index, outbox,
+        this(services, index, publisher,
                 new MpmcVarHandleArrayQueue<>(Math.max(2, services.routing().registry().mailboxes().size())));
     }
 
-    private Worker(Services services, int index, TurnOutbox outbox, MpmcVarHandleArrayQueue<Mailbox> ready) {
+    private Worker(Services services, int index, TurnPublisher publisher, MpmcVarHandleArrayQueue<Mailbox> ready) {
         this.services = services;
         this.workers = services.workers();
         this.time = services.time();
         this.index = index;
-        this.outbox = outbox;
-        this.world = new TurnWorld(this, outbox, services.world());
+        this.publisher = publisher;
+        this.world = new TurnWorld(this, publisher.outbox(), services.world());
         this.completions = new Completions(services.asks(), this::standIfWanted, services.outputs());
         this.ready = ready;
         this.next = new NextPartition(workers, index, ready, services.partitions());
@@ -172,8 +172,8 @@ public class Worker implements Runnable, Runner {
     }
 
     @Override
-    public TurnOutbox outbox() {
-        return outbox;
+    public Outbox outbox() {
+        return publisher.outbox();
     }
 
     @Override
@@ -212,7 +212,7 @@ public class Worker implements Runnable, Runner {
     @Override
     public final void standIfWanted() {
         if (safepoint.isWanted()) {
-            outbox.flush();
+            publisher.flush();
             workers.globalSafepoint().stand(this);
             readClock();
         }
@@ -281,7 +281,7 @@ public class Worker implements Runnable, Runner {
 
     /** Creates a worker that takes over this one's queue. */
     Worker substitute() {
-        return new Worker(services, index, new TurnOutbox(services.routing()), ready);
+        return new Worker(services, index, new TurnPublisher(services.routing(), new SendProbe()), ready);
     }
 
     /**
@@ -306,7 +306,7 @@ public class Worker implements Runnable, Runner {
         Partition partition = turning;
         if (partition != null) {
             turning = null;
-            outbox.flush();
+            publisher.flush();
             partition.leave(this);
             ended();
         }
@@ -329,7 +329,7 @@ public class Worker implements Runnable, Runner {
 
     /** A turn begins. */
     public final void begun(Partition partition) {
-        outbox.begin(now);
+        publisher.begin(now);
         progress.begin(partition.mailbox(), now);
     }
 
@@ -394,10 +394,10 @@ public class Worker implements Runnable, Runner {
     /** Publishes what the turn sent, then runs its completions. */
     private void endTurn(Partition partition) {
         if (completions.isEmpty()) {
-            outbox.flush(next.after(partition));
+            publisher.flush(next.after(partition));
         } else {
             // The actions may take long, or wait for the messages just sent. No one may have to wait for them in turn.
-            outbox.flush();
+            publisher.flush();
             ended();
             completions.run();
         }

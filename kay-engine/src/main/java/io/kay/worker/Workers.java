@@ -1,21 +1,19 @@
 package io.kay.worker;
 
+import io.kay.guard.Durations;
+import io.kay.route.Mailbox;
+import io.kay.route.Scheduler;
+import io.kay.turn.BirthWaitlist;
+import io.kay.turn.ExitDetector;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import io.kay.guard.Durations;
-import io.kay.route.Mailbox;
-import io.kay.route.Scheduler;
-import io.kay.turn.BirthWaitlist;
-import io.kay.turn.ExitDetector;
 
 /** The workers of one system. Decides which worker gets a partition. */
 public final class Workers implements Scheduler, BirthWaitlist.TurnsUnderWay, WorkSearch.Others {
@@ -62,12 +60,12 @@ public final class Workers implements Scheduler, BirthWaitlist.TurnsUnderWay, Wo
         return null;
     }
 
-    /** Whether the calling thread is a worker: in a turn, or between two turns. */
+    @Override
     public boolean isCurrent() {
         return current() != null;
     }
 
-    /** Whether a replay of the journal repeats what the calling thread does: it handles a message. */
+    @Override
     public boolean isRepeated() {
         Worker worker = current();
         return worker != null && !worker.completions().isForOutside();

@@ -1,15 +1,5 @@
 package io.kay.world;
 
-import java.util.Arrays;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
-import java.util.stream.Collector;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.IncompleteException;
 import io.kay.KayException;
 import io.kay.PanickedException;
@@ -20,6 +10,14 @@ import io.kay.route.Operation;
 import io.kay.route.Outbox;
 import io.kay.turn.BroadcastPass;
 import io.kay.turn.Partition;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.stream.Collector;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A question to all instances of an address. Each partition folds the answers of its instances into a container of its
@@ -33,6 +31,7 @@ public final class CollectOperation<R, C, X> {
     /** The lanes to the other domains that are asked. */
     private final int[] away;
     private final DomainQuestions elsewhere;
+    private final Results results;
     private final CompletableFuture<X> result;
     private final @Nullable Object[] containers;
     /** By container: the number of instances that did not answer, and the reason of one of them. */
@@ -48,6 +47,7 @@ public final class CollectOperation<R, C, X> {
         this.partitions = partitions;
         this.away = away;
         this.elsewhere = elsewhere;
+        this.results = results;
         this.result = results.of("all answers to " + question.type().codec().type().getSimpleName(),
                 partitions.stream().map(Partition::mailbox).toList());
         int parts = partitions.size() + away.length;
@@ -104,7 +104,7 @@ public final class CollectOperation<R, C, X> {
 
         @Override
         public void failed(Throwable reason) {
-            UserCode.complete(result, new UserCode.Outcome<>(null, reason));
+            results.release(result, null, reason);
         }
     }
 
@@ -183,7 +183,7 @@ public final class CollectOperation<R, C, X> {
             failed = true;
             partition.turn()
                     .completions()
-                    .afterTurn(() -> UserCode.complete(result, new UserCode.Outcome<>(null, reason)));
+                    .afterTurn(() -> results.release(result, null, reason));
         }
 
         @Override
@@ -196,9 +196,9 @@ public final class CollectOperation<R, C, X> {
         UserCode.Outcome<X> made = UserCode.call(this::combined);
         long missing = Arrays.stream(leftOut).sum();
         if (made.failure() != null || missing == 0) {
-            UserCode.complete(result, made);
+            results.release(result, made.value(), made.failure());
         } else {
-            result.completeExceptionally(
+            results.release(result, null,
                     new IncompleteException(question.type().codec().type().getSimpleName(), missing, made.value(),
                             Arrays.stream(reasons).filter(Objects::nonNull).findFirst().orElse(null)));
         }

@@ -1,28 +1,28 @@
 package io.kay.world;
 
+import io.kay.ActorSystemStoppedException;
+import io.kay.AnswerPage;
+import io.kay.KayException;
+import io.kay.PanickedException;
+import io.kay.door.Entry;
+import io.kay.door.Ingress;
+import io.kay.door.Policy;
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
+import io.kay.route.EncodedMessage;
+import io.kay.route.Operation;
+import io.kay.route.Outbox;
+import io.kay.turn.BroadcastPass;
+import io.kay.turn.Partition;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import io.kay.ActorSystemStoppedException;
-import io.kay.AnswerPage;
-import io.kay.KayException;
-import io.kay.PanickedException;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
-import io.kay.route.EncodedMessage;
-import io.kay.route.ExternalSender;
-import io.kay.route.Operation;
-import io.kay.route.Outbox;
-import io.kay.turn.BroadcastPass;
-import io.kay.turn.Partition;
 
 /**
  * Asks all instances of an address on behalf of another domain, which gets each answer as a message, and after the last
@@ -36,7 +36,7 @@ public final class DomainCollect {
     private final List<Partition> partitions;
     private final int asker;
     private final long number;
-    private final ExternalSender sender;
+    private final Ingress sender;
     private final Questions questions;
     /** Partitions that have not finished. Decremented after their answers are published; the last one sends the end. */
     private final AtomicInteger outstanding;
@@ -50,7 +50,7 @@ public final class DomainCollect {
      *
      * @param asker who asked, as {@link Envelope#askerOf} names it
      */
-    DomainCollect(EncodedMessage question, List<Partition> partitions, int asker, long number, ExternalSender sender,
+    DomainCollect(EncodedMessage question, List<Partition> partitions, int asker, long number, Ingress sender,
             Questions questions) {
         this.question = question;
         this.partitions = partitions;
@@ -147,8 +147,8 @@ public final class DomainCollect {
     }
 
     private void tell(Consumer<Outbox> message) {
-        try {
-            sender.sendForOthers(message);
+        try (Entry entry = sender.admit(Policy.RESULT)) {
+            message.accept(entry.outbox());
         } catch (ActorSystemStoppedException e) {
             LOG.debug("The other domain learns it when this one resumes, or that this one has ended", e);
         }

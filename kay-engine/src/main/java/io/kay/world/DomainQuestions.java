@@ -1,13 +1,5 @@
 package io.kay.world;
 
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collector;
-import java.util.stream.Collectors;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.guard.UserCode;
@@ -21,6 +13,12 @@ import io.kay.route.EncodedMessage;
 import io.kay.route.Outbox;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Asks all instances of other domains. Any thread; each call by the owner of the outbox. */
 public final class DomainQuestions {
@@ -58,7 +56,7 @@ public final class DomainQuestions {
      */
     <R, C> void ask(Outbox outbox, int lane, long to, EncodedMessage question, Collector<R, C, ?> collector,
             CompletableFuture<?> result, DomainPart.Listener<C> listener) {
-        outbox.ask(Envelope.COLLECT, lane, Id.here(to), question,
+        outbox.put(Envelope.COLLECT, lane, Id.here(to), question,
                 expect(registry.domainOf(lane), question, collector, result, listener), Envelope.COLLECTING);
     }
 
@@ -75,23 +73,25 @@ public final class DomainQuestions {
             PageRequest request) {
         CompletableFuture<AnswerPage<R>> result = results.of("a page of answers of domain " + domain + " to "
                 + question.type().codec().type().getSimpleName(), List.of());
-        long number = expect(domain, question, Collectors.<R>toList(), result, new OfPage<>(result));
-        outbox.ask(Envelope.PAGE, registry.laneTo(domain, question.type()), Id.here(to), question.after(request),
+        long number = expect(domain, question, Collectors.<R>toList(), result, new OfPage<>(results, result));
+        outbox.put(Envelope.PAGE, registry.laneTo(domain, question.type()), Id.here(to), question.after(request),
                 number, Envelope.COLLECTING);
         return result;
     }
 
-    private record OfPage<R, C>(CompletableFuture<AnswerPage<R>> result) implements DomainPart.Listener<C> {
+    private record OfPage<R, C>(Results results,
+            CompletableFuture<AnswerPage<R>> result) implements DomainPart.Listener<C> {
 
         @Override
         @SuppressWarnings("unchecked") // the container of a list is a list
         public void finished(@Nullable C container, CollectEnd end) {
-            result.complete(new AnswerPage<>((List<R>) Objects.requireNonNull(container), end.next(), end.leftOut()));
+            results.release(result,
+                    new AnswerPage<>((List<R>) Objects.requireNonNull(container), end.next(), end.leftOut()), null);
         }
 
         @Override
         public void failed(Throwable reason) {
-            result.completeExceptionally(reason);
+            results.release(result, null, reason);
         }
     }
 }

@@ -1,19 +1,19 @@
 package io.kay.world;
 
-import java.util.concurrent.CompletableFuture;
-
 import io.kay.Id;
 import io.kay.guard.UserCode;
+import io.kay.reply.Results;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Operation;
 import io.kay.turn.Partition;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Looks for the instance with a key, in order with the messages of its partition.
  *
  * @param result the id of the instance, or that of none
  */
-record FindOperation(Questions questions, Partition partition, KeyedRecipient key,
+record FindOperation(Questions questions, Results results, Partition partition, KeyedRecipient key,
         CompletableFuture<Object> result) implements Operation {
 
     @Override
@@ -24,13 +24,12 @@ record FindOperation(Questions questions, Partition partition, KeyedRecipient ke
         Id<?> found = partition.find(key);
         long next = partition.type().keyedAfter(key);
         if (!found.isNone() || next == Id.none().bits()) {
-            partition.turn().completions().afterTurn(() -> result.complete(found));
+            partition.turn().completions().afterTurn(() -> results.release(result, found, null));
         } else { // through the outbox of the turn, as the messages before and after it are passed on
             CompletableFuture<Object> answer = questions.findAway(partition.turn().runner().outbox(), next, key);
             partition.turn()
                     .completions()
-                    .afterTurn(() -> UserCode.whenDone(answer,
-                            (id, failure) -> UserCode.complete(result, new UserCode.Outcome<>(id, failure))));
+                    .afterTurn(() -> UserCode.whenDone(answer, (id, failure) -> results.release(result, id, failure)));
         }
     }
 

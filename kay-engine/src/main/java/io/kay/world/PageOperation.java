@@ -1,18 +1,13 @@
 package io.kay.world;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-
 import io.kay.AnswerPage;
 import io.kay.KayException;
 import io.kay.dispatch.Dispatcher;
+import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.message.MessageType;
 import io.kay.reply.Results;
 import io.kay.route.EncodedMessage;
-import io.kay.route.ExternalSender;
 import io.kay.route.Operation;
 import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
@@ -20,6 +15,10 @@ import io.kay.store.SlotScan;
 import io.kay.turn.AnswerCopy;
 import io.kay.turn.Partition;
 import io.kay.turn.TurnState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Asks the next instances of one partition, in slot order. Other threads than the asker's may ask for the pages after the
@@ -35,7 +34,8 @@ public final class PageOperation<R> implements Operation {
     private final int partitions;
     private final EncodedMessage question;
     private final int limit;
-    private final ExternalSender sender;
+    private final Ingress sender;
+    private final Results results;
     private final CompletableFuture<AnswerPage<R>> result;
     /** Whether what was sent before the first page has been taken over. */
     private boolean isAfterEarlier;
@@ -47,12 +47,13 @@ public final class PageOperation<R> implements Operation {
      * @param partitions number of partitions of the address
      */
     PageOperation(Partition partition, SlotCursor from, int partitions, EncodedMessage question, int limit,
-            BlockPool blocks, Results results, ExternalSender sender) {
+            Results results, Ingress sender) {
         this.partition = partition;
         this.turn = partition.turn();
-        this.blocks = blocks;
+        this.blocks = sender.routing().blocks();
         this.from = from;
         this.partitions = partitions;
+        this.results = results;
         this.result = results.of("a page of answers to " + question.type().codec().type().getSimpleName(),
                 List.of(partition.mailbox()));
         this.question = question;
@@ -106,12 +107,12 @@ public final class PageOperation<R> implements Operation {
             }
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
             KayException reason = partition.panics().failed(thrown, turn.store().id(row), question);
-            turn.completions().afterTurn(() -> result.completeExceptionally(reason));
+            turn.completions().afterTurn(() -> results.release(result, null, reason));
             return;
         }
         long next = scan.cursor(from, partitions).encoded();
         AnswerPage<R> page = new AnswerPage<>(answers, next, leftOut);
-        turn.completions().afterTurn(() -> result.complete(page));
+        turn.completions().afterTurn(() -> results.release(result, page, null));
     }
 
     @Override

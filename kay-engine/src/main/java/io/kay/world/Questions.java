@@ -1,5 +1,30 @@
 package io.kay.world;
 
+import io.kay.AnswerPage;
+import io.kay.Id;
+import io.kay.NoSuchInstanceException;
+import io.kay.PanickedException;
+import io.kay.RefusedException;
+import io.kay.door.Ingress;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
+import io.kay.panic.PanicSummary;
+import io.kay.panic.Panics;
+import io.kay.reply.AskExpiry;
+import io.kay.reply.AskFuture;
+import io.kay.reply.InstanceOutcome;
+import io.kay.reply.Results;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeyedRecipient;
+import io.kay.route.Mailbox;
+import io.kay.route.MisdirectedMessages;
+import io.kay.route.Outbox;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.store.SlotCursor;
+import io.kay.turn.Partition;
+import io.kay.turn.Partitions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -9,39 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collector;
-
 import org.jspecify.annotations.Nullable;
-
-import io.kay.AnswerPage;
-import io.kay.Id;
-import io.kay.NoSuchInstanceException;
-import io.kay.PanickedException;
-import io.kay.RefusedException;
-import io.kay.inbox.BlockPool;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.lifecycle.TimeSource;
-import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
-import io.kay.panic.PanicSummary;
-import io.kay.panic.Panics;
-import io.kay.reply.AskExpiry;
-import io.kay.reply.AskFuture;
-import io.kay.reply.InstanceOutcome;
-import io.kay.reply.PendingAsks;
-import io.kay.reply.Results;
-import io.kay.route.EncodedMessage;
-import io.kay.route.ExternalSender;
-import io.kay.route.KeyedRecipient;
-import io.kay.route.Mailbox;
-import io.kay.route.Outbox;
-import io.kay.route.RegisteredType;
-import io.kay.route.Registry;
-import io.kay.route.Routing;
-import io.kay.route.UnroutedMessages;
-import io.kay.store.SlotCursor;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
 
 /** Writes questions to an outbox whose answers are futures. By the owner of the outbox. */
 public final class Questions {
@@ -50,15 +43,11 @@ public final class Questions {
     private static final short ANY_TAG = 0;
 
     private final Registry registry;
-    private final UnroutedMessages unrouted;
-    private final BlockPool blocks;
-    private final LifeCycle lifeCycle;
-    private final TimeSource time;
+    private final MisdirectedMessages unrouted;
     private final Panics panics;
-    private final PendingAsks asks;
     private final AskExpiry expiry;
     private final Results results;
-    private final ExternalSender sender;
+    private final Ingress sender;
     private final Partitions partitions;
     private final DomainQuestions elsewhere;
     private final Duration timeout;
@@ -72,17 +61,11 @@ public final class Questions {
      *
      * @param timeout of asks that do not specify their own
      */
-    public Questions(Routing routing, LifeCycle lifeCycle, TimeSource time, Panics panics, PendingAsks asks,
-            AskExpiry expiry,
-            Results results, ExternalSender sender, Partitions partitions, DomainQuestions elsewhere,
-            Duration timeout) {
-        this.registry = routing.registry();
-        this.unrouted = routing.unrouted();
-        this.blocks = routing.blocks();
-        this.lifeCycle = lifeCycle;
-        this.time = time;
+    public Questions(Ingress sender, Panics panics, AskExpiry expiry, Results results, Partitions partitions,
+            DomainQuestions elsewhere, Duration timeout) {
+        this.registry = sender.routing().registry();
+        this.unrouted = sender.routing().unrouted();
         this.panics = panics;
-        this.asks = asks;
         this.expiry = expiry;
         this.results = results;
         this.sender = sender;
@@ -102,18 +85,7 @@ public final class Questions {
                 all + " addresses many instances, but ask is for one; use collect or a stream of answers");
     }
 
-    /** Encodes a question at the moment it is asked. Throws if that is impossible. */
-    EncodedMessage encoded(MessageType type, Object question) {
-        return lifeCycle.whileRunning(() -> EncodedMessage.kept(blocks, type, question));
-    }
-
-    /** Why a panic prevents a question from being handled, null if it may be asked. Any thread. */
-    @Nullable
-    public Throwable refusal(long to, MessageType type) {
-        return type.essential() ? null : panics.reason(to);
-    }
-
-    /** As {@link #refusal(long, MessageType)}; see {@link Panics#reasonNowOrLater}. */
+    /** As {@link AskExpiry#refusal}; see {@link Panics#reasonNowOrLater}. */
     @Nullable
     PanickedException refusalNowOrLater(long to, MessageType type, CompletableFuture<?> result,
             Consumer<PanickedException> paused) {
@@ -143,7 +115,7 @@ public final class Questions {
         if (!registry.reaches(to.bits(), type)) {
             return unrouted.refuse(to.bits(), type, question);
         }
-        return refusal(to.bits(), type);
+        return expiry.refusal(to.bits(), type);
     }
 
     /**
@@ -151,28 +123,27 @@ public final class Questions {
      *
      * @param encoded the question, null if it can be written directly
      */
-    public CompletableFuture<Object> ask(Outbox outbox, long to, MessageType type, Object question,
+    CompletableFuture<Object> ask(Outbox outbox, long to, MessageType type, Object question,
             @Nullable EncodedMessage encoded, Duration within) {
-        Throwable refused = refusal(to, type);
+        Throwable refused = expiry.refusal(to, type);
         if (refused != null) {
             return CompletableFuture.failedFuture(refused);
         }
-        AskFuture ask = asks.add(to, type, time.nanoTime(), within);
+        AskFuture ask = expiry.expect(to, type, within);
         if (encoded == null) {
             outbox.ask(to, type, question, ask.number(), Envelope.ASKED_FROM_OUTSIDE);
         } else {
-            outbox.ask(Envelope.QUESTION, registry.lane(to, type), to, encoded, ask.number(),
+            outbox.put(Envelope.QUESTION, registry.lane(to, type), to, encoded, ask.number(),
                     Envelope.ASKED_FROM_OUTSIDE);
         }
-        expiry.begin();
         return ask;
     }
 
     /** A spawning record as a message, with the key of its instance if that has one. */
-    public EncodedMessage spawning(Object spawning) {
+    EncodedMessage spawning(Object spawning) {
         MessageType type = registry.messages().of(spawning);
         RegisteredType<?> born = registry.spawned(type);
-        EncodedMessage encoded = encoded(type, spawning);
+        EncodedMessage encoded = sender.encoded(type, spawning);
         return born.keyFormat() == null ? encoded : encoded.before(born.keyOf(spawning).suffix());
     }
 
@@ -183,15 +154,14 @@ public final class Questions {
      * @param kind {@link Envelope#TRY_SPAWN} or {@link Envelope#FIND_OR_SPAWN}
      */
     @SuppressWarnings("unchecked") // it will be completed with the id of the instance
-    public <A> CompletableFuture<Id<A>> spawn(Outbox outbox, EncodedMessage spawning, byte kind) {
+    <A> CompletableFuture<Id<A>> spawn(Outbox outbox, EncodedMessage spawning, byte kind) {
         long to = registry.birthplace(spawning);
-        Throwable refused = refusal(to, spawning.type());
+        Throwable refused = expiry.refusal(to, spawning.type());
         if (refused != null) {
             return CompletableFuture.failedFuture(refused);
         }
-        AskFuture birth = asks.add(to, spawning.type(), time.nanoTime(), timeout);
+        AskFuture birth = expiry.expect(to, spawning.type(), timeout);
         outbox.spawn(spawning, kind, birth.number());
-        expiry.begin();
         return (CompletableFuture<Id<A>>) (CompletableFuture<?>) birth;
     }
 
@@ -203,7 +173,7 @@ public final class Questions {
         CompletableFuture<Object> result = results.of("the " + owner.type().name() + " with a key", List.of(owner));
         PanickedException paused = panics.reasonNowOrLater(key.to(), result, result::completeExceptionally);
         if (paused == null) {
-            outbox.operation(owner, false, new FindOperation(this, partitions.of(owner), key, result));
+            outbox.operation(owner, false, new FindOperation(this, results, partitions.of(owner), key, result));
         } else {
             result.completeExceptionally(paused);
         }
@@ -213,10 +183,9 @@ public final class Questions {
     /** Asks another domain for the instance with a key. The answer is its id, or that of none. */
     public CompletableFuture<Object> findAway(Outbox outbox, long recipient, KeyedRecipient key) {
         MessageType birth = Objects.requireNonNull(registry.typeAnywhere(recipient)).birth();
-        AskFuture ask = asks.add(recipient, birth, time.nanoTime(), timeout);
-        outbox.ask(Envelope.FIND, registry.userLaneAway(recipient), recipient,
+        AskFuture ask = expiry.expect(recipient, birth, timeout);
+        outbox.put(Envelope.FIND, registry.userLaneAway(recipient), recipient,
                 EncodedMessage.checked(birth, key.suffix()), ask.number(), Envelope.ASKED_FROM_OUTSIDE);
-        expiry.begin();
         return ask;
     }
 
@@ -244,7 +213,7 @@ public final class Questions {
             return SingleCollect.one(answer, collector);
         }
         List<Partition> asked = partitions.of(registry.mailboxesOf(to));
-        EncodedMessage encoded = known == null ? encoded(type, question) : known;
+        EncodedMessage encoded = known == null ? sender.encoded(type, question) : known;
         var collecting = new CollectOperation<>(results, encoded, collector, asked, elsewhere.lanes(to, encoded),
                 elsewhere);
         CompletableFuture<X> result = collecting.result();
@@ -316,7 +285,7 @@ public final class Questions {
     /** Why the instances of an address do not answer another domain, null if they do. */
     @Nullable
     public Throwable refusalOfMany(long to, MessageType type) {
-        return Arrays.stream(registry.types(to)).allMatch(asked -> asked.understands(type)) ? refusal(to, type)
+        return Arrays.stream(registry.types(to)).allMatch(asked -> asked.understands(type)) ? expiry.refusal(to, type)
                 : new NoSuchInstanceException("Not all actor types of the address have a handler for the question");
     }
 
@@ -352,6 +321,6 @@ public final class Questions {
     /** The operation that asks the next instances of one partition, and its result. */
     public <R> PageOperation<R> page(Mailbox asked, SlotCursor from, int ofPartitions, EncodedMessage question,
             int limit) {
-        return new PageOperation<>(partitions.of(asked), from, ofPartitions, question, limit, blocks, results, sender);
+        return new PageOperation<>(partitions.of(asked), from, ofPartitions, question, limit, results, sender);
     }
 }

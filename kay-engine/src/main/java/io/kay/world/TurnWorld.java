@@ -1,15 +1,5 @@
 package io.kay.world;
 
-import java.time.Duration;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.stream.Collector;
-import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
@@ -19,6 +9,7 @@ import io.kay.Reply;
 import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.World;
+import io.kay.door.Ingress;
 import io.kay.guard.Durations;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.TimeSource;
@@ -29,21 +20,28 @@ import io.kay.reply.CaptureCheck;
 import io.kay.reply.PendingReplies;
 import io.kay.reply.PendingReply;
 import io.kay.route.EncodedMessage;
-import io.kay.route.ExternalSender;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
+import io.kay.route.Outbox;
 import io.kay.route.Registry;
 import io.kay.timer.Timers;
 import io.kay.timer.Timers.Missed;
 import io.kay.turn.Partition;
 import io.kay.turn.Runner;
-import io.kay.turn.TurnOutbox;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.Collector;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The world of the handlers that one worker runs. */
 public final class TurnWorld implements World {
 
     private final Runner worker;
-    private final TurnOutbox outbox;
+    private final Outbox outbox;
     private final Services services;
     private @Nullable Partition partition;
 
@@ -55,9 +53,9 @@ public final class TurnWorld implements World {
      */
     public record Services(Registry registry, Questions questions, AskExpiry expiry, Timers timers,
             BlockingTasks offloaded,
-            ExternalSender sender, TimeSource time) {}
+            Ingress sender, TimeSource time) {}
 
-    public TurnWorld(Runner worker, TurnOutbox outbox, Services services) {
+    public TurnWorld(Runner worker, Outbox outbox, Services services) {
         this.worker = worker;
         this.outbox = outbox;
         this.services = services;
@@ -119,7 +117,7 @@ public final class TurnWorld implements World {
         here();
         MessageType type = outbox.find(birth);
         KeyedRecipient key = services.registry.spawned(type).keyOf(birth);
-        outbox.spawn(EncodedMessage.keyed(outbox.shelf(), type, birth, key.suffix()));
+        outbox.spawn(EncodedMessage.keyed(outbox.shelf(), type, birth, key.suffix()), Envelope.SPAWN, Outbox.UNUSED);
         send(key.afterBirth(outbox.find(message)), message);
     }
 

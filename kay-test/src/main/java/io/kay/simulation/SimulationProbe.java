@@ -1,14 +1,14 @@
 package io.kay.simulation;
 
-import java.util.IdentityHashMap;
-import java.util.function.LongSupplier;
-
 import io.kay.Id;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
+import io.kay.route.SendProbe;
 import io.kay.state.KeyFormat;
+import java.util.IdentityHashMap;
+import java.util.function.LongSupplier;
 
 /** Sees each message of a simulation when it is sent and before it is handled, with its sender. One thread. */
 final class SimulationProbe {
@@ -47,13 +47,22 @@ final class SimulationProbe {
         faults.handling(message);
     }
 
-    /** Records that a message was sent. */
-    void sent(long recipient, Object message) {
-        trace.sent(sender, recipient, null, message);
+    /** Records the messages that an outbox takes. */
+    SendProbe ofSends(Routing routing) {
+        return new SendProbe() {
+            @Override
+            public void sent(long to, Object message) {
+                if (message instanceof EncodedMessage encoded) {
+                    sentEncoded(to, encoded, routing);
+                } else {
+                    trace.sent(sender, to, null, message);
+                }
+            }
+        };
     }
 
     /** Records that a message encoded earlier was sent, such as one sent by key or a timer's. */
-    void sent(long recipient, EncodedMessage message, Routing routing) {
+    private void sentEncoded(long recipient, EncodedMessage message, Routing routing) {
         RegisteredType<?> type = routing.registry().typeAnywhere(recipient);
         KeyFormat keys = type == null ? null : type.keyFormat();
         String key = keys != null && KeySuffix.isNamedBy(recipient) ? keys.show(message.key()) : null;

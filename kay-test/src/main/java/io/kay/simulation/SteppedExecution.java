@@ -1,5 +1,19 @@
 package io.kay.simulation;
 
+import io.kay.DeadLetter;
+import io.kay.dispatch.Dispatcher;
+import io.kay.engine.Execution;
+import io.kay.lifecycle.Clock;
+import io.kay.lifecycle.LifeCycle;
+import io.kay.persistence.SnapshotJob;
+import io.kay.reply.SystemFuture;
+import io.kay.route.Mailbox;
+import io.kay.route.Routing;
+import io.kay.route.SendProbe;
+import io.kay.timer.Timers;
+import io.kay.turn.Partitions;
+import io.kay.turn.TurnState;
+import io.kay.worker.Worker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,24 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
-
 import org.jspecify.annotations.Nullable;
-
-import io.kay.DeadLetter;
-import io.kay.dispatch.Dispatcher;
-import io.kay.engine.Execution;
-import io.kay.ingress.IngressLog;
-import io.kay.ingress.IngressOutbox;
-import io.kay.lifecycle.Clock;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.persistence.SnapshotJob;
-import io.kay.reply.SystemFuture;
-import io.kay.route.Mailbox;
-import io.kay.route.Routing;
-import io.kay.timer.Timers;
-import io.kay.turn.Partitions;
-import io.kay.turn.TurnState;
-import io.kay.worker.Worker;
 
 /** Offers the work of one system as single steps, each run on the thread that requests it. One thread. */
 final class SteppedExecution implements Execution, StepSource {
@@ -238,8 +235,8 @@ final class SteppedExecution implements Execution, StepSource {
     }
 
     @Override
-    public IngressOutbox ingressOutbox(Routing routing, int number, IngressLog log) {
-        return new ProbedOutbox(routing, number, this, log, probe());
+    public SendProbe probe(Routing routing) {
+        return probe().ofSends(routing);
     }
 
     @Override

@@ -1,11 +1,9 @@
 package io.kay.simulation;
 
-import java.util.Objects;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.turn.Partition;
 import io.kay.worker.Worker;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A worker without a thread. Its turn runs one step at a time, interleaved with steps of other workers. It owns the
@@ -25,7 +23,7 @@ final class SteppedWorker extends Worker {
     private long heldUntil;
 
     SteppedWorker(Services services, int index, SteppedOutbox outbox, SteppedExecution execution) {
-        super(services, index, outbox);
+        super(services, index, outbox.publisher);
         this.execution = execution;
         this.outbox = outbox;
     }
@@ -61,7 +59,7 @@ final class SteppedWorker extends Worker {
 
     @Override
     public void publishForCut() {
-        outbox.flush();
+        outbox.publisher.flush();
     }
 
     boolean isInTurn() {

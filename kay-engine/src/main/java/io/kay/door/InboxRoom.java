@@ -1,4 +1,4 @@
-package io.kay.ingress;
+package io.kay.door;
 
 import io.kay.inbox.Inbox;
 import io.kay.message.MessageType;
@@ -14,7 +14,7 @@ import io.kay.route.Registry;
  */
 public final class InboxRoom {
 
-    private final Registry registry;
+    final Registry registry;
     private final long limit;
     private final long half;
     private final long share;
@@ -40,13 +40,13 @@ public final class InboxRoom {
         return bytes < share || (bytes < limit && all() < half);
     }
 
-    /** Whether a lane has room for a message of a guest. Half of it stays free for the threads of this process. */
-    boolean isForGuest(int lane) {
+    /** Whether a lane has room for a sender that must leave half of it to the threads of this process. */
+    public boolean isHalfFree(int lane) {
         return registry.inbox(lane).bytes() < limit / 2 && isIn(lane);
     }
 
     /** Whether there is room for more messages of other domains, which do not wait for a single inbox. */
-    boolean isLeft() {
+    public boolean isLeft() {
         return all() < half;
     }
 

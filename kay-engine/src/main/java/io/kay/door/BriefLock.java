@@ -1,9 +1,8 @@
-package io.kay.ingress;
-
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.locks.LockSupport;
+package io.kay.door;
 
 import io.kay.lifecycle.Backoff;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A lock held only while one message is written. A waiting thread spins, then parks briefly. A lock that

@@ -1,10 +1,4 @@
-package io.kay.ingress;
-
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-
-import org.jspecify.annotations.Nullable;
+package io.kay.door;
 
 import io.kay.JournalException;
 import io.kay.KayException;
@@ -14,15 +8,21 @@ import io.kay.link.DomainStreams;
 import io.kay.message.MessageType;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
+import io.kay.route.Scheduler;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Has external threads wait until the journal and other domains have what they sent: after each message, or once after
- * many. Any thread.
+ * The one place where an acknowledgement waits: until the journal and other domains have what a thread sent, after
+ * each message or once after many. Any thread.
  */
 final class Confirmations {
 
     private final Registry registry;
     private final IngressLog log;
+    private final Scheduler workers;
     private final Duration patience;
     /** Null without a cluster. Set before the system is built, hence before any message from outside. */
     private @Nullable DomainStreams others;
@@ -34,9 +34,10 @@ final class Confirmations {
      *
      * @param patience how long a sender waits until another domain confirms its message
      */
-    Confirmations(Registry registry, IngressLog log, Duration patience) {
+    Confirmations(Registry registry, IngressLog log, Scheduler workers, Duration patience) {
         this.registry = registry;
         this.log = log;
+        this.workers = workers;
         this.patience = patience;
     }
 
@@ -52,7 +53,9 @@ final class Confirmations {
             if (ticket != 0) {
                 log.await(ticket);
             }
-            away.forEach(Confirmations.this::awaitDomain);
+            for (Map.Entry<Integer, MessageType> lane : away.entrySet()) {
+                awaitDomain(lane.getKey(), lane.getValue());
+            }
         }
     }
 
@@ -81,26 +84,20 @@ final class Confirmations {
         sent.await();
     }
 
-    /** Waits until the journal contains a message as durably as configured. */
-    void await(long ticket) {
-        if (together.isBound()) {
-            together.get().ticket = ticket;
-        } else {
-            log.await(ticket);
+    /** Waits until the journal has a message, unless its ticket is 0, and all other domains that it was sent to. */
+    void await(long ticket, long to, MessageType type) {
+        boolean later = together.isBound();
+        Unconfirmed sent = later ? together.get() : new Unconfirmed();
+        if (ticket != 0) {
+            sent.ticket = ticket;
         }
-    }
-
-    /** Waits until all other domains that a message was sent to have confirmed it. */
-    void await(long to, MessageType type) {
-        if (others == null) {
-            return;
-        }
-        for (int lane : registry.lanesAway(to, type)) {
-            if (together.isBound()) {
-                together.get().away.put(lane, type);
-            } else {
-                awaitDomain(lane, type);
+        if (others != null && !workers.isCurrent()) {
+            for (int lane : registry.lanesAway(to, type)) {
+                sent.away.put(lane, type);
             }
+        }
+        if (!later) {
+            sent.await();
         }
     }
 
@@ -109,7 +106,7 @@ final class Confirmations {
         int domain = registry.domainOf(lane);
         DomainStreams streams = others;
         if (streams == null || OtherDomains.isGuest(domain)) {
-            return; // a page confirms nothing
+            return; // a guest confirms nothing
         }
         if (!streams.awaitConfirmed(domain, type.essential() ? Channel.ESSENTIAL : Channel.USER,
                 Durations.nanos(patience))) {

@@ -1,7 +1,4 @@
-package io.kay.ingress;
-
-import java.time.Duration;
-import java.util.function.BooleanSupplier;
+package io.kay.door;
 
 import io.kay.Id;
 import io.kay.InboxFullException;
@@ -9,12 +6,13 @@ import io.kay.SendInterruptedException;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.LifeCycle.Phase;
-import io.kay.lifecycle.TimeSource;
 import io.kay.message.MessageType;
-import io.kay.reply.Diagnosis;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.route.Scheduler;
+import java.time.Duration;
+import java.util.function.Function;
 
 /**
  * Makes external senders wait while an inbox is full. Any thread may call. A worker never waits: it might wait for
@@ -26,29 +24,26 @@ public final class Backpressure {
     private static final long LONGEST_PAUSE_NANOS = 1_000_000;
 
     private final Registry registry;
-    private final InboxRoom room;
+    final InboxRoom room;
     private final LifeCycle lifeCycle;
     private final IngressExecution execution;
-    private final TimeSource time;
-    private final BooleanSupplier onWorker;
-    private final Duration patience;
-    private final Diagnosis.Source diagnoses;
+    private final Scheduler workers;
+    final Duration patience;
+    private final Function<Mailbox, String> diagnoses;
 
     /**
      * The backpressure of one system.
      *
-     * @param onWorker whether the calling thread is a worker
      * @param patience how long a sender waits for room in an inbox
      * @param diagnoses say why an inbox stays full
      */
-    public Backpressure(Registry registry, InboxRoom room, LifeCycle lifeCycle, IngressExecution execution,
-            TimeSource time, BooleanSupplier onWorker, Duration patience, Diagnosis.Source diagnoses) {
-        this.registry = registry;
+    public Backpressure(InboxRoom room, LifeCycle lifeCycle, IngressExecution execution, Scheduler workers,
+            Duration patience, Function<Mailbox, String> diagnoses) {
+        this.registry = room.registry;
         this.room = room;
         this.lifeCycle = lifeCycle;
         this.execution = execution;
-        this.time = time;
-        this.onWorker = onWorker;
+        this.workers = workers;
         this.patience = patience;
         this.diagnoses = diagnoses;
     }
@@ -75,55 +70,55 @@ public final class Backpressure {
      */
     void awaitRoom(long to, MessageType type) {
         if (Id.slot(to) == Id.ALL_SLOTS) {
-            registry.mailboxesOf(to).forEach(mailbox -> awaitRoom(mailbox, type));
+            for (RegisteredType<?> recipients : registry.types(to)) {
+                for (Mailbox mailbox : recipients.mailboxes()) {
+                    awaitLane(mailbox.lane(), type);
+                }
+            }
         } else {
             Mailbox mailbox = registry.mailboxOf(to);
             if (mailbox != null) {
-                awaitRoom(mailbox, type);
+                awaitLane(mailbox.lane(), type);
             }
         }
         for (int lane : registry.lanesAway(to, type)) {
-            awaitRoom(new FullInbox.OfDomain(registry.domainOf(lane), lane), type);
+            awaitLane(lane, type);
         }
     }
 
-    /** As {@link #awaitRoom(long, MessageType)}, for all inboxes of an actor type. */
-    public void awaitRoom(RegisteredType<?> recipients, MessageType type) {
-        recipients.mailboxes().forEach(mailbox -> awaitRoom(mailbox, type));
-    }
-
-    /** As {@link #awaitRoom(long, MessageType)}, for one partition's inbox. */
-    void awaitRoom(Mailbox mailbox, MessageType type) {
-        if (!room.isFor(type, mailbox.lane())) {
-            awaitRoom(new FullInbox.OfPartition(mailbox, diagnoses), type);
-        }
-    }
-
-    private void awaitRoom(FullInbox inbox, MessageType type) {
-        int lane = inbox.lane();
-        if (room.isFor(type, lane) || onWorker.getAsBoolean()) {
+    private void awaitLane(int lane, MessageType type) {
+        if (room.isFor(type, lane) || workers.isCurrent()) {
             return; // a worker sending through the system, not through its world, must never wait for itself
         }
-        long deadline = time.nanoTime() + Durations.nanos(patience);
+        long deadline = execution.nanoTime() + Durations.nanos(patience);
         long pause = FIRST_PAUSE_NANOS;
         while (!room.isFor(type, lane)) {
             lifeCycle.requireBefore(Phase.STOPPING);
             if (Thread.currentThread().isInterrupted()) {
-                inbox.rejects();
-                throw new SendInterruptedException(full(inbox) + ", and " + Thread.currentThread().getName()
+                throw new SendInterruptedException(reject(lane) + ", and " + Thread.currentThread().getName()
                         + " was interrupted while waiting for room; the message was not sent");
             }
-            if (deadline - time.nanoTime() <= 0) {
-                inbox.rejects();
-                throw new InboxFullException(full(inbox) + ", and stayed full for " + patience
-                        + "; the message was not sent. " + inbox.diagnosis());
+            if (deadline - execution.nanoTime() <= 0) {
+                throw new InboxFullException(reject(lane) + ", and stayed full for " + patience
+                        + "; the message was not sent. " + diagnosis(lane));
             }
             execution.pause(this, pause);
             pause = Math.min(LONGEST_PAUSE_NANOS, 2 * pause);
         }
     }
 
-    private String full(FullInbox inbox) {
-        return "The inbox of " + inbox.name() + " " + room.reason(inbox.lane());
+    /** Counts a message that was not sent, and says which inbox is full. */
+    private String reject(int lane) {
+        if (registry.leaves(lane)) {
+            return "The inbox of domain " + registry.domainOf(lane) + " " + room.reason(lane);
+        }
+        registry.mailbox(lane).counters().reject();
+        return "The inbox of " + registry.mailbox(lane) + " " + room.reason(lane);
+    }
+
+    private String diagnosis(int lane) {
+        return registry.leaves(lane)
+                ? "Its machine is down, cannot be reached, or handles messages more slowly than they are sent"
+                : diagnoses.apply(registry.mailbox(lane));
     }
 }

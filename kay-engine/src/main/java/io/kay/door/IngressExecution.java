@@ -1,12 +1,14 @@
-package io.kay.ingress;
+package io.kay.door;
 
+import io.kay.lifecycle.TimeSource;
 import io.kay.route.Routing;
+import io.kay.route.SendProbe;
 
 /** How external threads send. */
-public interface IngressExecution {
+public interface IngressExecution extends TimeSource {
 
-    /** A new outbox for external senders. */
-    IngressOutbox ingressOutbox(Routing routing, int number, IngressLog log);
+    /** What sees the messages of external senders. */
+    SendProbe probe(Routing routing);
 
     /** A number that distinguishes the caller from other external senders. Any thread. */
     long sender();

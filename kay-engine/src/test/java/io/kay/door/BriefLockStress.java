@@ -1,4 +1,4 @@
-package io.kay.ingress;
+package io.kay.door;
 
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;

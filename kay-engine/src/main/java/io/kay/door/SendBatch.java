@@ -1,8 +1,4 @@
-package io.kay.ingress;
-
-import java.util.Objects;
-
-import org.jspecify.annotations.Nullable;
+package io.kay.door;
 
 import io.kay.inbox.BlockPool;
 import io.kay.message.Block;
@@ -10,7 +6,8 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.route.Registry;
-import io.kay.route.Routing;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Many messages of one external thread. The thread writes them to blocks that only it knows, so a message takes no lock. Its
@@ -31,11 +28,11 @@ public final class SendBatch implements AutoCloseable {
     private int openCount;
 
     /** An empty batch of the calling thread. No journal keeps its messages. */
-    public SendBatch(Routing routing, Ingress ingress) {
-        this.registry = routing.registry();
-        this.pool = routing.blocks();
+    public SendBatch(Ingress ingress) {
+        this.registry = ingress.routing().registry();
+        this.pool = ingress.routing().blocks();
         this.ingress = ingress;
-        this.outbox = ingress.outbox();
+        this.outbox = ingress.outbox(Policy.USER);
         this.blocks = new Block[registry.lanes()];
         this.open = new int[registry.lanes()];
     }
@@ -61,7 +58,7 @@ public final class SendBatch implements AutoCloseable {
         int end = type.untyped().write(message, block, start + ENVELOPE_BYTES);
         Envelope.write(block, start, end - start, type.tag(), Envelope.MESSAGE, to, 0, 0);
         block.append(end, false);
-        outbox.batched(to, message);
+        outbox.probe.sent(to, message);
         return true;
     }
 
@@ -69,7 +66,7 @@ public final class SendBatch implements AutoCloseable {
     private Block open(int lane, long to, MessageType type, int bytes) {
         if (blocks[lane] != null || !ingress.hasRoom(to, type)) {
             publish();
-            ingress.backpressure().awaitRoom(to, type);
+            ingress.backpressure.awaitRoom(to, type);
         }
         Block block = pool.acquire(bytes);
         blocks[lane] = block;
@@ -78,19 +75,17 @@ public final class SendBatch implements AutoCloseable {
     }
 
     private void publish() {
-        if (openCount > 0) {
-            ingress.write(this::publishTo);
+        if (openCount == 0) {
+            return;
         }
-    }
-
-    private SendBatch publishTo(IngressOutbox locked) {
-        while (openCount > 0) {
-            int lane = open[--openCount];
-            Block block = blocks[lane];
-            blocks[lane] = null;
-            locked.publish(lane, Objects.requireNonNull(block));
+        try (Entry _ = ingress.admit(Policy.USER, outbox)) {
+            while (openCount > 0) {
+                int lane = open[--openCount];
+                Block block = blocks[lane];
+                blocks[lane] = null;
+                outbox.publish(lane, Objects.requireNonNull(block));
+            }
         }
-        return this;
     }
 
     /**

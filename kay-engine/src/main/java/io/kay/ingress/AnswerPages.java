@@ -1,34 +1,34 @@
 package io.kay.ingress;
 
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.ActorSystemStoppedException;
 import io.kay.AnswerPage;
+import io.kay.Id;
+import io.kay.door.Entry;
+import io.kay.door.Ingress;
+import io.kay.door.Policy;
 import io.kay.guard.UserCode;
 import io.kay.message.MessageType;
 import io.kay.message.PageRequest;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Mailbox;
-import io.kay.route.Outbox;
 import io.kay.route.Registry;
 import io.kay.store.SlotCursor;
 import io.kay.world.DomainQuestions;
 import io.kay.world.PageOperation;
 import io.kay.world.Questions;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Asks many instances page by page: domain after domain, each in the order of its slots. A cursor names the domain in its
  * upper 14 bits, as an id does. Any thread.
  */
-public final class Pages {
+public final class AnswerPages {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Pages.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AnswerPages.class);
 
     private static final int DOMAIN_SHIFT = 50;
     private static final long WITHIN = (1L << DOMAIN_SHIFT) - 1;
@@ -38,8 +38,8 @@ public final class Pages {
     private final DomainQuestions elsewhere;
     private final Ingress ingress;
 
-    public Pages(Registry registry, Questions questions, DomainQuestions elsewhere, Ingress ingress) {
-        this.registry = registry;
+    public AnswerPages(Questions questions, DomainQuestions elsewhere, Ingress ingress) {
+        this.registry = ingress.routing().registry();
         this.questions = questions;
         this.elsewhere = elsewhere;
         this.ingress = ingress;
@@ -48,7 +48,7 @@ public final class Pages {
     /** The next answers of an address of many instances. */
     <R> CompletableFuture<AnswerPage<R>> next(long to, EncodedMessage question, long cursor, int limit) {
         if (registry.isAlone()) {
-            return here(to, question, cursor, limit, true);
+            return here(to, question, cursor, limit, Policy.QUERY);
         }
         int wanted = (int) (cursor >>> DOMAIN_SHIFT);
         int[] domains = IntStream
@@ -64,20 +64,22 @@ public final class Pages {
         long within = domain == wanted ? cursor & WITHIN : AnswerPage.START;
         long after = domains.length == 1 ? AnswerPage.END : (long) domains[1] << DOMAIN_SHIFT;
         CompletableFuture<AnswerPage<R>> page = domain == registry.domain()
-                ? here(to, question, within, limit, true)
-                : ingress.write(outbox -> elsewhere.page(outbox, domain, to, question, new PageRequest(within, limit)));
+                ? here(to, question, within, limit, Policy.QUERY)
+                : away(domain, to, question, new PageRequest(within, limit));
         return page.thenApply(found -> new AnswerPage<>(found.answers(),
                 found.next() == AnswerPage.END ? after : ((long) domain << DOMAIN_SHIFT) | found.next(),
                 found.leftOut()));
     }
 
-    /**
-     * The next answers of this domain.
-     *
-     * @param patient whether to wait for room in the inbox, as users do; other domains do not
-     */
+    private <R> CompletableFuture<AnswerPage<R>> away(int domain, long to, EncodedMessage question, PageRequest next) {
+        try (Entry entry = ingress.admit(Policy.QUERY)) {
+            return elsewhere.page(entry.outbox(), domain, to, question, next);
+        }
+    }
+
+    /** The next answers of this domain. */
     private <R> CompletableFuture<AnswerPage<R>> here(long to, EncodedMessage question, long within, int limit,
-            boolean patient) {
+            Policy policy) {
         MessageType type = question.type();
         List<Mailbox> partitions = registry.mailboxesOf(to);
         SlotCursor from = SlotCursor.decode(within, partitions.size());
@@ -85,21 +87,14 @@ public final class Pages {
             return CompletableFuture.completedFuture(new AnswerPage<>(List.of(), AnswerPage.END));
         }
         Mailbox asked = partitions.get(from.partition());
-        if (patient) {
-            ingress.backpressure().awaitRoom(asked, type);
-        }
-        PageOperation<R> page = questions.page(asked, from, partitions.size(), question, limit);
-        Consumer<Outbox> asking = outbox -> {
+        long firstSlot = Id.bits(registry.domain(), asked.type().number(), asked.index(), 0);
+        try (Entry entry = ingress.admit(policy, firstSlot, type)) {
+            PageOperation<R> page = questions.page(asked, from, partitions.size(), question, limit);
             if (questions.admit(to, type, page.result(), null)) {
-                outbox.operation(asked, type.essential(), page);
+                entry.outbox().operation(asked, type.essential(), page);
             }
-        };
-        if (patient) {
-            ingress.send(asking);
-        } else {
-            ingress.sendForOthers(asking);
+            return page.result();
         }
-        return page.result();
     }
 
     /** Answers a page request of another domain. */
@@ -107,12 +102,11 @@ public final class Pages {
         questions.begin(asker, number);
         Throwable refused = questions.refusalOfMany(to, question.type());
         CompletableFuture<AnswerPage<Object>> page = refused == null
-                ? here(to, question, request.cursor(), request.limit(), false)
+                ? here(to, question, request.cursor(), request.limit(), Policy.RESULT)
                 : CompletableFuture.failedFuture(refused);
         UserCode.whenDone(page, (answers, failure) -> {
-            try {
-                ingress.sendForOthers(
-                        outbox -> questions.answerPage(outbox, asker, number, question.type(), answers, failure));
+            try (Entry entry = ingress.admit(Policy.RESULT)) {
+                questions.answerPage(entry.outbox(), asker, number, question.type(), answers, failure);
             } catch (ActorSystemStoppedException e) {
                 LOG.debug("The other domain learns it when this one resumes, or that this one has ended", e);
             }

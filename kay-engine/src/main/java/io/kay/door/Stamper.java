@@ -1,15 +1,14 @@
-package io.kay.ingress;
-
-import org.jspecify.annotations.Nullable;
+package io.kay.door;
 
 import io.kay.inbox.BlockPool;
 import io.kay.message.Envelope;
 import io.kay.route.KeyHomes;
 import io.kay.route.Stamp;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a {@link Stamp} to each message that is about to be journaled and may be forwarded. Only
- * {@linkplain Ingress#inOrderOfKeys in the order of keys}, at a cut or before the start, unless a method says otherwise.
+ * {@linkplain IngressLog#lockKeys in the order of keys}, at a cut or before the start, unless a method says otherwise.
  */
 public final class Stamper {
 
@@ -30,7 +29,7 @@ public final class Stamper {
     }
 
     /** Whether messages with the hash of a key get a stamp. */
-    boolean stamps(long hash) {
+    public boolean stamps(long hash) {
         return !homes.isShared() || homes.next(hash) != KeyHomes.NONE;
     }
 
@@ -39,8 +38,7 @@ public final class Stamper {
      *
      * @param unknown stands for the next domain while this one does not know the others
      */
-    @Nullable
-    Stamp stamp(long hash, int bytes, int unknown) {
+    public @Nullable Stamp stamp(long hash, int bytes, int unknown) {
         return stamps(hash) && bytes <= MOST_BYTES
                 ? new Stamp(run, next++, floor, homes.isShared() ? homes.next(hash) : unknown)
                 : null;

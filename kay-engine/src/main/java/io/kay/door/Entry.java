@@ -1,0 +1,137 @@
+package io.kay.door;
+
+import io.kay.Id;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeyedRecipient;
+import io.kay.route.Mailbox;
+import io.kay.route.Outbox;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.store.SlotRange;
+import org.jspecify.annotations.Nullable;
+
+/** One passage of the door. It holds the lock of an outbox until it is closed. The thread that was admitted only. */
+public final class Entry implements AutoCloseable {
+
+    private final IngressOutbox locked;
+    private final Outbox outbox;
+    private final Registry registry;
+    private final IngressLog log;
+    private final Confirmations confirmations;
+    private final Policy policy;
+    /** What is to be confirmed: the input, its recipient in the envelope, and the journal's ticket or 0. */
+    private @Nullable Input appended;
+    private long recipient;
+    private long ticket;
+
+    Entry(IngressOutbox locked, IngressLog log, Confirmations confirmations, Policy policy) {
+        this.locked = locked;
+        this.outbox = locked.outbox;
+        this.registry = locked.registry;
+        this.log = log;
+        this.confirmations = confirmations;
+        this.policy = policy;
+    }
+
+    /** Takes what no journal contains, such as operations and answers. */
+    public Outbox outbox() {
+        return outbox;
+    }
+
+    /**
+     * Appends the one input of this entry to the journal, if the policy says so, and to the open block of its lane.
+     *
+     * @param number of the question, if it is one
+     * @return its recipient; for a birth in this domain, the new id
+     * @throws io.kay.JournalException if the journal refuses it; it is not sent then
+     */
+    public long append(Input input, long number, int asker) {
+        KeyedRecipient key = input.key();
+        if (key == null) {
+            address(input, input.message(), number, asker);
+            return recipient;
+        }
+        EncodedMessage message = input.message() instanceof EncodedMessage early ? early.before(key.suffix())
+                : EncodedMessage.keyed(outbox.shelf(), input.type(), input.message(), key.suffix());
+        if (!log.ordersKeys() || !registry.isHere(input.to())) {
+            address(input, message, number, asker);
+            return recipient;
+        }
+        log.lockKeys();
+        try {
+            locked.publishUnlessHeld(address(input, log.stamped(message), number, asker));
+            return recipient;
+        } finally {
+            log.unlockKeys();
+        }
+    }
+
+    /** Gives a birth its id, unless it has one or another domain chooses it. Returns the lane that the input took. */
+    private int address(Input input, Object message, long number, int asker) {
+        long to = input.to();
+        if (!Envelope.isSpawn(input.kind()) || Id.version(to) != 0) {
+            return write(input, to, message, number, asker);
+        }
+        RegisteredType<?> born = registry.spawned(input.type());
+        SlotRange ids;
+        if (message instanceof EncodedMessage encoded) {
+            to = registry.birthplace(encoded); // the keys may have been shared while the sender waited
+            if (!registry.isHere(to)) {
+                return write(input, to, message, number, asker);
+            }
+            ids = outbox.ids().of(born, encoded, log.isOn());
+        } else {
+            ids = outbox.ids().of(born, log.isOn());
+        }
+        long id = ids.next();
+        try {
+            return write(input, id, message, number, asker);
+        } catch (Throwable notSent) { // any of them: the id was given to nobody, so the next birth gets it
+            ids.giveBack();
+            throw notSent;
+        }
+    }
+
+    private int write(Input input, long to, Object message, long number, int asker) {
+        byte kind = input.kind();
+        MessageType type = input.type();
+        Mailbox birthplace = Envelope.isSpawn(kind) ? registry.mailboxOf(to) : null;
+        int lane = birthplace == null ? registry.lane(to, type) : registry.lane(birthplace, type);
+        int end = message instanceof EncodedMessage encoded ? outbox.write(lane, kind, to, number, asker, encoded)
+                : outbox.write(lane, kind, to, number, asker, type, message);
+        Block block = outbox.block(lane);
+        if (input.fromGuest()) {
+            Envelope.markFromGuest(block, block.end());
+        }
+        // Another domain journals what it gets. Nothing may fail after the journal has it, so a broadcast reserves.
+        if (policy.journaled() && log.isOnForCaller() && registry.isHere(to)
+                && (lane != registry.lanes() || (kind == Envelope.MESSAGE && outbox.reserve(to, type, end)))) {
+            ticket = log.append(block, block.end(), end);
+        }
+        outbox.append(lane, end, Envelope.isSpawn(kind));
+        locked.probe.sent(to, message);
+        appended = input;
+        recipient = to;
+        return lane;
+    }
+
+    /**
+     * Publishes, releases the lock, and waits for the confirmation if the policy says so.
+     *
+     * @throws io.kay.JournalException if the input was sent, but is not known to be durable
+     */
+    @Override
+    public void close() {
+        try {
+            locked.announceAll();
+        } finally {
+            locked.unlock();
+        }
+        if (appended != null && policy.waits() && policy.journaled() && log.isOn()) {
+            confirmations.await(ticket, recipient, appended.type());
+        }
+    }
+}

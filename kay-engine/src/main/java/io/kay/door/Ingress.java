@@ -1,0 +1,318 @@
+package io.kay.door;
+
+import io.kay.ActorSystemStoppedException;
+import io.kay.Id;
+import io.kay.journal.Journal;
+import io.kay.lifecycle.LifeCycle;
+import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.lifecycle.TimeSource;
+import io.kay.link.DomainStreams;
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeyedRecipient;
+import io.kay.route.Mailbox;
+import io.kay.route.Operation;
+import io.kay.route.Outbox;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.route.Routing;
+import io.kay.route.Scheduler;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The door for all that is not a turn. A message passes it in five steps:
+ *
+ * <pre>
+ * Input input = ingress.encode(kind, to, type, message);    // encode: user code runs here, under no lock
+ * try (Entry entry = ingress.admit(policy, to, type)) {     // admit: room, the lock of an outbox, the phase
+ *     entry.append(input, number, asker);                   // append: to the journal and to an open block
+ * }                                                         // publish, then confirm
+ * </pre>
+ *
+ * <p>Each thread always uses the same one of a few outboxes, which keeps its messages in order. Any thread.
+ */
+public final class Ingress {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Ingress.class);
+
+    private static final int MAX_OUTBOXES = 32;
+
+    final Backpressure backpressure;
+    private final Routing routing;
+    private final Registry registry;
+    private final LifeCycle lifeCycle;
+    private final IngressExecution execution;
+    private final Scheduler workers;
+    private final IngressLog log;
+    private final Confirmations confirmations;
+    /** One for each group of external threads, a power of two, then the one for the replay of a journal. */
+    private final IngressOutbox[] outboxes;
+    /** Whether messages from outside wait until the journal is replayed. Volatile: cleared by the thread that replays it. */
+    private volatile boolean holding;
+
+    /** The door of one {@linkplain io.kay.link.Runs run} of a system. */
+    public Ingress(Routing routing, LifeCycle lifeCycle, IngressExecution execution, Scheduler workers,
+            Backpressure backpressure, long run) {
+        this.routing = routing;
+        this.registry = routing.registry();
+        this.lifeCycle = lifeCycle;
+        this.execution = execution;
+        this.workers = workers;
+        this.backpressure = backpressure;
+        this.log = new IngressLog(registry, workers, run);
+        this.confirmations = new Confirmations(registry, log, workers, backpressure.patience);
+        int count = Math.min(MAX_OUTBOXES, Integer.highestOneBit(4 * Runtime.getRuntime().availableProcessors()));
+        outboxes = new IngressOutbox[count + 1];
+        for (int i = 0; i <= count; i++) {
+            outboxes[i] = new IngressOutbox(routing, i, execution);
+        }
+    }
+
+    /** A message to an address as an input. Throws whatever its user code throws. */
+    public Input encode(byte kind, long to, MessageType type, Object message) {
+        return new Input(kind, to, type, type.runsUserCode() ? encoded(type, message) : message, null, false);
+    }
+
+    /** The same for a message to whichever instance has a key. */
+    public Input encode(byte kind, KeyedRecipient to, MessageType type, Object message) {
+        return new Input(kind, to.to(), type, type.runsUserCode() ? encoded(type, message) : message, to, false);
+    }
+
+    /** The same for a birth. */
+    public Input encode(byte kind, Object spawning) {
+        MessageType type = registry.messages().of(spawning);
+        RegisteredType<?> born = registry.spawned(type);
+        return born.keyFormat() == null ? encode(kind, Id.bits(Id.HERE, born.number(), Id.ALL_SLOTS, 0), type, spawning)
+                : encode(kind, born.keyOf(spawning), type, spawning);
+    }
+
+    /** The bytes of a message as it is now. Throws whatever its user code throws. */
+    public EncodedMessage encoded(MessageType type, Object message) {
+        return lifeCycle.whileRunning(() -> EncodedMessage.kept(routing.blocks(), type, message));
+    }
+
+    /**
+     * Admits the calling thread; if the policy waits, once the inboxes of an address have room.
+     *
+     * @throws io.kay.InboxFullException if one stays full
+     * @throws ActorSystemStoppedException if the system has reached the phase that the policy names
+     */
+    public Entry admit(Policy policy, long to, MessageType type) {
+        if (policy.waits()) {
+            backpressure.awaitRoom(to, type);
+        }
+        return admit(policy);
+    }
+
+    /** Admits the calling thread, whatever the inboxes hold. */
+    public Entry admit(Policy policy) {
+        return admit(policy, outbox(policy));
+    }
+
+    /** Admits a producer with a number of its own, whose messages stay in order although its thread changes. */
+    public Entry admit(Policy policy, int producer) {
+        return admit(policy, outboxOf(producer));
+    }
+
+    Entry admit(Policy policy, IngressOutbox outbox) {
+        Entry entry = new Entry(outbox, log, confirmations, policy);
+        outbox.lock.lock();
+        try {
+            lifeCycle.requireBefore(policy.until());
+            return entry;
+        } catch (Throwable refused) { // nobody will close the entry
+            outbox.unlock();
+            throw refused;
+        }
+    }
+
+    /** The outbox of the calling thread. */
+    IngressOutbox outbox(Policy policy) {
+        return holding && (!policy.held() || workers.isRepeated()) ? outboxes[outboxes.length - 1]
+                : outboxOf(execution.sender());
+    }
+
+    private IngressOutbox outboxOf(long sender) {
+        return outboxes[(int) (sender & (outboxes.length - 2))];
+    }
+
+    /** All steps after encoding, for an input whose answer nobody awaits. Returns what {@link Entry#append} does. */
+    public long submit(Policy policy, Input input) {
+        try (Entry entry = admit(policy, input.to(), input.type())) {
+            return entry.append(input, Outbox.UNUSED, Envelope.ASKED_FROM_OUTSIDE);
+        }
+    }
+
+    /**
+     * Sends a user's message. Without user code and a journal, the steps need no object; see {@link Outbox#find}.
+     *
+     * <p>Room is then checked only at the start of a block. The inbox counts whole blocks, so nothing changes in
+     * between, and its counters lie in the cache of the processor that empties it.
+     */
+    public void send(long to, MessageType type, Object message) {
+        if (type.runsUserCode() || log.isOn()) {
+            submit(Policy.USER, encode(Envelope.MESSAGE, to, type, message));
+            return;
+        }
+        int lane = registry.lane(to, type);
+        IngressOutbox shared = outbox(Policy.USER);
+        shared.lock.lock();
+        try {
+            if (!shared.isFilling(lane) && !room().isFor(type, lane)) {
+                awaitRoomUnlocked(shared, to, type);
+            }
+            lifeCycle.requireBefore(Phase.STOPPING);
+            shared.outbox.send(lane, to, type, message);
+            if (lane == registry.lanes()) {
+                shared.announceAll();
+            } else {
+                shared.announce(lane);
+            }
+        } finally {
+            shared.unlock();
+        }
+    }
+
+    private void awaitRoomUnlocked(IngressOutbox outbox, long to, MessageType type) {
+        outbox.release();
+        try {
+            backpressure.awaitRoom(to, type);
+        } finally {
+            outbox.lock.lock();
+        }
+    }
+
+    /** Sends an operation to a partition, in order with the messages. Abandons it if the system has stopped. */
+    public void post(Mailbox to, Operation operation) {
+        try (Entry entry = admit(Policy.RESULT)) {
+            entry.outbox().operation(to, false, operation);
+        } catch (ActorSystemStoppedException e) {
+            operation.abandon(e);
+        }
+    }
+
+    /** As {@link #post}, for a result that is awaited: without memory to queue it, it overtakes the messages. */
+    public void deliver(Mailbox to, Operation operation) {
+        try {
+            post(to, operation);
+        } catch (OutOfMemoryError e) {
+            LOG.warn("A result for {} overtakes messages: there is no memory to enqueue it", to, e);
+            to.execute(operation::run, operation::abandon);
+        }
+    }
+
+    /** As {@link Confirmations#together}. */
+    public void together(Runnable sending) {
+        confirmations.together(sending);
+    }
+
+    /** Whether all inboxes of an address have room, or the message is essential. Does not wait. */
+    public boolean hasRoom(long to, MessageType message) {
+        return backpressure.hasRoom(to, message);
+    }
+
+    public InboxRoom room() {
+        return backpressure.room;
+    }
+
+    public Routing routing() {
+        return routing;
+    }
+
+    public IngressLog log() {
+        return log;
+    }
+
+    public TimeSource time() {
+        return execution;
+    }
+
+    /** Names the journal and the streams to other domains, as far as there are any. Before the system is built. */
+    public void confirmBy(@Nullable Journal journal, @Nullable DomainStreams streams) {
+        log.begin(journal);
+        confirmations.expectFrom(streams);
+    }
+
+    /**
+     * Has messages from outside wait until {@link #publishAll}, as those of the journal were sent earlier. What handlers
+     * and the engine send does not wait. Before the system is built.
+     */
+    public void hold() {
+        holding = true;
+        for (int i = 0; i < outboxes.length - 1; i++) {
+            outboxes[i].hold();
+        }
+    }
+
+    /** Publishes what all external threads have sent to a partition. */
+    public void publish(Mailbox mailbox) {
+        publish(mailbox, (1L << outboxes.length) - 1, true);
+    }
+
+    /**
+     * Publishes the messages that wait for a partition.
+     *
+     * @param waiting a bit for each outbox
+     * @param patient whether to wait for threads that are writing now
+     * @return the outboxes skipped because a thread is writing to them
+     */
+    public long publish(Mailbox mailbox, long waiting, boolean patient) {
+        long left = 0;
+        for (long rest = waiting; rest != 0; rest &= rest - 1) {
+            IngressOutbox outbox = outboxes[Long.numberOfTrailingZeros(rest)];
+            if (patient) {
+                outbox.lock.lock();
+            } else if (!outbox.lock.tryLock()) {
+                left |= Long.lowestOneBit(rest);
+                continue;
+            }
+            try {
+                outbox.publish(mailbox.lane());
+            } finally {
+                outbox.release();
+            }
+        }
+        return left;
+    }
+
+    /** Publishes everything, then runs an action while all outboxes are still locked. */
+    public <T> T whileNobodyWrites(Supplier<T> action) {
+        int locked = 0;
+        try {
+            for (IngressOutbox outbox : outboxes) {
+                outbox.lock.lock();
+                locked++;
+                outbox.publishAll();
+            }
+            return action.get();
+        } finally {
+            while (locked > 0) {
+                outboxes[--locked].release();
+            }
+        }
+    }
+
+    /** All outboxes. */
+    public List<Outbox> outboxes() {
+        return Stream.of(outboxes).map(shared -> shared.outbox).toList();
+    }
+
+    /** Publishes everything. After it returns, no thread that saw an earlier phase of the system is still writing. */
+    public void publishAll() {
+        holding = false;
+        for (IngressOutbox outbox : outboxes) {
+            outbox.lock.lock();
+            try {
+                outbox.publishAll();
+            } finally {
+                outbox.release();
+            }
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.kay.door;
+
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeyedRecipient;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message, a birth or a question on its way in. Writing it runs no user code, so that may happen under a lock.
+ *
+ * @param kind that of its {@link Envelope}
+ * @param to its recipients; for a birth without an id yet, the key or all instances of the type
+ * @param message the record, or an {@link EncodedMessage}
+ * @param key to be put behind the payload, null if there is none
+ */
+public record Input(byte kind, long to, MessageType type, Object message, @Nullable KeyedRecipient key,
+        boolean fromGuest) {
+
+    /** An input of which only the bytes exist. */
+    public Input(byte kind, long to, EncodedMessage message, boolean fromGuest) {
+        this(kind, to, message.type(), message, null, fromGuest);
+    }
+}

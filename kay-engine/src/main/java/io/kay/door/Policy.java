@@ -1,0 +1,29 @@
+package io.kay.door;
+
+import io.kay.lifecycle.LifeCycle.Phase;
+
+/**
+ * How a producer passes the door.
+ *
+ * @param waits whether it waits for room, and until what it sent is durable
+ * @param journaled whether a journal contains its inputs; those with a key in the order in which they are read
+ * @param held whether what it sends waits until the journal is replayed
+ * @param until the phase from which it is refused
+ */
+public record Policy(boolean waits, boolean journaled, boolean held, Phase until) {
+
+    /** Messages, births and questions to one instance, of external threads. */
+    public static final Policy USER = new Policy(true, true, true, Phase.STOPPING);
+    /** Their questions that a replay does not repeat, such as those to many instances. */
+    public static final Policy QUERY = new Policy(true, false, true, Phase.STOPPING);
+    /** Looking for a key or a free id. */
+    public static final Policy LOOKUP = new Policy(false, false, true, Phase.STOPPED);
+    /** Messages of guests, and about them. */
+    public static final Policy GUEST = new Policy(false, true, true, Phase.STOPPING);
+    /** Messages that follow from the state of the system, such as those of timers. */
+    public static final Policy ENGINE = new Policy(false, false, true, Phase.STOPPING);
+    /** The messages of the journal. */
+    public static final Policy REPLAY = new Policy(false, false, false, Phase.STOPPING);
+    /** What a partition or another domain waits for, also while the system handles what is left. */
+    public static final Policy RESULT = new Policy(false, false, false, Phase.STOPPED);
+}

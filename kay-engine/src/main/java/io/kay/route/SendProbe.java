@@ -1,0 +1,11 @@
+package io.kay.route;
+
+/** Sees what an outbox takes. Only the simulator extends it, so elsewhere the JIT removes the calls. */
+public class SendProbe {
+
+    /** A message was sent, a question asked or an instance spawned. It may be an {@link EncodedMessage}. */
+    public void sent(long to, Object message) {}
+
+    /** Something was appended to the open block of a lane. */
+    public void appended(int lane) {}
+}

@@ -62,17 +62,17 @@ public final class ClusterCodec {
         return written(table, ClusterCodec::writeTable);
     }
 
-    /** @throws IllegalArgumentException if the bytes are no entry, or one of a newer version */
+    /** Throws {@link IllegalArgumentException} if the bytes are no entry, or one of a newer version. */
     public static ClusterEntry entry(byte[] bytes) {
         return read(bytes, ClusterCodec::readEntry);
     }
 
-    /** @throws IllegalArgumentException if the bytes are no table, or one of a newer version */
+    /** Throws {@link IllegalArgumentException} if the bytes are no table, or one of a newer version. */
     public static ClusterTable table(byte[] bytes) {
         return read(bytes, in -> bytes[0] == OLDEST ? readTable(in) : readTable(in).with(FactsCodec.readFacts(in)));
     }
 
-    /** @throws ClusterException if a table or an entry that is stored in this file has a newer version */
+    /** Throws {@link ClusterException} if a table or an entry that is stored in this file has a newer version. */
     public static void requireKnownFormat(Path file, byte[] bytes) {
         int version = bytes.length == 0 ? 0 : Byte.toUnsignedInt(bytes[0]);
         if (FORMAT.isNewer(version)) {

@@ -44,6 +44,7 @@ public final class Ingress {
     private static final int MAX_OUTBOXES = 32;
 
     final Backpressure backpressure;
+    private final InboxRoom room;
     private final Routing routing;
     private final Registry registry;
     private final LifeCycle lifeCycle;
@@ -65,6 +66,7 @@ public final class Ingress {
         this.execution = execution;
         this.workers = workers;
         this.backpressure = backpressure;
+        this.room = backpressure.room;
         this.log = new IngressLog(registry, workers, run);
         this.confirmations = new Confirmations(registry, log, workers, backpressure.patience);
         int count = Math.min(MAX_OUTBOXES, Integer.highestOneBit(4 * Runtime.getRuntime().availableProcessors()));
@@ -86,7 +88,7 @@ public final class Ingress {
 
     /** The same for a birth. */
     public Input encode(byte kind, Object spawning) {
-        MessageType type = registry.messages().of(spawning);
+        MessageType type = registry.finder().find(spawning.getClass());
         RegisteredType<?> born = registry.spawned(type);
         return born.keyFormat() == null ? encode(kind, Id.bits(Id.HERE, born.number(), Id.ALL_SLOTS, 0), type, spawning)
                 : encode(kind, born.keyOf(spawning), type, spawning);
@@ -164,7 +166,7 @@ public final class Ingress {
         IngressOutbox shared = outbox(Policy.USER);
         shared.lock.lock();
         try {
-            if (!shared.isFilling(lane) && !room().isFor(type, lane)) {
+            if (!shared.isFilling(lane) && !room.isFor(type, lane)) {
                 awaitRoomUnlocked(shared, to, type);
             }
             lifeCycle.requireBefore(Phase.STOPPING);
@@ -218,7 +220,7 @@ public final class Ingress {
     }
 
     public InboxRoom room() {
-        return backpressure.room;
+        return room;
     }
 
     public Routing routing() {

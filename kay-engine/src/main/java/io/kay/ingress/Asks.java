@@ -50,7 +50,7 @@ public final class Asks {
         if (to.isAll()) {
             throw Questions.many(to);
         }
-        MessageType type = registry.messages().of(question);
+        MessageType type = registry.finder().find(question.getClass());
         Throwable refused = refusal(to.bits(), type, question);
         return refused != null ? CompletableFuture.failedFuture(refused)
                 : ask(ingress.encode(Envelope.QUESTION, to.bits(), type, question), timeout);
@@ -59,7 +59,7 @@ public final class Asks {
     /** Asks whichever instance has a key. */
     public <A, R> CompletableFuture<R> ask(KeyAddress<A> address, Question<? super A, R> question, Duration timeout) {
         KeyedRecipient to = registry.recipient(address);
-        MessageType type = registry.messages().of(question);
+        MessageType type = registry.finder().find(question.getClass());
         Throwable refused = refusal(to.to(), type, question);
         return refused != null ? CompletableFuture.failedFuture(refused)
                 : ask(ingress.encode(Envelope.QUESTION, to, type, question), timeout);
@@ -139,7 +139,7 @@ public final class Asks {
     /** Asks all instances of an address, or one. */
     public <A, R, X> CompletableFuture<X> collect(Id<A> to, Question<? super A, R> question,
             Collector<? super R, ?, X> collector) {
-        MessageType type = registry.messages().of(question);
+        MessageType type = registry.finder().find(question.getClass());
         Throwable refused = refusal(to.bits(), type, question);
         if (refused != null) {
             return CompletableFuture.failedFuture(refused);
@@ -163,7 +163,7 @@ public final class Asks {
             return collect(to, question, Collectors.<R>toList())
                     .thenApply(answers -> new AnswerPage<>(answers, AnswerPage.END));
         }
-        MessageType type = registry.messages().of(question);
+        MessageType type = registry.finder().find(question.getClass());
         Throwable misdirected = questions.misdirection(to.bits(), type, question);
         Throwable refused = misdirected == null ? expiry.refusal(to.bits(), type) : misdirected;
         if (refused != null) {

@@ -80,7 +80,17 @@ public final class Outbox {
 
     /** Sends a message whose {@linkplain Registry#lane(long, MessageType) lane} is known. */
     public void send(int lane, long to, MessageType type, Object message) {
-        append(lane, write(lane, Envelope.MESSAGE, to, UNUSED, UNUSED, type, message), false);
+        send(lane, Envelope.MESSAGE, to, UNUSED, UNUSED, type, message);
+    }
+
+    private void send(int lane, byte kind, long to, long number, int asker, MessageType type, Object message) {
+        if (type.size() == MessageCodec.VARIABLE && type.runsUserCode()) {
+            append(lane, writeViaCopy(lane, kind, to, number, asker, type, message), kind == Envelope.SPAWN);
+        } else {
+            int size = type.size() == MessageCodec.VARIABLE ? type.bound(message) : type.size();
+            Block block = room(lane, Envelope.size(kind) + size);
+            append(lane, block, write(block, kind, to, number, asker, type, message), kind == Envelope.SPAWN);
+        }
         probe.sent(to, message);
     }
 
@@ -97,9 +107,7 @@ public final class Outbox {
 
     /** Sends a question to an instance whose type handles it. */
     public void ask(long to, MessageType type, Object question, long number, int asker) {
-        int lane = registry.lane(to, type);
-        append(lane, write(lane, Envelope.QUESTION, to, number, asker, type, question), false);
-        probe.sent(to, question);
+        send(registry.lane(to, type), Envelope.QUESTION, to, number, asker, type, question);
     }
 
     /** Sends an already encoded message of any kind. */
@@ -117,9 +125,7 @@ public final class Outbox {
         SlotRange range = free.of(born, false);
         long id = range.next();
         try {
-            int lane = registry.lane(born.mailbox(id), type);
-            append(lane, write(lane, Envelope.SPAWN, id, UNUSED, UNUSED, type, spawning), true);
-            probe.sent(id, spawning);
+            send(registry.lane(born.mailbox(id), type), Envelope.SPAWN, id, UNUSED, UNUSED, type, spawning);
             return id;
         } catch (Throwable notSent) { // any of them: the id was given to nobody, so the next birth gets it
             range.giveBack();
@@ -209,17 +215,16 @@ public final class Outbox {
 
     // The two steps of each message
 
-    /** Writes a message behind the end of the open block of a lane, and returns where it ends. */
+    /** Writes a message without user code behind the end of the open block of a lane, and returns where it ends. */
     public int write(int lane, byte kind, long to, long number, int asker, MessageType type, Object message) {
-        MessageCodec<Object> codec = type.untyped();
-        int envelope = Envelope.size(kind);
-        int size = type.size();
-        if (size == MessageCodec.VARIABLE && type.runsUserCode()) {
-            return writeViaCopy(lane, kind, to, number, asker, type, message);
-        }
-        Block block = room(lane, envelope + (size == MessageCodec.VARIABLE ? type.bound(message) : size));
+        int size = type.size() == MessageCodec.VARIABLE ? type.bound(message) : type.size();
+        return write(room(lane, Envelope.size(kind) + size), kind, to, number, asker, type, message);
+    }
+
+    private static int write(Block block, byte kind, long to, long number, int asker, MessageType type,
+            Object message) {
         int start = block.end();
-        int end = codec.write(message, block, start + envelope);
+        int end = type.untyped().write(message, block, start + Envelope.size(kind));
         Envelope.write(block, start, end - start, type.tag(), kind, to, number, asker);
         return end;
     }
@@ -254,13 +259,19 @@ public final class Outbox {
 
     /** Appends the message that was just written for a lane. */
     public void append(int lane, int end, boolean birth) {
+        append(lane, block(lane), end, birth);
+    }
+
+    private void append(int lane, Block block, int end, boolean birth) {
         if (lane == many) {
             distribute(end);
-        } else {
-            block(lane).append(end, birth);
-            births |= birth;
-            probe.appended(lane);
+            return;
         }
+        block.append(end, birth);
+        if (birth) {
+            births = true;
+        }
+        probe.appended(lane);
     }
 
     /**
@@ -388,6 +399,9 @@ public final class Outbox {
 
     /** The publisher has seen to all lanes that were written to. */
     public void forgetTouched() {
+        if (touchedCount == 1) { // a short turn would notice what it costs to enter the loop
+            isTouched[touched[--touchedCount]] = false;
+        }
         while (touchedCount > 0) {
             isTouched[touched[--touchedCount]] = false;
         }

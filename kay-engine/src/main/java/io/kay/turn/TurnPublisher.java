@@ -69,11 +69,19 @@ public final class TurnPublisher implements Outbox.Publisher {
 
     /** Publishes everything. */
     public void flush() {
-        flush(null);
+        flushEach(null);
     }
 
     /** Publishes everything a turn sent, as its worker is about to choose the next turn. */
-    public void flush(@Nullable NextTurn next) {
+    public void flush(NextTurn next) {
+        if (outbox.touchedCount() == 1 && !outbox.hasBirths(outbox.touched(0)) && handOver(outbox.touched(0), next)) {
+            outbox.forgetTouched(); // the common case of a short turn
+        } else {
+            flushEach(next);
+        }
+    }
+
+    private void flushEach(@Nullable NextTurn next) {
         publishBirths(next);
         for (int i = 0; i < outbox.touchedCount(); i++) {
             int lane = outbox.touched(i);

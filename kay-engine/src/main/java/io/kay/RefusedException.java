@@ -14,7 +14,7 @@ package io.kay;
  *
  * <p>Thrown by the handler of any other message it is a panic, as every exception is.
  */
-public final class RefusedException extends KayException {
+public sealed class RefusedException extends KayException permits RequestConflictException {
 
     private static final long serialVersionUID = 1L;
 

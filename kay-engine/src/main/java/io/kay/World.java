@@ -163,6 +163,29 @@ public interface World {
     <A, R, X> Reply<X> collect(Id<A> to, Question<? super A, R> question, Collector<? super R, ?, X> collector);
 
     /**
+     * Answers a question whose handler took an {@link Answer}. The first answer or refusal to arrive counts; later ones,
+     * and those whose asker is gone, are dropped. Like a message it leaves even if the handler throws afterwards.
+     *
+     * @param <R> type of the answer
+     * @param answer the handle of the question
+     * @param value what the asker gets
+     * @throws NullPointerException if the value is null
+     */
+    default <R> void answer(Answer<R> answer, R value) {
+        throw new UnsupportedOperationException("This World cannot answer later");
+    }
+
+    /**
+     * As {@link #answer}, but the ask fails with a {@link RefusedException}. Unlike throwing one, this undoes nothing.
+     *
+     * @param answer the handle of the question
+     * @param reason why. A Spring application sends it to its client, so it must contain no secret
+     */
+    default void refuse(Answer<?> answer, String reason) {
+        throw new UnsupportedOperationException("This World cannot refuse later");
+    }
+
+    /**
      * Sends a message once, after a delay.
      *
      * @param <A> an actor type or a trait

@@ -88,6 +88,21 @@ public abstract class MessageCodec<M> {
         return false;
     }
 
+    /** The name of the component with {@code @RequestId}; null if there is none. */
+    public @Nullable String requestIdName() {
+        return null;
+    }
+
+    /** The value of that component: a {@code UUID}, {@code String} or {@code Long}. */
+    public Object requestId(M message) {
+        throw new IllegalStateException(type.getName() + " has no request id");
+    }
+
+    /** How long an instance remembers a request, in microseconds; 0 without a request id. */
+    public long keepMicros() {
+        return 0;
+    }
+
     /** What pages in browsers have to do with the record; null if no page may send it and none receives it. */
     public @Nullable BrowserCodec browser() {
         return null;

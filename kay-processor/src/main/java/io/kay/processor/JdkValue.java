@@ -22,6 +22,11 @@ record JdkValue(ClassName type, String kind, String creation, List<Part> parts) 
 
     private static final int LAST_NANO = 999_999_999;
 
+    /** An answer handle, the one such class that is kay's own. */
+    static final JdkValue ANSWER = new JdkValue(ClassName.get("io.kay", "Answer"), "ANSWER", "$T.ofBits($L)", List.of(
+            new Part("high", Scalar.LONG, "high", Long.MIN_VALUE, Long.MAX_VALUE),
+            new Part("low", Scalar.LONG, "low", Long.MIN_VALUE, Long.MAX_VALUE)));
+
     private static final List<JdkValue> ALL = List.of(
             new JdkValue(ClassName.get(Instant.class), "INSTANT", "$T.ofEpochSecond($L)", List.of(
                     new Part("epochSecond", Scalar.LONG, "getEpochSecond", Instant.MIN.getEpochSecond(),
@@ -35,7 +40,8 @@ record JdkValue(ClassName type, String kind, String creation, List<Part> parts) 
                             LocalDate.MAX.toEpochDay()))),
             new JdkValue(ClassName.get(UUID.class), "UUID", "new $T($L)", List.of(
                     new Part("high", Scalar.LONG, "getMostSignificantBits", Long.MIN_VALUE, Long.MAX_VALUE),
-                    new Part("low", Scalar.LONG, "getLeastSignificantBits", Long.MIN_VALUE, Long.MAX_VALUE))));
+                    new Part("low", Scalar.LONG, "getLeastSignificantBits", Long.MIN_VALUE, Long.MAX_VALUE))),
+            ANSWER);
 
     /**
      * A number that a value consists of.

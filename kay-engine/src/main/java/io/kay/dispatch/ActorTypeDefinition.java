@@ -90,6 +90,11 @@ public abstract class ActorTypeDefinition<A> {
         return List.of();
     }
 
+    /** The alarms, by the numbers that the dispatcher knows them by; at most 64. */
+    public List<AlarmDefinition> alarms() {
+        return List.of();
+    }
+
     /** The key of the instances; null if they have none. */
     public @Nullable KeyDefinition key() {
         return null;

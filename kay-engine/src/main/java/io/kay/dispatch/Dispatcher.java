@@ -1,7 +1,13 @@
 package io.kay.dispatch;
 
+import io.kay.Fate;
+import io.kay.World;
+import io.kay.message.Block;
+import io.kay.state.AlarmClock;
+import io.kay.state.Rows;
 import java.lang.foreign.MemorySegment;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -121,6 +127,19 @@ public abstract class Dispatcher {
     public void collect(int handler, Object question, MemorySegment chunk, long row, int count, World world,
             Consumer<@Nullable Object> answers) {
         throw unknown(handler);
+    }
+
+    /** Gives the flyweight's alarms their clock, before the first handler. Does nothing if the type has no alarms. */
+    public void alarmClock(AlarmClock clock) {}
+
+    /**
+     * Overwrites an alarm of the current row and calls its handler; see {@link AlarmRules#fire}.
+     *
+     * @param alarm its index in {@link ActorTypeDefinition#alarms()}
+     * @param next its new value
+     */
+    public Fate alarm(int alarm, long next, World world) {
+        throw unknown(alarm);
     }
 
     /** For generated code: the type has no handler of this number and kind. */

@@ -54,6 +54,11 @@ public record StateField(String name, FieldKind kind, int offset, int size, List
                 List.of());
     }
 
+    /** Whether the engine keeps the value for itself. It is saved and migrated like others, but not shown. */
+    public boolean isHidden() {
+        return name.charAt(0) == '#';
+    }
+
     /** The same value with earlier names. */
     public StateField formerly(String... names) {
         return new StateField(name, kind, offset, size, constants, elementBytes, element, List.of(names));

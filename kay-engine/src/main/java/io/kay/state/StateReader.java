@@ -105,6 +105,9 @@ public final class StateReader {
             Function<StateField, Object> growing, Function<String, Object> text) {
         SequencedMap<String, Object> state = new LinkedHashMap<>();
         for (StateField field : fields) {
+            if (field.isHidden()) {
+                continue;
+            }
             String[] path = field.name().split("\\.", -1);
             SequencedMap<String, Object> target = state;
             for (int i = 0; i < path.length - 1; i++) {
@@ -148,9 +151,14 @@ public final class StateReader {
             case LOCAL_DATE -> LocalDate.ofEpochDay(chunk.get(RowAccess.LONG, offset));
             case UUID -> new UUID(chunk.get(RowAccess.LONG, offset),
                     chunk.get(RowAccess.LONG, rest));
+            case ALARM -> alarm(chunk.get(RowAccess.LONG, offset));
             case EXTERNAL -> chunk.get(RowAccess.INT, offset) != 0;
             default -> throw new IllegalArgumentException(field.name() + " is not in the row");
         };
+    }
+
+    private static Object alarm(long due) {
+        return due == RowAlarm.UNSET ? "not set" : RowAlarm.instant(due);
     }
 
     private static Object growing(StateField field, byte[] bytes) {

@@ -43,6 +43,7 @@ public final class InstanceStore implements Rows {
     private final boolean grows;
     /** Null if the type has no key. */
     private final @Nullable KeyedRows keys;
+    private final AlarmIndex alarms;
 
     private int count;
     private long[] freed = new long[SlotReservations.RANGE];
@@ -75,6 +76,7 @@ public final class InstanceStore implements Rows {
         this.slots = new SlotMap(storage);
         this.reservations = reservations;
         this.tails = new TailStore(storage, layout, this);
+        this.alarms = new AlarmIndex(layout, this);
         this.grows = !layout.growing().isEmpty();
         this.keys = keyFormat == null ? null : new KeyedRows(this, keyFormat, new KeyIndex(storage), partitionBits);
     }
@@ -87,6 +89,11 @@ public final class InstanceStore implements Rows {
     /** Finds instances by key; null if the type has none. */
     public @Nullable KeyedRows keys() {
         return keys;
+    }
+
+    /** Where alarms may be due. Whoever overwrites a whole row must have it {@linkplain AlarmIndex#include included}. */
+    public AlarmIndex alarms() {
+        return alarms;
     }
 
     /** The growing values of these instances. */
@@ -277,6 +284,7 @@ public final class InstanceStore implements Rows {
             rows.touch(row);
             copy(rows.chunk(last), offset(last), rows.chunk(row), offset(row));
             slots.set(localSlot(id(row)), row + 1);
+            alarms.include(row);
         }
         slots.set(localSlot(id), -Id.version(id));
         count = last;
@@ -336,6 +344,7 @@ public final class InstanceStore implements Rows {
         tails.restore(image.tails(), loader);
         tails.externalLimit(image.externals());
         count = image.count();
+        alarms.loaded(count);
         if (keys != null) {
             keys.restore(image.keys(), loader);
         }
@@ -364,6 +373,7 @@ public final class InstanceStore implements Rows {
             count = row + 1;
             RowImage image = RowImage.of(before.layout, before.chunk(row), before.offset(row), before.tails);
             conversion.apply(id, image).restore(chunk, offset, tails);
+            alarms.include(row);
         }
         if (keys != null) {
             keys.rebuild();

@@ -1,7 +1,9 @@
 package io.kay.processor;
 
+import com.palantir.javapoet.ClassName;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 
@@ -17,10 +19,16 @@ import com.palantir.javapoet.ClassName;
  * @param fromBrowser the authority that a page needs to send messages of traits; empty if it may not
  * @param key what users call an instance by
  * @param handlers spawnings first; an index here is a handler number
+ * @param alarms an index here is the number of an alarm
  */
 record ActorModel(TypeElement type, String label, int partitions, boolean leavesIdOpen, ExecutableElement constructor,
         List<TypeElement> traits, RowLayout rows, Optional<String> inBrowser, Optional<String> fromBrowser,
-        Optional<KeyModel> key, List<Handler> handlers) {
+        Optional<KeyModel> key, List<Handler> handlers, List<AlarmModel> alarms) {
+
+    /** The time of {@code @ExpireWhenIdle}. */
+    OptionalLong idleMicros() {
+        return alarms.stream().filter(AlarmModel::idle).mapToLong(AlarmModel::period).findFirst();
+    }
 
     ClassName name() {
         return ClassName.get(type);

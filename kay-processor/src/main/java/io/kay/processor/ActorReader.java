@@ -57,13 +57,18 @@ final class ActorReader {
         List<Handler> handled = handlers.read(members);
         List<Property> state = properties.read(members);
         Optional<KeyModel> key = keys.read(members, state, handled);
+        List<AlarmModel> alarms = new AlarmReader(mirrors, diagnostics, sources).read(members, state);
         if (diagnostics.count() > before) {
             return Optional.empty();
         }
-        return rows(type, state).map(rows -> new ActorModel(type, label(type), partitions, members.leavesIdOpen(),
-                constructors.getFirst(), mirrors.traits(type), rows,
+        List<RowLayout.Field> hidden = new ArrayList<>();
+        if (alarms.stream().anyMatch(AlarmModel::idle)) {
+            hidden.add(AlarmModel.IDLE_FIELD);
+        }
+        return rows(type, state, hidden).map(rows -> new ActorModel(type, label(type), partitions,
+                members.leavesIdOpen(), constructors.getFirst(), mirrors.traits(type), rows,
                 mirrors.authority(type, Names.IN_BROWSER),
-                mirrors.authority(type, Names.FROM_BROWSER), key, handled));
+                mirrors.authority(type, Names.FROM_BROWSER), key, handled, alarms));
     }
 
     private static String kind(TypeElement type) {
@@ -129,12 +134,12 @@ final class ActorReader {
         return partitions;
     }
 
-    private Optional<RowLayout> rows(TypeElement type, List<Property> state) {
+    private Optional<RowLayout> rows(TypeElement type, List<Property> state, List<RowLayout.Field> hidden) {
         AnnotationMirror annotation = mirrors.annotation(type, Names.ACTOR_TYPE).orElseThrow();
         AnnotationValue value = mirrors.value(annotation, "layout");
         boolean columnar = value.getValue() instanceof VariableElement layout
                 && layout.getSimpleName().contentEquals("COLUMNS");
-        RowLayout rows = RowLayout.of(state, columnar);
+        RowLayout rows = RowLayout.of(state, hidden, columnar);
         if (columnar && mirrors.has(type, Names.IN_BROWSER)) {
             diagnostics.error(type, annotation, value,
                     Names.display(type) + ": instances in pages cannot be stored in columns; remove layout = COLUMNS");

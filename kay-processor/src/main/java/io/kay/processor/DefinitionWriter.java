@@ -61,6 +61,7 @@ final class DefinitionWriter {
             definition.addMethod(key.method());
             definition.addType(key.write());
         });
+        new AlarmWriter(actor, undo).addToDefinition(definition);
         limits.method(actor).ifPresent(definition::addMethod);
         definition.addTypes(elements.typeSpecs());
         return JavaFile.builder(name.packageName(), definition.build()).indent("    ").build();

@@ -68,6 +68,7 @@ final class DispatcherWriter {
         received().forEach(handler -> dispatcher.addMethod(receiveLoop(handler)));
         received().forEach(handler -> dispatcher.addMethod(broadcastLoop(handler)));
         questions().forEach(handler -> dispatcher.addMethod(collectLoop(handler)));
+        new AlarmWriter(actor, undo).addToDispatcher(dispatcher);
         return dispatcher.build();
     }
 

@@ -28,10 +28,18 @@ final class HandlerCheck {
     boolean check(ExecutableElement method, TypeElement type, Element where) {
         int before = diagnostics.count();
         String path = Members.path(method);
-        Set<Modifier> modifiers = method.getModifiers();
         if (mirrors.has(method, Names.RECEIVE) && mirrors.has(method, Names.SPAWN)) {
             diagnostics.error(where, path + ": a handler cannot have both @Spawn and @Receive; remove one of them");
         }
+        checkCallable(method, type, where);
+        checkParameters(method, path, where);
+        return diagnostics.count() == before;
+    }
+
+    /** Reports why generated code cannot call the handler of a message or an alarm, whatever its parameters are. */
+    void checkCallable(ExecutableElement method, TypeElement type, Element where) {
+        String path = Members.path(method);
+        Set<Modifier> modifiers = method.getModifiers();
         if (modifiers.contains(Modifier.PRIVATE)) {
             diagnostics.error(where, path + ": a handler cannot be private; remove private");
         } else if (!isInherited(method, type)) {
@@ -45,8 +53,6 @@ final class HandlerCheck {
             diagnostics.error(where, path + ": a handler cannot be abstract; give it a body or remove the annotation");
         }
         checks.throwsNothingChecked(method, "a handler", where, path);
-        checkParameters(method, path, where);
-        return diagnostics.count() == before;
     }
 
     private boolean isInherited(ExecutableElement method, TypeElement type) {

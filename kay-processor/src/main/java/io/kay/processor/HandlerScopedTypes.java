@@ -1,12 +1,15 @@
 package io.kay.processor;
 
+import com.palantir.javapoet.ClassName;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
+import org.jspecify.annotations.Nullable;
 
 import com.palantir.javapoet.ClassName;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +19,7 @@ final class HandlerScopedTypes {
 
     private static final List<ClassName> KNOWN = Stream
             .of("World", "Reply", "IntList", "LongList", "DoubleList", "IdList", "RecordList", "LongMap", "IdMap",
-                    "External")
+                    "External", "Alarm")
             .map(name -> ClassName.get("io.kay", name))
             .toList();
 
@@ -43,9 +46,12 @@ final class HandlerScopedTypes {
     /** Whether {@code this} in a class is an actor. It is so in traits too, and in classes with handlers to inherit. */
     boolean isActor(TypeElement type) {
         return isA(mirrors.types().erasure(type.asType()), Names.ACTOR) || mirrors.has(type, Names.ACTOR_TRAIT)
-                || ElementFilter.methodsIn(type.getEnclosedElements())
-                        .stream()
-                        .anyMatch(method -> mirrors.has(method, Names.RECEIVE) || mirrors.has(method, Names.SPAWN));
+                || ElementFilter.methodsIn(type.getEnclosedElements()).stream().anyMatch(this::isHandler);
+    }
+
+    /** Whether a method handles a message, a birth or an alarm. */
+    boolean isHandler(Element method) {
+        return Stream.of(Names.RECEIVE, Names.SPAWN, Names.ON_ALARM).anyMatch(marker -> mirrors.has(method, marker));
     }
 
     /** A class and what it inherits from. */

@@ -21,7 +21,7 @@ final class LayoutCode {
     // StateField.enumeration("color", 172, List.of("RED", "GREEN", "DARK_BLUE"))
     private static CodeBlock now(RowLayout.Field field, ElementCodecs elements) {
         return switch (field.shape()) {
-            case Shape.Primitive primitive -> of(field, primitive.scalar().name());
+            case Shape.Primitive primitive -> of(field, field.isAlarm() ? "ALARM" : primitive.scalar().name());
             case Shape.Address _ -> of(field, "ID");
             case Shape.Value value -> of(field, value.value().kind());
             case Shape.Decimal _ -> of(field, "DECIMAL");

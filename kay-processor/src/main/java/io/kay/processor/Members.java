@@ -76,6 +76,11 @@ final class Members {
         return methods.stream().filter(this::isHandler).toList();
     }
 
+    /** The methods marked as handlers of alarms. */
+    List<ExecutableElement> alarmHandlers() {
+        return methods.stream().filter(method -> mirrors.has(method, Names.ON_ALARM)).toList();
+    }
+
     boolean isHandler(ExecutableElement method) {
         return mirrors.has(method, Names.RECEIVE) || mirrors.has(method, Names.SPAWN);
     }
@@ -99,7 +104,7 @@ final class Members {
         return methods.stream()
                 .filter(method -> method.getModifiers().contains(Modifier.ABSTRACT))
                 .filter(method -> !mirrors.is(declaring(method), Names.ACTOR))
-                .filter(method -> !isHandler(method))
+                .filter(method -> !isHandler(method) && !mirrors.has(method, Names.ON_ALARM))
                 .toList();
     }
 

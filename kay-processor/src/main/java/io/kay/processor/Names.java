@@ -22,16 +22,19 @@ final class Names {
     static final ClassName CALLER = ClassName.get("io.kay.annotation", "Caller");
     static final ClassName CHECK_RETURN_VALUE = ClassName.get("io.kay.annotation", "CheckReturnValue");
     static final ClassName ESSENTIAL = ClassName.get("io.kay.annotation", "Essential");
+    static final ClassName EXPIRE_WHEN_IDLE = ClassName.get("io.kay.annotation", "ExpireWhenIdle");
     static final ClassName FORMERLY = ClassName.get("io.kay.annotation", "Formerly");
     static final ClassName FROM_BROWSER = ClassName.get("io.kay.annotation", "FromBrowser");
     static final ClassName IN_BROWSER = ClassName.get("io.kay.annotation", "InBrowser");
     static final ClassName KEY = ClassName.get("io.kay.annotation", "Key");
     static final ClassName LATEST = ClassName.get("io.kay.annotation", "Latest");
     static final ClassName MAX_LENGTH = ClassName.get("io.kay.annotation", "MaxLength");
+    static final ClassName ON_ALARM = ClassName.get("io.kay.annotation", "OnAlarm");
     static final ClassName RECEIVE = ClassName.get("io.kay.annotation", "Receive");
     static final ClassName SPAWN = ClassName.get("io.kay.annotation", "Spawn");
 
     static final ClassName ACTOR = ClassName.get("io.kay", "Actor");
+    static final ClassName ALARM = ClassName.get("io.kay", "Alarm");
     static final ClassName FATE = ClassName.get("io.kay", "Fate");
     static final ClassName ID = ClassName.get("io.kay", "Id");
     static final ClassName KEYED_SPAWNING = ClassName.get("io.kay", "KeyedSpawning");
@@ -61,7 +64,7 @@ final class Names {
     static final ClassName ACTOR_TYPE_DEFINITION = ClassName.get("io.kay.dispatch", "ActorTypeDefinition");
     static final ClassName DEPENDENCIES = ClassName.get("io.kay.dispatch", "Dependencies");
     /** Equals {@code GeneratedVersion.CURRENT} of the engine, which the processor does not depend on. */
-    private static final int GENERATED_VERSION = 3;
+    private static final int GENERATED_VERSION = 4;
     /** On each definition, so that an engine can refuse code that it cannot run. */
     static final AnnotationSpec VERSION = AnnotationSpec.builder(ClassName.get("io.kay.dispatch", "GeneratedVersion"))
             .addMember("value", "$L", GENERATED_VERSION)

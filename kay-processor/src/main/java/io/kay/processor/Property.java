@@ -12,9 +12,15 @@ import javax.lang.model.element.ExecutableElement;
  */
 record Property(String name, List<String> formerly, Shape shape, int maxLength, ExecutableElement getter,
         Optional<ExecutableElement> setter) {
+    /** In a row, an alarm is a number. Only its accessor differs. */
+    static final Shape ALARM = new Shape.Primitive(Names.ALARM, Scalar.LONG);
+
+    boolean isAlarm() {
+        return shape.equals(ALARM);
+    }
 
     /** Whether it is what users call the instance by: the only state that nobody changes. */
     boolean isKey() {
-        return setter.isEmpty() && !(shape instanceof Shape.Growing);
+        return setter.isEmpty() && !(shape instanceof Shape.Growing) && !isAlarm();
     }
 }

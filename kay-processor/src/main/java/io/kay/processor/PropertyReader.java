@@ -81,16 +81,18 @@ final class PropertyReader {
         TypeMirror type = members.signature(getter).getReturnType();
         Element where = sources.reportable(getter, members.type());
         boolean isKey = members.keys().contains(name);
-        Optional<Shape> shape = new ShapeReader(mirrors, diagnostics, mirrors.packageOf(members.type()),
-                TypeQualifier.forSubclass(members.type(), mirrors), isKey ? Usage.KEY : Usage.STATE)
-                .read(type, where, Members.path(getter));
+        boolean isAlarm = !isKey && mirrors.is(type, Names.ALARM);
+        Optional<Shape> shape = isAlarm ? Optional.of(Property.ALARM)
+                : new ShapeReader(mirrors, diagnostics, mirrors.packageOf(members.type()),
+                        TypeQualifier.forSubclass(members.type(), mirrors), isKey ? Usage.KEY : Usage.STATE)
+                        .read(type, where, Members.path(getter));
         int maxLength = maxLengths.ofGetter(getter, type, where, Members.path(getter));
         if (isKey) {
             refuseSetters(accessors, members);
             return shape.map(read -> new Property(name, mirrors.formerNames(getter), read, maxLength, getter,
                     Optional.empty()));
         }
-        if (isView(type)) {
+        if (isAlarm || isView(type)) {
             for (ExecutableElement superfluous : accessors.setters()) {
                 diagnostics.error(sources.reportable(superfluous, members.type()), Members.path(superfluous) + ": "
                         + mirrors.display(type) + " is modified in place; remove the setter");

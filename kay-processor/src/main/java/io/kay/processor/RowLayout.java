@@ -26,6 +26,15 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
     /** One value in a row, at an offset from its start, and the paths it had before. */
     record Field(String path, List<String> formerly, Shape shape, int maxLength, int offset) {
 
+        /** State that the engine keeps for an instance. No accessor can have its name; see {@code StateField}. */
+        static Field hidden(String name, Shape shape) {
+            return new Field("#" + name, List.of(), shape, 0, 0);
+        }
+
+        boolean isAlarm() {
+            return shape.equals(Property.ALARM);
+        }
+
         int size() {
             return isText() ? Integer.BYTES + 2 * maxLength
                     : grows() && !(shape instanceof Shape.Growing)
@@ -81,11 +90,12 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
                 inColumn == 0 ? "" : " + " + inColumn);
     }
 
-    static RowLayout of(List<Property> properties, boolean columnar) {
+    static RowLayout of(List<Property> properties, List<Field> hidden, boolean columnar) {
         List<Field> declared = new ArrayList<>();
         for (Property property : properties) {
             flatten(property.name(), property.formerly(), property.shape(), property.maxLength(), declared);
         }
+        declared.addAll(hidden);
         return packed(properties, declared, FIRST_FIELD, Long.BYTES, columnar);
     }
 

@@ -28,11 +28,13 @@ final class RowWriter {
     private final TypeQualifier qualifier;
     private final RowCode rowCode;
     private final UndoCode undo;
+    private final AlarmWriter alarms;
 
     RowWriter(Mirrors mirrors, ActorModel actor, ElementCodecs elements, UndoCode undo) {
         this.mirrors = mirrors;
         this.actor = actor;
         this.undo = undo;
+        this.alarms = new AlarmWriter(actor, undo);
         this.qualifier = TypeQualifier.forSubclass(actor.type(), mirrors);
         this.rowCode = new RowCode(actor.rows(), Names.display(actor.type()), elements);
     }
@@ -70,6 +72,7 @@ final class RowWriter {
         if (actor.rows().grows()) {
             row.addField(Names.TAILS, "tails");
         }
+        alarms.addToRow(row);
         return row.build();
     }
 
@@ -116,6 +119,12 @@ final class RowWriter {
     //     return chunk.get(RowAccess.LONG, row + 8);
     // }
     private MethodSpec getter(Property property) {
+        if (property.isAlarm()) {
+            return overriding(property.getter()).returns(Names.ALARM)
+                    .addStatement(requireHere())
+                    .addCode(alarms.getter(property, Names.display(actor.type())))
+                    .build();
+        }
         return overriding(property.getter()).returns(property.shape().type())
                 .addStatement(requireHere())
                 .addStatement("return $L", rowCode.get(property.shape(), property.name()))
@@ -137,7 +146,7 @@ final class RowWriter {
         return overriding(method).addParameter(property.shape().type(), "value")
                 .addStatement(requireHere())
                 .addCode(checks.build())
-                .addCode(undo.save(property))
+                .addCode(undo.save(property.name()))
                 .addCode(writes.build())
                 .build();
     }

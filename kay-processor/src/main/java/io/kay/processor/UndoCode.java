@@ -1,7 +1,11 @@
 package io.kay.processor;
 
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.FieldSpec;
+import com.palantir.javapoet.MethodSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 import com.palantir.javapoet.CodeBlock;
@@ -17,24 +21,26 @@ final class UndoCode {
 
     private static final int PROPERTIES_PER_FIELD = Long.SIZE;
 
-    private final List<Property> properties;
+    /** The names of what handlers can overwrite in the row. */
+    private final List<String> properties;
     private final RowLayout layout;
 
     UndoCode(RowLayout layout) {
         this.layout = layout;
-        this.properties = layout.properties()
-                .stream()
-                .filter(property -> property.setter().isPresent() && !fields(property).isEmpty())
-                .toList();
+        Stream<String> alarms =
+                layout.fields().values().stream().filter(RowLayout.Field::isAlarm).map(RowLayout.Field::path);
+        Stream<String> set =
+                layout.properties().stream().filter(property -> property.setter().isPresent()).map(Property::name);
+        this.properties = Stream.concat(alarms, set).filter(property -> !fields(property).isEmpty()).toList();
     }
 
     /** The values of a property that lie in the row. */
-    private List<RowLayout.Field> fields(Property property) {
+    private List<RowLayout.Field> fields(String property) {
         return layout.fields()
                 .values()
                 .stream()
                 .filter(field -> !field.grows())
-                .filter(field -> field.path().equals(property.name()) || field.path().startsWith(property.name() + "."))
+                .filter(field -> field.path().equals(property) || field.path().startsWith(property + "."))
                 .toList();
     }
 
@@ -59,7 +65,7 @@ final class UndoCode {
         for (int i = 0; i < properties.size(); i += PROPERTIES_PER_FIELD) {
             specs.add(FieldSpec.builder(long.class, writtenBits(i)).build());
         }
-        for (Property property : properties) {
+        for (String property : properties) {
             for (RowLayout.Field field : fields(property)) {
                 specs.add(field.scalar()
                         .map(scalar -> FieldSpec.builder(scalar.storedType(), savedField(field)).build())
@@ -84,7 +90,7 @@ final class UndoCode {
     //     this.wrote0 |= 0x1L;
     //     this.was8 = chunk.get(RowAccess.LONG, row + 8);
     // }
-    CodeBlock save(Property property) {
+    CodeBlock save(String property) {
         int number = properties.indexOf(property);
         if (number < 0) {
             return CodeBlock.of("");

@@ -1,0 +1,27 @@
+package io.kay.annotation;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Ends the instances of an actor type that nobody has addressed for a time. The birth and each message or question to
+ * one instance restart its time; broadcasts, questions to all and alarms do not. Downtime counts.
+ *
+ * <p>A handler marked {@code @OnAlarm("idle")} is called first. If it returns {@code Fate.LIVE}, the instance lives and
+ * its time starts again. Stored instances of a type that gains this annotation start counting at the upgrade.
+ */
+@Documented
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.CLASS)
+public @interface ExpireWhenIdle {
+
+    /**
+     * {@return the idle time} An instance may live up to a sixteenth longer. It is a whole number with one of the units
+     * {@code ms}, {@code s}, {@code m}, {@code h} and {@code d}, such as {@code "30m"}, or ISO 8601, such as
+     * {@code "PT1H30M"}; from a millisecond to a thousand years.
+     */
+    String value();
+}

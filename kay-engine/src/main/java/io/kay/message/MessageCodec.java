@@ -27,6 +27,7 @@ public abstract class MessageCodec<M> {
     private final boolean essential;
     private final int size;
     private final String schema;
+    private final int nameHash;
 
     /**
      * For generated code.
@@ -40,6 +41,7 @@ public abstract class MessageCodec<M> {
         this.essential = essential;
         this.size = size;
         this.schema = schema;
+        this.nameHash = AnswerHandles.hash(type.getName());
     }
 
     /** The record class. */
@@ -86,6 +88,11 @@ public abstract class MessageCodec<M> {
      */
     public boolean runsUserCode() {
         return false;
+    }
+
+    /** Names the record class in answer handles and remembered requests. */
+    public final int nameHash() {
+        return nameHash;
     }
 
     /** The name of the component with {@code @RequestId}; null if there is none. */

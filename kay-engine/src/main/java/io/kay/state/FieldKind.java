@@ -16,6 +16,8 @@ public enum FieldKind {
     LOCAL_DATE(8),
     /** A {@code UUID}: its upper and its lower half, each as a long. */
     UUID(16),
+    /** An {@code Answer}: its two halves, each as a long. */
+    ANSWER(16),
     /** An {@code Alarm}: microseconds since 1970 as a long, zero if it is not set. */
     ALARM(8),
     /** The length as an int, then two bytes per {@code char}, up to the field's maximum. */

@@ -139,7 +139,8 @@ public final class KeyFormat {
         return mixed(hash ^ rest);
     }
 
-    private static long mixed(long value) {
+    /** Makes each bit of the result depend on all bits of a value. Results are stored, so it never changes. */
+    public static long mixed(long value) {
         long hash = (value ^ value >>> 33) * MIX_1;
         hash = (hash ^ hash >>> 33) * MIX_2;
         return hash ^ hash >>> 33;

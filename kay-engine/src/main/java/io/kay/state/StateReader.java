@@ -1,5 +1,6 @@
 package io.kay.state;
 
+import io.kay.Answer;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.time.Instant;
@@ -152,6 +153,7 @@ public final class StateReader {
             case UUID -> new UUID(chunk.get(RowAccess.LONG, offset),
                     chunk.get(RowAccess.LONG, rest));
             case ALARM -> alarm(chunk.get(RowAccess.LONG, offset));
+            case ANSWER -> Answer.ofBits(chunk.get(RowAccess.LONG, offset), chunk.get(RowAccess.LONG, rest)).toString();
             case EXTERNAL -> chunk.get(RowAccess.INT, offset) != 0;
             default -> throw new IllegalArgumentException(field.name() + " is not in the row");
         };

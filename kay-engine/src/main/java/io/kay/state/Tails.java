@@ -176,14 +176,40 @@ public abstract class Tails {
 
     /** Announces that an element will be overwritten in place. */
     final void beforeSet(MemorySegment chunk, long row, int offset, int elementBytes, int index) {
-        int size = size(chunk, row, offset);
+        beforeWrite(chunk, row, offset, elementBytes, index * elementBytes, elementBytes);
+    }
+
+    /** Announces that a range of bytes will be overwritten in place. */
+    final void beforeWrite(MemorySegment chunk, long row, int offset, int elementBytes, int at, int length) {
+        int used = size(chunk, row, offset) * elementBytes;
         int ref = ref(chunk, row, offset);
-        undo(chunk, row, offset).beforeSet(ref, size * elementBytes, index * elementBytes, elementBytes);
+        undo(chunk, row, offset).beforeSet(ref, used, at, length);
         if (!kept.isEmpty()) {
-            kept(chunk, row).forEach(state -> state.undo(offset, this)
-                    .beforeSet(ref, size * elementBytes, index * elementBytes, elementBytes));
+            kept(chunk, row).forEach(state -> state.undo(offset, this).beforeSet(ref, used, at, length));
         }
         touch(ref);
+    }
+
+    /**
+     * Resizes a value of bytes that is not empty, and announces that all of it will be rearranged. The current call saves
+     * nothing, which would copy the value to the heap; so it must not have changed the value before.
+     */
+    final void rewrite(MemorySegment chunk, long row, int offset, int bytes) {
+        requirePossible(offset, bytes);
+        int used = size(chunk, row, offset);
+        int ref = ref(chunk, row, offset);
+        for (StateBefore state : kept(chunk, row)) {
+            state.undo(offset, this).beforeShift(ref, used, 0);
+        }
+        if (bytes > capacity(ref)) {
+            ref = grow(chunk, row, offset, ref, used, bytes);
+            ref(chunk, row, offset, ref);
+        }
+        touch(ref);
+        chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES, bytes);
+        if (bytes < capacity(ref) / 4) {
+            shrinkLater(chunk, row, offset, ref);
+        }
     }
 
     private TailUndo undo(MemorySegment chunk, long row, int offset) {

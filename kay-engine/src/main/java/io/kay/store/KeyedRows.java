@@ -2,6 +2,8 @@ package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
@@ -49,6 +51,20 @@ public final class KeyedRows {
             }
         }
         return InstanceStore.NONE;
+    }
+
+    /** The rows whose keys have a hash with this upper half. Rarely more than one. */
+    public List<Integer> candidates(int upperHalf) {
+        List<Integer> rows = new ArrayList<>();
+        for (long entry = index.first(upperHalf); entry != KeyIndex.NONE; entry = index.next(entry, upperHalf)) {
+            rows.add(index.row(entry));
+        }
+        return rows;
+    }
+
+    /** The hash of the key in a row. */
+    public long keyHash(int row) {
+        return KeyFormat.hash(key(row));
     }
 
     /**
@@ -103,7 +119,7 @@ public final class KeyedRows {
     }
 
     private int hash(int row) {
-        return inPartition(KeyFormat.hash(key(row)));
+        return inPartition(keyHash(row));
     }
 
     private byte[] key(int row) {

@@ -1,0 +1,391 @@
+package io.kay.state;
+
+import io.kay.Answer;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests that one instance remembers, in the tail of its hidden field: a log of entries under a chained hash table.
+ * Entries are appended, so finding and adding take constant time, and undo saves a few bytes. {@link #compact} drops the
+ * expired ones. A view for one moment; only for the owner of the row, who touches it before any change.
+ *
+ * <pre>
+ * tail     | buckets: int | entries: int | salt: long | offset of each bucket's newest entry: int | entries |
+ * entry    | next in the bucket: int | length: int | expiry: long | key: 2 longs | kind: byte | ...
+ * REQUEST  key: the request id  | question: int | schema: int | content: long | ticket: int | outcome |
+ * WAITER   key: a ticket        | the handle of an asker: 2 longs |
+ * SETTLED  key: a ticket        | outcome |
+ * </pre>
+ *
+ * <p>A request that is answered later has a ticket instead of an outcome. A ticket has one or more waiters, or is settled.
+ */
+public final class RequestTable {
+
+    /** The name of the hidden field. */
+    public static final String FIELD = "#requests";
+
+    /** The ticket of a request that is not answered later. */
+    public static final int NO_TICKET = -1;
+
+    /** No request is added beyond it. The rest of a tail is for the answers of those that are under way. */
+    public static final int MAX_BYTES = Tails.MAX_BYTES / 4 * 3;
+
+    private static final int BUCKETS = 0;
+    private static final int ENTRIES = 4;
+    private static final int SALT = 8;
+    private static final int HEADER = 16;
+
+    private static final int NEXT = 0;
+    private static final int LENGTH = 4;
+    private static final int EXPIRY = 8;
+    private static final int HIGH = 16;
+    private static final int LOW = 24;
+    private static final int KIND = 32;
+    private static final int BODY = 33;
+    private static final int SCHEMA = BODY + 4;
+    private static final int CONTENT = BODY + 8;
+    private static final int TICKET = BODY + 16;
+    private static final int OUTCOME = BODY + 20;
+
+    private static final byte REQUEST = 0;
+    private static final byte WAITER = 1;
+    private static final byte SETTLED = 2;
+
+    /** Instead of the offset of an entry. */
+    private static final int NONE = 0;
+
+    private final Tails tails;
+    private final MemorySegment chunk;
+    private final long row;
+    private final int field;
+    private final long now;
+
+    /**
+     * What tells requests apart.
+     *
+     * @param high half of the request id
+     * @param low its other half
+     * @param question hash of the name of the message class
+     * @param schema hash of its schema
+     * @param content hash of the message
+     */
+    public record Request(long high, long low, int question, int schema, long content) {}
+
+    /**
+     * A request that was handled.
+     *
+     * @param outcome empty for a message; null while the answer has not come
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Known(Request request, long expiry, int ticket, byte @Nullable [] outcome) {}
+
+    /** An asker that waits for the answer with a ticket. */
+    public record Waiter(int ticket, Answer<?> asker, long expiry) {}
+
+    /**
+     * The table of an instance.
+     *
+     * @param field offset of the hidden field
+     * @param now microseconds since 1970, like all times here; what has expired by then is not found
+     */
+    public RequestTable(Tails tails, MemorySegment chunk, long row, int field, long now) {
+        this.tails = tails;
+        this.chunk = chunk;
+        this.row = row;
+        this.field = field;
+        this.now = now;
+    }
+
+    /** Its size, with expired entries. */
+    public int bytes() {
+        return tails.size(chunk, row, field);
+    }
+
+    /** The number of entries, with expired ones. */
+    public int entries() {
+        return bytes() == 0 ? 0 : log().getInt(ENTRIES);
+    }
+
+    /** The request with the id of this one; null if there is none. */
+    public @Nullable Known find(Request request) {
+        int at = first(REQUEST, request.high, request.low);
+        if (at == NONE) {
+            return null;
+        }
+        Log log = log();
+        int ticket = log.getInt(at + TICKET);
+        int outcome = ticket == NO_TICKET ? at : first(SETTLED, 0, ticket);
+        return new Known(new Request(request.high, request.low, log.getInt(at + BODY), log.getInt(at + SCHEMA),
+                log.getLong(at + CONTENT)), log.getLong(at + EXPIRY), ticket,
+                outcome == NONE ? null : log.outcome(outcome));
+    }
+
+    /** The first ticket from a number on that no request has. */
+    public int freeTicket(int from) {
+        int ticket = from & Integer.MAX_VALUE;
+        while (isAwaited(ticket) || first(SETTLED, 0, ticket) != NONE) {
+            ticket = (ticket + 1) & Integer.MAX_VALUE;
+        }
+        return ticket;
+    }
+
+    /** Whether a request has this ticket and no answer yet. */
+    public boolean isAwaited(int ticket) {
+        return first(WAITER, 0, ticket) != NONE;
+    }
+
+    /** Remembers a request. If it has a ticket, add a waiter first. */
+    public void add(Request request, long expiry, int ticket, byte[] outcome) {
+        int at = append(REQUEST, request.high, request.low, expiry, OUTCOME + outcome.length);
+        Log log = log();
+        log.setInt(at + BODY, request.question);
+        log.setInt(at + SCHEMA, request.schema);
+        log.setLong(at + CONTENT, request.content);
+        log.setInt(at + TICKET, ticket);
+        log.setBytes(at + OUTCOME, outcome);
+    }
+
+    /** Remembers an asker. */
+    public void add(Waiter waiter) {
+        int at = append(WAITER, 0, waiter.ticket, waiter.expiry, BODY + 2 * Long.BYTES);
+        log().setLong(at + BODY, waiter.asker.high());
+        log().setLong(at + BODY + Long.BYTES, waiter.asker.low());
+    }
+
+    /** Gives an {@linkplain #isAwaited awaited} ticket its outcome. Returns those who waited, the last one first. */
+    public List<Waiter> settle(int ticket, byte[] outcome) {
+        int newest = first(WAITER, 0, ticket);
+        int settled = append(SETTLED, 0, ticket, log().getLong(newest + EXPIRY), BODY + outcome.length);
+        Log log = log();
+        log.setBytes(settled + BODY, outcome);
+        List<Waiter> waiters = new ArrayList<>();
+        for (int at = newest; at != NONE; at = matching(log.getInt(at + NEXT), WAITER, 0, ticket)) {
+            waiters.add(log.waiter(at));
+            tails.beforeWrite(chunk, row, field, 1, at + EXPIRY, Long.BYTES);
+            log.setLong(at + EXPIRY, Long.MIN_VALUE);
+        }
+        return waiters;
+    }
+
+    /** All who wait, in the order of their asks. Reads the whole table. */
+    public List<Waiter> waiters() {
+        List<Waiter> waiters = new ArrayList<>();
+        int end = bytes();
+        if (end > 0) {
+            Log log = log();
+            for (int at = log.start(); at < end; at += log.length(at)) {
+                if (log.kind(at) == WAITER && log.getLong(at + EXPIRY) > now) {
+                    waiters.add(log.waiter(at));
+                }
+            }
+        }
+        return waiters;
+    }
+
+    private int first(byte kind, long high, long low) {
+        return bytes() == 0 ? NONE : matching(log().getInt(log().bucket(kind, high, low)), kind, high, low);
+    }
+
+    private int matching(int from, byte kind, long high, long low) {
+        Log log = log();
+        int at = from;
+        while (at != NONE && !(log.getLong(at + LOW) == low && log.getLong(at + HIGH) == high && log.kind(at) == kind
+                && log.getLong(at + EXPIRY) > now)) {
+            at = log.getInt(at + NEXT);
+        }
+        return at;
+    }
+
+    private int append(byte kind, long high, long low, long expiry, int length) {
+        int before = bytes();
+        int at = before == 0 ? HEADER + Integer.BYTES : before;
+        tails.splice(chunk, row, field, 1, before, 0, at - before + length);
+        Log log = log();
+        if (before == 0) { // clients choose the ids, and must not choose their buckets
+            log.setLong(SALT, KeyFormat.mixed(now ^ StateReader.id(chunk, row)));
+            log.index(1, at);
+        }
+        log.setInt(at + LENGTH, length);
+        log.setLong(at + EXPIRY, expiry);
+        log.setLong(at + HIGH, high);
+        log.setLong(at + LOW, low);
+        log.bytes.set(RowAccess.BYTE, log.base + at + KIND, kind);
+        tails.beforeWrite(chunk, row, field, 1, ENTRIES, Integer.BYTES);
+        tails.beforeWrite(chunk, row, field, 1, log.bucket(kind, high, low), Integer.BYTES);
+        log.link(at);
+        return at;
+    }
+
+    /** Whether the chains have become long, so that it should be compacted. */
+    public boolean isCrowded() {
+        return bytes() > 0 && entries() > 2 * log().getInt(BUCKETS);
+    }
+
+    /**
+     * Drops expired entries, and gives each of the others a bucket. Works in place and is not undone, so it must be the
+     * first change of a call.
+     *
+     * @return when about a quarter of the rest will have expired; {@link Long#MAX_VALUE} if nothing is left
+     */
+    public long compact() {
+        int end = bytes();
+        if (end == 0) {
+            return Long.MAX_VALUE;
+        }
+        Log log = log();
+        int live = 0;
+        int liveBytes = 0;
+        long earliest = Long.MAX_VALUE;
+        long latest = now;
+        for (int at = log.start(); at < end; at += log.length(at)) {
+            long expiry = log.getLong(at + EXPIRY);
+            if (expiry > now) {
+                live++;
+                liveBytes += log.length(at);
+                earliest = Math.min(earliest, expiry);
+                latest = Math.max(latest, expiry);
+            }
+        }
+        if (live == 0) {
+            tails.rewrite(chunk, row, field, 0);
+            return Long.MAX_VALUE;
+        }
+        int size = HEADER + live * Integer.BYTES + liveBytes;
+        tails.rewrite(chunk, row, field, Math.max(end, size)); // first: if there is no memory, nothing has changed
+        log = log();
+        log.dropExpired(end, now);
+        log.move(log.start(), size - liveBytes, liveBytes);
+        log.index(live, size);
+        tails.rewrite(chunk, row, field, size);
+        return earliest + (latest - earliest) / 4;
+    }
+
+    /** The content of a table in which a function has replaced each outcome. */
+    public static byte[] converted(byte[] content, Function<byte[], byte[]> conversion) {
+        if (content.length == 0) {
+            return content;
+        }
+        Log old = new Log(MemorySegment.ofArray(content), 0);
+        byte[] result = content.clone();
+        int end = old.start();
+        for (int at = old.start(); at < content.length; at += old.length(at)) {
+            byte[] before = old.kind(at) == WAITER ? new byte[0] : old.outcome(at);
+            byte[] outcome = before.length == 0 ? before : conversion.apply(before);
+            int head = old.length(at) - before.length;
+            int length = head + outcome.length;
+            if (end + length > result.length) {
+                result = Arrays.copyOf(result, end + end / 2 + length);
+            }
+            System.arraycopy(content, at, result, end, head);
+            System.arraycopy(outcome, 0, result, end + head, outcome.length);
+            MemorySegment.ofArray(result).set(RowAccess.INT, (long) end + LENGTH, length);
+            end += length;
+        }
+        new Log(MemorySegment.ofArray(result), 0).index(old.getInt(BUCKETS), end);
+        return Arrays.copyOf(result, end);
+    }
+
+    /** Valid until the size of the tail changes. */
+    private Log log() {
+        int ref = tails.ref(chunk, row, field);
+        return new Log(tails.chunk(ref), tails.offset(ref));
+    }
+
+    /** The bytes of a table that is not empty. */
+    private record Log(MemorySegment bytes, long base) {
+
+        /** The offset of the first entry. */
+        int start() {
+            return HEADER + getInt(BUCKETS) * Integer.BYTES;
+        }
+
+        int length(int entry) {
+            return getInt(entry + LENGTH);
+        }
+
+        byte kind(int entry) {
+            return bytes.get(RowAccess.BYTE, base + entry + KIND);
+        }
+
+        byte[] outcome(int entry) {
+            int head = kind(entry) == REQUEST ? OUTCOME : BODY;
+            byte[] outcome = new byte[length(entry) - head];
+            MemorySegment.copy(bytes, RowAccess.BYTE, base + entry + head, outcome, 0, outcome.length);
+            return outcome;
+        }
+
+        Waiter waiter(int entry) {
+            return new Waiter((int) getLong(entry + LOW),
+                    Answer.ofBits(getLong(entry + BODY), getLong(entry + BODY + Long.BYTES)), getLong(entry + EXPIRY));
+        }
+
+        /** The offset of the bucket of a key. */
+        int bucket(byte kind, long high, long low) {
+            long hash = KeyFormat.mixed(KeyFormat.mixed(high ^ (getLong(SALT) + kind)) ^ low) >>> Integer.SIZE;
+            return HEADER + (int) ((hash * getInt(BUCKETS)) >>> Integer.SIZE) * Integer.BYTES;
+        }
+
+        void link(int entry) {
+            int bucket = bucket(kind(entry), getLong(entry + HIGH), getLong(entry + LOW));
+            setInt(entry + NEXT, getInt(bucket));
+            setInt(bucket, entry);
+            setInt(ENTRIES, getInt(ENTRIES) + 1);
+        }
+
+        /** Builds the chains of the entries that lie behind so many buckets. */
+        void index(int buckets, int end) {
+            setInt(BUCKETS, buckets);
+            setInt(ENTRIES, 0);
+            for (int bucket = 0; bucket < buckets; bucket++) {
+                setInt(HEADER + bucket * Integer.BYTES, NONE);
+            }
+            for (int at = start(); at < end; at += length(at)) {
+                link(at);
+            }
+        }
+
+        /** Moves the other entries together, which breaks the chains. */
+        void dropExpired(int end, long now) {
+            int to = start();
+            int at = to;
+            while (at < end) {
+                int length = length(at);
+                if (getLong(at + EXPIRY) > now) {
+                    move(at, to, length);
+                    to += length;
+                }
+                at += length;
+            }
+        }
+
+        void move(int from, int to, int length) {
+            if (from != to) {
+                MemorySegment.copy(bytes, base + from, bytes, base + to, length);
+            }
+        }
+
+        int getInt(int at) {
+            return bytes.get(RowAccess.INT, base + at);
+        }
+
+        long getLong(int at) {
+            return bytes.get(RowAccess.LONG, base + at);
+        }
+
+        void setInt(int at, int value) {
+            bytes.set(RowAccess.INT, base + at, value);
+        }
+
+        void setLong(int at, long value) {
+            bytes.set(RowAccess.LONG, base + at, value);
+        }
+
+        void setBytes(int at, byte[] value) {
+            MemorySegment.copy(value, 0, bytes, RowAccess.BYTE, base + at, value.length);
+        }
+    }
+}

@@ -340,6 +340,69 @@ public interface ActorSystem extends AutoCloseable {
     <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message);
 
     /**
+     * As {@link #sendAfter(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
+     * no instance is a dead letter.
+     *
+     * @param <A> an actor type or a trait
+     * @param delay zero or more; more than 146 years means forever
+     * @param to whichever instance has the key when the timer fires
+     * @param message what to send
+     * @return a handle that cancels the timer
+     */
+    default <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
+        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
+    }
+
+    /**
+     * As {@link #sendEvery(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
+     * no instance is a dead letter.
+     *
+     * @param <A> an actor type or a trait
+     * @param period more than zero; more than 146 years means forever
+     * @param to whichever instance has the key when the timer fires
+     * @param message what to send
+     * @return a handle that cancels the timer
+     */
+    default <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
+    }
+
+    /**
+     * As {@link #sendAtFixedRate(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
+     * no instance is a dead letter.
+     *
+     * @param <A> an actor type or a trait
+     * @param period more than zero; more than 146 years means forever
+     * @param to whichever instance has the key when the timer fires
+     * @param message what to send
+     * @return a handle that cancels the timer
+     */
+    default <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
+    }
+
+    /**
+     * The timer with a name, to be set or cancelled.
+     *
+     * @param name 1 to 200 bytes in UTF-8. Names that begin with {@code #} are those generated for unnamed timers
+     * @return the timer, which need not be set
+     * @throws IllegalArgumentException if the name is empty or too long
+     */
+    default NamedTimer timer(String name) {
+        throw new UnsupportedOperationException("This implementation has no named timers; use unnamed ones");
+    }
+
+    /**
+     * The timers that are set in this domain: first the named ones, then the others under generated names. The list
+     * takes eight bytes of heap for each unnamed timer.
+     *
+     * @return an unmodifiable list that does not follow later changes
+     */
+    default List<NamedTimer> timers() {
+        throw new UnsupportedOperationException("This implementation cannot list timers; keep their handles");
+    }
+
+    /**
      * {@return the handle of an actor type}
      *
      * @param <A> the actor type

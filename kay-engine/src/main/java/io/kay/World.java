@@ -1,6 +1,7 @@
 package io.kay;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.stream.Collector;
 
@@ -224,6 +225,59 @@ public interface World {
     <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message);
 
     /**
+     * As {@link #sendAfter(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
+     * no instance is a dead letter.
+     *
+     * @param <A> an actor type or a trait
+     * @param delay zero or more; more than 146 years means forever
+     * @param to whichever instance has the key when the timer fires
+     * @param message what to send
+     * @return a handle that cancels the timer
+     */
+    default <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
+        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
+    }
+
+    /**
+     * As {@link #sendEvery(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
+     * no instance is a dead letter.
+     *
+     * @param <A> an actor type or a trait
+     * @param period more than zero; more than 146 years means forever
+     * @param to whichever instance has the key when the timer fires
+     * @param message what to send
+     * @return a handle that cancels the timer
+     */
+    default <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
+    }
+
+    /**
+     * As {@link #sendAtFixedRate(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
+     * no instance is a dead letter.
+     *
+     * @param <A> an actor type or a trait
+     * @param period more than zero; more than 146 years means forever
+     * @param to whichever instance has the key when the timer fires
+     * @param message what to send
+     * @return a handle that cancels the timer
+     */
+    default <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
+    }
+
+    /**
+     * The timer with a name, to be set or cancelled.
+     *
+     * @param name 1 to 200 bytes in UTF-8. Names that begin with {@code #} are those generated for unnamed timers
+     * @return the timer, which need not be set
+     * @throws IllegalArgumentException if the name is empty or too long
+     */
+    default NamedTimer timer(String name) {
+        throw new UnsupportedOperationException("This implementation has no named timers; use unnamed ones");
+    }
+
+    /**
      * Runs blocking work on a virtual thread once the turn has ended. The work must not touch the state of the
      * instance: copy what it needs into local variables first. It may read final fields of the actor. The result is
      * passed on by reference, not copied.
@@ -246,4 +300,14 @@ public interface World {
 
     /** {@return the system's clock in nanoseconds; only differences are meaningful} */
     long nanoTime();
+
+    /**
+     * The wall clock. It stands still within a handler, and does not go back while the system runs. The test kit moves
+     * it by {@code advance}. With a journal it is the time at which the message arrived, also in a replay.
+     *
+     * @return the current time
+     */
+    default Instant now() {
+        return Instant.now();
+    }
 }

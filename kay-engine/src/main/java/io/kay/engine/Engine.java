@@ -127,6 +127,7 @@ public class Engine implements ActorSystem {
         }
         if (parts.lifeCycle.run(parts.execution.now())) {
             parts.execution.started(domain(), name());
+            parts.timers.ticks().start();
             if (parts.guests != null) {
                 parts.guests.forgetEarlier();
             }

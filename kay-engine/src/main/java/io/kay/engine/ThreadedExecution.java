@@ -74,6 +74,11 @@ final class ThreadedExecution implements Execution {
     }
 
     @Override
+    public boolean isVirtual() {
+        return false;
+    }
+
+    @Override
     public Clock clock(String system) {
         return new ThreadClock(system + "-clock");
     }

@@ -86,7 +86,7 @@ final class QueueWalk implements MessageVisitor {
             case Envelope.SPAWN, Envelope.TRY_SPAWN, Envelope.FIND_OR_SPAWN -> Kind.SPAWNING;
             case Envelope.QUESTION -> Kind.QUESTION;
             case Envelope.ANSWER -> Kind.ANSWER;
-            case Envelope.OPERATION, Envelope.FIND -> Kind.OPERATION;
+            case Envelope.OPERATION, Envelope.FIND, Envelope.TICK -> Kind.OPERATION;
             default -> throw new IllegalStateException("Unknown kind of message: " + kind);
         };
     }

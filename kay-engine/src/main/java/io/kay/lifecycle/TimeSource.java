@@ -10,4 +10,9 @@ public interface TimeSource {
 
     /** The time of day. */
     Instant now();
+
+    /** Whether the time moves only when a test moves it. Then it never jumps, and waking up costs nothing. */
+    default boolean isVirtual() {
+        return true;
+    }
 }

@@ -56,6 +56,8 @@ public final class Envelope {
 
     /** In a journal: the numbers of the domains that have joined after this one follow. Inboxes never contain it. */
     public static final byte SUCCESSORS = 12;
+    /** Fires the timers and alarms of a partition that are due. It has no message class. */
+    public static final byte TICK = 20;
 
     /** Flag: the message waited for its recipient to be born, which will not happen. */
     private static final byte HOPELESS = 1;

@@ -144,8 +144,8 @@ public final class Cut {
 
     private EngineImage image(List<PartitionImage> images, List<Outbox> outboxes, List<PanicCase> open,
             @Nullable DomainImage domain) {
-        return new EngineImage(images, ids(images, outboxes), timers.all(), open.stream().map(Cut::image).toList(),
-                domain);
+        return new EngineImage(images, ids(images, outboxes), timers.all(), timers.ticks().time().uptime(),
+                open.stream().map(Cut::image).toList(), domain);
     }
 
     private List<Outbox> outboxes() {

@@ -22,10 +22,11 @@ import io.kay.turn.PartitionImage;
  * @param partitions all partitions
  * @param ids by actor type number: its first slot never used, and the ids to be reused
  * @param timers the running timers
+ * @param uptime how long the system has run, in nanoseconds
  * @param panics the unresolved panics
  * @param domain what a domain of a cluster has in addition, null without a cluster
  */
-record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, List<TimerImage> timers,
+record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, List<TimerImage> timers, long uptime,
         List<PanicImage> panics, @Nullable DomainImage domain) {
 
     /**

@@ -98,6 +98,7 @@ public final class ImageWriter {
         sections.ids().write(writer);
         section("replies", out -> replies(out, isLast));
         section("timers", this::timers);
+        section(Manifest.CLOCK, out -> out.writeLong(image.uptime()));
         section("panics", this::panics);
         image.ids().forEach(this::ids);
         if (image.domain() != null) {
@@ -142,10 +143,11 @@ public final class ImageWriter {
             Block block = range.block();
             for (int at = range.from(); at < range.to();) {
                 int length = Envelope.length(block, at);
-                if (Envelope.isFromUser(Envelope.kind(block, at))) {
+                boolean fromUser = Envelope.isFromUser(Envelope.kind(block, at));
+                if (fromUser || Envelope.kind(block, at) == Envelope.TICK) {
                     block.copyTo(at, all, end, length);
                     end += length;
-                    messages++;
+                    messages += fromUser ? 1 : 0;
                 }
                 at += length;
             }

@@ -32,9 +32,16 @@ public record Manifest(String name, String system, int domain, Instant time, Byt
     /** The section that a domain of a cluster has from format 2 on. */
     public static final String FORWARDING = "forwarding";
 
-    /** The version of the format. A single system needs only the first, so an older kay can read its snapshots. */
+    /** The section that every snapshot has from format 3 on. */
+    public static final String CLOCK = "clock";
+
+    /** The version of the format. */
     public int version() {
-        return sections.stream().anyMatch(section -> section.name().equals(FORWARDING)) ? 2 : 1;
+        return has(CLOCK) ? 3 : has(FORWARDING) ? 2 : 1;
+    }
+
+    private boolean has(String section) {
+        return sections.stream().anyMatch(found -> found.name().equals(section));
     }
 
     /**

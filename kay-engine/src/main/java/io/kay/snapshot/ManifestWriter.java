@@ -49,7 +49,7 @@ import io.kay.store.TailImage;
 final class ManifestWriter {
 
     static final String FORMAT = "kay-snapshot";
-    static final int VERSION = 2;
+    static final int VERSION = 3;
     static final String CHECKSUM = "crc32c ";
     /** Stands for an empty list or text. */
     static final String NONE = "-";

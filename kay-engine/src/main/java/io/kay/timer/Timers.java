@@ -43,6 +43,7 @@ public final class Timers {
     private final Callbacks callbacks;
     private final TimeSource time;
     private final Clock clock;
+    private final Ticks ticks;
     private final AtomicLong numbers = new AtomicLong();
     private final ConcurrentMap<Long, Armed> armed = new ConcurrentHashMap<>();
 
@@ -55,6 +56,11 @@ public final class Timers {
         this.callbacks = callbacks;
         this.time = time;
         this.clock = clock;
+        this.ticks = new Ticks(routing, time, clock);
+    }
+
+    public Ticks ticks() {
+        return ticks;
     }
 
     /** What happens to firings at which a repeated timer could not send. */

@@ -23,6 +23,7 @@ import io.kay.route.Operation;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 import io.kay.store.InstanceStore;
+import io.kay.timer.Tick;
 import io.kay.timer.Timers;
 
 /** Walks blocks of messages and has each message handled by its recipient. Used by the owner of one partition. */
@@ -33,6 +34,7 @@ final class MessageLoop {
     private final InstanceStore store;
     private final Counters counters;
     private final Passes passes;
+    private final Firings firings;
     private final PanicRecorder recorder;
     private final BirthWaitlist waitlist;
     private final PendingReplies replies;
@@ -59,13 +61,14 @@ final class MessageLoop {
     private int leftBefore;
     private int start;
 
-    MessageLoop(TurnState turn, Passes passes, BirthWaitlist waitlist, PendingReplies replies,
+    MessageLoop(TurnState turn, Passes passes, Firings firings, BirthWaitlist waitlist, PendingReplies replies,
             PartitionServices services) {
         this.turn = turn;
         this.type = turn.type();
         this.store = turn.store();
         this.counters = turn.counters();
         this.passes = passes;
+        this.firings = firings;
         this.recorder = passes.panics();
         this.waitlist = waitlist;
         this.replies = replies;
@@ -109,9 +112,12 @@ final class MessageLoop {
             try {
                 while (!waits && block.readOffset() < block.end() && from.isCurrent(block) && !isWanted()
                         && continues(from, atMost)) {
+                    turn.time().expire();
                     int count = batch.decode(block, block.readOffset(), isPlain() ? left : 1);
                     if (count > 0) {
                         receive(from, block, count);
+                    } else if (Envelope.kind(block, block.readOffset()) == Envelope.TICK) {
+                        tick(block, block.readOffset());
                     } else if (awaitsResume(from, block, block.readOffset())) {
                         waits = true;
                     } else {
@@ -184,6 +190,18 @@ final class MessageLoop {
         current = offset;
         left -= messages;
         block.readOffset(end);
+    }
+
+    /** Does a part of a tick. One that does not end it counts against the turn, but not as a message of the inbox. */
+    private void tick(Block block, int offset) {
+        current = offset;
+        if (firings.fire(Tick.read(block, offset))) {
+            reached(block, offset, offset + Tick.BYTES, 1);
+        } else {
+            int spent = Math.min(left, MessageBatch.MAX);
+            left -= spent;
+            leftBefore -= spent;
+        }
     }
 
     /** Whether handling a message takes only a call of its handler. */
@@ -407,6 +425,12 @@ final class MessageLoop {
 
     private void panic(Throwable thrown, InboxReader from, Block block, int offset) {
         byte kind = Envelope.kind(block, offset);
+        if (kind == Envelope.TICK) {
+            var _ = recorder.panic(PanicEvidence.without(thrown, "tick"));
+            firings.abandon(Tick.read(block, offset));
+            reached(block, offset, offset + Tick.BYTES, 1);
+            return;
+        }
         short tag = Envelope.tag(block, offset);
         RefusedException refusal = Envelope.isSpawn(kind) && ExceededLimits.isCause(messages.of(tag), thrown)
                 ? ExceededLimits.refusal(thrown)

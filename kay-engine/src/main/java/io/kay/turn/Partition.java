@@ -28,6 +28,7 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 import io.kay.store.ChunkSink;
 import io.kay.store.InstanceStore;
+import io.kay.timer.PartitionTime;
 import io.kay.timer.Timers;
 
 /**
@@ -55,6 +56,7 @@ public final class Partition implements Asker {
     private final PanicRecorder panics;
     private final Passes passes;
     private final MessageLoop loop;
+    private final Firings firings;
     /** Limits the messages per turn, so that the worker's other partitions do not wait long. */
     private final CallBudget budget = new CallBudget(FIRST_TURN_MESSAGES, Integer.MAX_VALUE / 2, TURN_NANOS);
     /** Whether the turn left memory to free. */
@@ -73,19 +75,21 @@ public final class Partition implements Asker {
         this.store = new InstanceStore(services.storage(), type.definition().layout(),
                 Integer.numberOfTrailingZeros(type.mailboxes().size()), type.reservations(), type.keyFormat());
         this.counters = mailbox.counters();
-        this.turn = new TurnState(mailbox, store, blocks, time);
+        this.turn = new TurnState(mailbox, store, blocks, time, new PartitionTime(timers.ticks()));
         this.replies = new PendingReplies(this, mailbox, services.diagnoses(), services.firstAsk());
         this.gate = new IngressGate(mailbox, services.sender());
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
                 new ExceededLimits(turn, services));
         this.passes = new Passes(turn, panics, blocks, time, execution);
-        this.loop = new MessageLoop(turn, passes, waitlist, replies, services);
+        this.firings = new Firings(turn, timers);
+        this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);
     }
 
     /** Sets the dispatcher, which calls the handlers. Called before the first turn. */
     public void begin(Dispatcher dispatcher) {
         turn.begin(execution.dispatcher(turn, dispatcher));
+        firings.announceAlarms();
     }
 
     /** What all threads see of it. Any thread. */
@@ -147,6 +151,7 @@ public final class Partition implements Asker {
         }
         turn.dispatcher().leave();
         waitlist.endTurn();
+        firings.announceAlarms();
         untidy = store.tidy();
         if (store.hasAbandoned()) {
             runner.completions().announce(store::closeAbandoned);

@@ -9,6 +9,7 @@ import io.kay.Id;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.timer.Timers;
 
 /** All partitions of one system, in the order of their mailboxes. Immutable; any thread. */
 public final class Partitions {
@@ -33,6 +34,10 @@ public final class Partitions {
 
     public Registry registry() {
         return registry;
+    }
+
+    public Timers timers() {
+        return services.timers();
     }
 
     public List<Partition> all() {

@@ -21,6 +21,7 @@ import io.kay.state.StateBefore;
 import io.kay.state.StateReader;
 import io.kay.state.Tails;
 import io.kay.store.InstanceStore;
+import io.kay.timer.PartitionTime;
 
 /**
  * What the parts of a partition share: its instances, its messages, and the worker that runs its turn. Owner only, unless
@@ -35,6 +36,7 @@ public final class TurnState {
     private final InboxReader user;
     private final InboxReader essential;
     private final DeferredMessages deferred;
+    private final PartitionTime clock;
     private final PausedInstances paused = new PausedInstances();
     private final Watches watches = new Watches(this);
     /** Set when the system starts, before the worker's thread starts. */
@@ -43,8 +45,12 @@ public final class TurnState {
     private @Nullable Runner runner;
     /** The row last asked for a page of answers. */
     private int row = InstanceStore.NONE;
+    /** The handler call that read the wall clock last: its message within a batch, and its instance. */
+    private int timedMessage;
+    private long timedInstance;
 
-    TurnState(Mailbox mailbox, InstanceStore store, BlockPool blocks, TimeSource time) {
+    TurnState(Mailbox mailbox, InstanceStore store, BlockPool blocks, TimeSource time, PartitionTime clock) {
+        this.clock = clock;
         this.mailbox = mailbox;
         this.type = mailbox.type();
         this.counters = mailbox.counters();
@@ -67,6 +73,23 @@ public final class TurnState {
             dispatcher().runBy(worker.safepoint());
         }
         dispatcher().reached(0);
+        clock.expire();
+    }
+
+    /** The time of the partition. Its wall clock is read at most once for a batch of messages, or by {@link #now}. */
+    public PartitionTime time() {
+        return clock;
+    }
+
+    /** The wall clock in nanoseconds, read once for each handler call that asks. */
+    public long now() {
+        Dispatcher handlers = dispatcher();
+        if (handlers.reached() != timedMessage || handlers.id() != timedInstance) {
+            timedMessage = handlers.reached();
+            timedInstance = handlers.id();
+            clock.expire();
+        }
+        return clock.now();
     }
 
     Mailbox mailbox() {

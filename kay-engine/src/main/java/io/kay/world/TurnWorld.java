@@ -1,5 +1,16 @@
 package io.kay.world;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.Collector;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
@@ -28,14 +39,6 @@ import io.kay.timer.Timers;
 import io.kay.timer.Timers.Missed;
 import io.kay.turn.Partition;
 import io.kay.turn.Runner;
-import java.time.Duration;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.stream.Collector;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The world of the handlers that one worker runs. */
 public final class TurnWorld implements World {
@@ -251,6 +254,12 @@ public final class TurnWorld implements World {
 
     @Override
     public long nanoTime() {
-        return services.time.nanoTime();
+        Partition running = worker.isCurrentThread() ? partition : null;
+        return running == null ? services.time.nanoTime() : running.turn().time().nanoTime();
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.ofEpochSecond(0, here().turn().now());
     }
 }

@@ -1,0 +1,92 @@
+package io.kay.timer;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.inbox.BlockPool;
+import io.kay.lifecycle.Clock;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.Block;
+import io.kay.route.Mailbox;
+import io.kay.route.Routing;
+
+/** Brings the ticks of one system into inboxes, from the clock or from a journal. Any thread. */
+public final class Ticks {
+
+    private final SystemTime time;
+    private final BlockPool blocks;
+    /** By lane. */
+    private final List<Ticker> tickers = new ArrayList<>();
+    /** Set before the system is built. */
+    private @Nullable Recorder recorder;
+
+    /** Records ticks in a journal. */
+    public interface Recorder {
+
+        /**
+         * Records a tick with the present times and passes it to {@link Ticks#put}, so that journal and inbox agree on
+         * its place. Called by the clock, which holds no lock.
+         *
+         * @return false if that is impossible now; the clock tries again
+         */
+        boolean tick(Mailbox to, boolean paused);
+    }
+
+    Ticks(Routing routing, TimeSource source, Clock clock) {
+        this.time = new SystemTime(source);
+        this.blocks = routing.blocks();
+        for (Mailbox mailbox : routing.registry().mailboxes()) {
+            tickers.add(new Ticker(mailbox, this, time, clock));
+        }
+    }
+
+    public SystemTime time() {
+        return time;
+    }
+
+    public Ticker of(Mailbox mailbox) {
+        return tickers.get(mailbox.lane());
+    }
+
+    /** Has all ticks recorded, and partitions follow recorded times. Before the system is built. */
+    public void recordBy(Recorder journal) {
+        recorder = journal;
+    }
+
+    public boolean isRecorded() {
+        return recorder != null;
+    }
+
+    /** Starts the uptime and the clock's ticks, once the journal is replayed. */
+    public void start() {
+        time.start();
+        tickers.forEach(Ticker::arm);
+    }
+
+    /** Sends a tick of the clock. Returns false if it must be retried. */
+    boolean send(Mailbox to, boolean paused) {
+        if (recorder != null) {
+            return recorder.tick(to, paused);
+        }
+        put(to, new Tick(time.now(), time.uptime(), paused));
+        return true;
+    }
+
+    /** Puts a tick behind all that is published to a partition. Works without free memory, as firing frees some. */
+    public void put(Mailbox to, Tick tick) {
+        Block block;
+        try {
+            block = blocks.acquireFitting(Tick.BYTES);
+        } catch (OutOfMemoryError _) {
+            block = blocks.onHeap(Tick.BYTES);
+        }
+        long since = time.source().nanoTime();
+        block.fill(since);
+        tick.appendTo(block);
+        of(to).issued(tick);
+        (tick.paused() ? to.essential() : to.user()).offer(block);
+        to.schedule(since);
+    }
+}

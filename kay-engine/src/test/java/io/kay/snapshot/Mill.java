@@ -57,6 +57,7 @@ abstract class Mill implements Actor<Mill> {
         return sacks();
     }
 
+    @SuppressWarnings("kay") // it takes real time on purpose
     private void grind(long micros) {
         long end = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(micros);
         while (System.nanoTime() < end) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * incremental. Gradle wraps the environment of incremental processors, and the checks of method bodies need javac's.
  */
 @SupportedAnnotationTypes("*")
-@SupportedOptions({PageFiles.OPTION, PagePermissions.OPTION, PageProgramWriter.OPTION})
+@SupportedOptions({PageFiles.OPTION, PagePermissions.OPTION, PageProgramWriter.OPTION, UnrepeatableCallScanner.OPTION})
 public final class KayProcessor extends AbstractProcessor {
 
     private static final int OLDEST = 25;

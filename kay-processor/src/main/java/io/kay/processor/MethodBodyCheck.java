@@ -21,9 +21,11 @@ final class MethodBodyCheck implements TaskListener {
     private final AsynchronousCalls asynchronousCalls;
     private final DroppedResults dropped;
     private final Mirrors mirrors;
+    private final boolean warnsOfUnrepeatable;
 
     private MethodBodyCheck(Trees trees, HandlerScopedTypes scopedTypes, AsynchronousCalls asynchronousCalls,
-            DroppedResults dropped, Mirrors mirrors) {
+            DroppedResults dropped, Mirrors mirrors, boolean warnsOfUnrepeatable) {
+        this.warnsOfUnrepeatable = warnsOfUnrepeatable;
         this.trees = trees;
         this.dropped = dropped;
         this.mirrors = mirrors;
@@ -46,7 +48,7 @@ final class MethodBodyCheck implements TaskListener {
         JavacTask.instance(environment)
                 .addTaskListener(
                         new MethodBodyCheck(trees, scopedTypes, asynchronousCalls, new DroppedResults(mirrors),
-                                mirrors));
+                                mirrors, !"ignore".equals(environment.getOptions().get(UnrepeatableCallScanner.OPTION))));
     }
 
     @Override
@@ -57,11 +59,17 @@ final class MethodBodyCheck implements TaskListener {
         }
         TreePath path = trees.getPath(type);
         if (path != null) {
-            new DroppedResultScanner(trees, dropped, (where, text) -> trees.printMessage(Diagnostic.Kind.WARNING, text,
-                    where.getLeaf(), where.getCompilationUnit())).scan(path, null);
+            new DroppedResultScanner(trees, dropped, this::warn).scan(path, null);
+            if (warnsOfUnrepeatable) {
+                new UnrepeatableCallScanner(trees, scopedTypes, asynchronousCalls).check(path, this::warn);
+            }
             new EscapeScanner(trees, scopedTypes, asynchronousCalls, this::refuse).scan(path, null);
             new KeyedSpawnScanner(trees, mirrors, this::refuse).scan(path, null);
         }
+    }
+
+    private void warn(TreePath where, String text) {
+        trees.printMessage(Diagnostic.Kind.WARNING, text, where.getLeaf(), where.getCompilationUnit());
     }
 
     private void refuse(TreePath where, String text) {

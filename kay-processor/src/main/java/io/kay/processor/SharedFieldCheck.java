@@ -53,7 +53,7 @@ final class SharedFieldCheck {
                 + "\") if the value is thread-safe"));
     }
 
-    private static boolean isSilenced(Element element) {
+    static boolean isSilenced(Element element) {
         SuppressWarnings silence = element.getAnnotation(SuppressWarnings.class);
         return silence != null && Arrays.asList(silence.value()).contains(SILENCE);
     }

@@ -1,0 +1,156 @@
+package io.kay.processor;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.Trees;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds reads of the system clock and of unseeded random numbers, which neither a replay nor a test can repeat. It looks
+ * into the handlers of one top-level class, and into the methods of that class which they reach.
+ */
+final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+    /** With the value {@code ignore}, nothing is reported. */
+    static final String OPTION = "kay.unrepeatable";
+
+    private static final String RANDOM = "let the sender put the value into the message, or keep a seed in the state";
+
+    private final Trees trees;
+    private final HandlerScopedTypes scopedTypes;
+    private final AsynchronousCalls asynchronousCalls;
+    private final Map<Element, List<TreePath>> calls = new HashMap<>();
+    private final List<Element> handlers = new ArrayList<>();
+    /** The calls of the method that is being scanned. */
+    private List<TreePath> current = new ArrayList<>();
+
+    UnrepeatableCallScanner(Trees trees, HandlerScopedTypes scopedTypes, AsynchronousCalls asynchronousCalls) {
+        this.trees = trees;
+        this.scopedTypes = scopedTypes;
+        this.asynchronousCalls = asynchronousCalls;
+    }
+
+    void check(TreePath type, BiConsumer<TreePath, String> warnings) {
+        scan(type, null);
+        Set<Element> seen = new HashSet<>();
+        handlers.forEach(handler -> follow(handler, seen, warnings));
+    }
+
+    private void follow(Element method, Set<Element> seen, BiConsumer<TreePath, String> warnings) {
+        if (!seen.add(method)) {
+            return;
+        }
+        for (TreePath call : calls.getOrDefault(method, List.of())) {
+            if (trees.getElement(call) instanceof ExecutableElement callee) {
+                Optional<String> alternative = alternative(callee);
+                if ((alternative.isPresent() || calls.containsKey(callee)) && !isExempt(call)) {
+                    alternative.ifPresent(remedy -> warnings.accept(call, name(callee) + " in a handler gives another"
+                            + " result in a replay of the journal, and tests cannot control it; " + remedy
+                            + ", or add @SuppressWarnings(\"kay\")"));
+                    follow(callee, seen, warnings);
+                }
+            }
+        }
+    }
+
+    private static Optional<String> alternative(ExecutableElement callee) {
+        String name = Members.declaring(callee).getQualifiedName() + "." + callee.getSimpleName();
+        boolean bare = callee.getParameters().isEmpty();
+        if (name.startsWith("java.time.") && name.endsWith(".now")) {
+            // A clock that is passed in may be one that tests control.
+            return bare || !callee.getParameters().getFirst().asType().toString().equals("java.time.Clock")
+                    ? Optional.of(name.equals("java.time.Instant.now") ? "use World.now()"
+                            : "derive it from World.now().atZone(zone)")
+                    : Optional.empty();
+        }
+        return Optional.ofNullable(switch (name) {
+            case "java.lang.System.currentTimeMillis" -> "use World.now().toEpochMilli()";
+            case "java.lang.System.nanoTime" -> "use World.nanoTime()";
+            case "java.time.Clock.systemUTC", "java.time.Clock.systemDefaultZone", "java.time.Clock.system",
+                    "java.time.InstantSource.system", "java.util.Calendar.getInstance" ->
+                "use World.now()";
+            case "java.util.Date.<init>", "java.util.GregorianCalendar.<init>" -> bare ? "use World.now()" : null;
+            case "java.util.UUID.randomUUID", "java.security.SecureRandom.<init>" ->
+                "let the sender put the value into the message";
+            case "java.lang.Math.random", "java.lang.StrictMath.random",
+                    "java.util.concurrent.ThreadLocalRandom.current", "java.util.random.RandomGenerator.getDefault" ->
+                RANDOM;
+            case "java.util.Random.<init>", "java.util.SplittableRandom.<init>" -> bare ? RANDOM : null;
+            case "java.util.Collections.shuffle" -> callee.getParameters().size() == 1 ? RANDOM : null;
+            default -> null;
+        });
+    }
+
+    private static String name(ExecutableElement callee) {
+        return (callee.getKind() == ElementKind.CONSTRUCTOR ? "new " + Names.display(Members.declaring(callee))
+                : Members.path(callee)) + "()";
+    }
+
+    /** Whether a call lies in a declaration that suppresses the warning, or in a function that has no world. */
+    private boolean isExempt(TreePath call) {
+        for (TreePath path = call; path.getParentPath() != null; path = path.getParentPath()) {
+            Tree tree = path.getLeaf();
+            if ((tree instanceof VariableTree || tree instanceof MethodTree || tree instanceof ClassTree)
+                    && trees.getElement(path) instanceof Element declared && SharedFieldCheck.isSilenced(declared)) {
+                return true;
+            }
+            if ((tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree)
+                    && trees.getElement(path.getParentPath()) instanceof ExecutableElement taker
+                    && asynchronousCalls.describe(taker).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public @Nullable Void visitMethod(MethodTree tree, @Nullable Void unused) {
+        List<TreePath> outer = current;
+        current = new ArrayList<>();
+        if (trees.getElement(getCurrentPath()) instanceof ExecutableElement method) {
+            calls.put(method, current);
+            if (scopedTypes.isHandler(method)) {
+                handlers.add(method);
+            }
+        }
+        super.visitMethod(tree, null);
+        current = outer;
+        return null;
+    }
+
+    @Override
+    public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void unused) {
+        current.add(getCurrentPath());
+        return super.visitMethodInvocation(tree, null);
+    }
+
+    @Override
+    public @Nullable Void visitNewClass(NewClassTree tree, @Nullable Void unused) {
+        current.add(getCurrentPath());
+        return super.visitNewClass(tree, null);
+    }
+
+    @Override
+    public @Nullable Void visitMemberReference(MemberReferenceTree tree, @Nullable Void unused) {
+        current.add(getCurrentPath());
+        return super.visitMemberReference(tree, null);
+    }
+}

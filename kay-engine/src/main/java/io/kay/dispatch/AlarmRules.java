@@ -74,8 +74,14 @@ public final class AlarmRules {
 
     /** Clears or advances an alarm that is due and calls its handler, as one call that can be undone. */
     public Fate fire(int alarm, MemorySegment chunk, long row, Dispatcher dispatcher, World world) {
+        advance(alarm, chunk, row, dispatcher);
+        return dispatcher.alarm(alarm, world);
+    }
+
+    /** Clears or advances an alarm that is due, without calling its handler. */
+    public void advance(int alarm, MemorySegment chunk, long row, Dispatcher dispatcher) {
         dispatcher.at(chunk, row);
-        return dispatcher.alarm(alarm, next(alarm, due(alarm, chunk, row)), world);
+        dispatcher.setAlarm(alarm, next(alarm, due(alarm, chunk, row)));
     }
 
     private long next(int alarm, long due) {

@@ -132,13 +132,13 @@ public abstract class Dispatcher {
     /** Gives the flyweight's alarms their clock, before the first handler. Does nothing if the type has no alarms. */
     public void alarmClock(AlarmClock clock) {}
 
-    /**
-     * Overwrites an alarm of the current row and calls its handler; see {@link AlarmRules#fire}.
-     *
-     * @param alarm its index in {@link ActorTypeDefinition#alarms()}
-     * @param next its new value
-     */
-    public Fate alarm(int alarm, long next, World world) {
+    /** Overwrites an alarm of the current row, as part of the handler call that follows; see {@link AlarmRules}. */
+    public void setAlarm(int alarm, long due) {
+        throw unknown(alarm);
+    }
+
+    /** Calls the handler of an alarm on the current row, by its index in {@link ActorTypeDefinition#alarms()}. */
+    public Fate alarm(int alarm, World world) {
         throw unknown(alarm);
     }
 

@@ -31,6 +31,8 @@ public record PanicEvidence(Throwable cause, Id<?> instance, Object message, @Nu
         MESSAGE,
         /** A birth, which can be retried. */
         BIRTH,
+        /** An alarm. Rolling its instance back makes it due again, so it can be retried without a message. */
+        ALARM,
         /** A reply that an instance waited for. It is gone and cannot be retried. */
         REPLY,
         /** Anything else; cannot be retried. */

@@ -16,7 +16,8 @@ public final class ExitDetector {
     static final Map<String, Call> CALLERS = Map.of(LOOP, Call.OTHER, "io.kay.turn.BroadcastPass", Call.BROADCAST,
             "io.kay.world.PageOperation", Call.PAGE, "io.kay.route.DeadLetters", Call.OTHER, "io.kay.panic.Panics",
             Call.OTHER, "io.kay.reply.PendingReply", Call.OTHER, "io.kay.turn.Watch", Call.OTHER,
-            "io.kay.turn.Watches", Call.OTHER, "io.kay.turn.Completions", Call.OTHER);
+            "io.kay.turn.Watches", Call.OTHER, "io.kay.turn.Completions", Call.OTHER, "io.kay.turn.Alarms",
+            Call.ALARM);
 
     /** What a worker was doing when it called {@link System#exit}. */
     enum Call {
@@ -30,6 +31,8 @@ public final class ExitDetector {
         BROADCAST,
         /** A handler of a page of answers. */
         PAGE,
+        /** A handler of an alarm. */
+        ALARM,
         /** Something that changes no instance: a listener, a continuation, a function of a reply. */
         OTHER
     }

@@ -73,7 +73,16 @@ public final class PanicRecorder {
 
     /** Records that a handler threw. Its scope is paused from now on. */
     public PanickedException panic(Throwable thrown, long instance, EncodedMessage handled, PanicEvidence.Kind kind) {
-        Object message = handled.shown(blocks);
+        return panic(thrown, instance, handled.shown(blocks), handled, kind);
+    }
+
+    /** Records that the handler of an alarm threw. Its scope is paused from now on. */
+    PanickedException panicOnAlarm(Throwable thrown, long instance, String alarm) {
+        return panic(thrown, instance, alarm, null, PanicEvidence.Kind.ALARM);
+    }
+
+    private PanickedException panic(Throwable thrown, long instance, Object message, @Nullable EncodedMessage handled,
+            PanicEvidence.Kind kind) {
         InstanceStore store = turn.store();
         RowView was = null;
         RowView is = null;

@@ -47,9 +47,13 @@ final class AlarmWriter {
     // @Override
     // public void alarmClock(AlarmClock clock) { self.alarmClock = clock; }
     // @Override
-    // public Fate alarm(int alarm, long next, World world) {
+    // public void setAlarm(int alarm, long due) {
+    //     switch (alarm) { case 0 -> self.set_8(due); … }
+    // }
+    // @Override
+    // public Fate alarm(int alarm, World world) {
     //     return switch (alarm) {
-    //         case 0 -> self.fire_8(next, world);
+    //         case 0 -> self.fire_8(world);
     //         …
     //         default -> throw unknown(alarm);
     //     };
@@ -60,15 +64,19 @@ final class AlarmWriter {
         }
         dispatcher.addMethod(
                 overriding("alarmClock").addParameter(CLOCK, "clock").addStatement("self.alarmClock = clock").build());
-        MethodSpec.Builder method = overriding("alarm").returns(Names.FATE)
+        MethodSpec.Builder set = overriding("setAlarm").addParameter(int.class, "alarm")
+                .addParameter(long.class, "due")
+                .beginControlFlow("switch (alarm)");
+        MethodSpec.Builder fire = overriding("alarm").returns(Names.FATE)
                 .addParameter(int.class, "alarm")
-                .addParameter(long.class, "next")
                 .addParameter(Names.WORLD, "world")
                 .addCode("return switch (alarm) {\n$>");
         for (int i = 0; i < alarms.size(); i++) {
-            method.addStatement("case $L -> self.fire_$L(next, world)", i, offset(alarms.get(i).path()));
+            set.addStatement("case $L -> self.set_$L(due)", i, offset(alarms.get(i).path()));
+            fire.addStatement("case $L -> self.fire_$L(world)", i, offset(alarms.get(i).path()));
         }
-        dispatcher.addMethod(method.addCode("default -> throw unknown(alarm);\n$<};\n").build());
+        dispatcher.addMethod(set.addStatement("default -> throw unknown(alarm)").endControlFlow().build());
+        dispatcher.addMethod(fire.addCode("default -> throw unknown(alarm);\n$<};\n").build());
     }
 
     void addToRow(TypeSpec.Builder row) {
@@ -91,17 +99,14 @@ final class AlarmWriter {
                 .build();
     }
 
-    // Fate fire_8(long next, World world) {
-    //     set_8(next);
+    // Fate fire_8(World world) {
     //     return this.expire(world);
     // }
     private MethodSpec fire(AlarmModel alarm) {
         int offset = offset(alarm.path());
         MethodSpec.Builder method = MethodSpec.methodBuilder("fire_" + offset)
                 .returns(Names.FATE)
-                .addParameter(long.class, "next")
-                .addParameter(Names.WORLD, "world")
-                .addStatement("set_$L(next)", offset);
+                .addParameter(Names.WORLD, "world");
         if (alarm.handler().isPresent()) {
             ExecutableElement handler = alarm.handler().get();
             CodeBlock call = CodeBlock.of("this.$L($L)", handler.getSimpleName(),

@@ -17,9 +17,11 @@ import io.kay.guard.Durations;
  * @param patience how long a snapshot waits for running handlers to return; until the last second of it, other handlers
  *     continue to run
  * @param discardTypes names of removed actor types whose instances a snapshot may still contain
+ * @param discardMessages names of changed or removed message classes whose stored messages are dropped, such as
+ *     {@code com.example.Cart.Expire}; messages that can be handled without a conversion are kept
  */
 public record SnapshotSettings(Path directory, Duration interval, int keep, boolean onShutdown,
-        Verification verification, Duration patience, Set<String> discardTypes) {
+        Verification verification, Duration patience, Set<String> discardTypes, Set<String> discardMessages) {
 
     /** The default patience. */
     public static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -42,6 +44,23 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
         }
         Durations.requirePositive("The snapshot patience", patience, MAX_PATIENCE);
         discardTypes = Set.copyOf(discardTypes);
+        discardMessages = Set.copyOf(discardMessages);
+    }
+
+    /**
+     * Settings that discard no messages.
+     *
+     * @param directory as {@link #directory()}
+     * @param interval as {@link #interval()}
+     * @param keep as {@link #keep()}
+     * @param onShutdown as {@link #onShutdown()}
+     * @param verification as {@link #verification()}
+     * @param patience as {@link #patience()}
+     * @param discardTypes as {@link #discardTypes()}
+     */
+    public SnapshotSettings(Path directory, Duration interval, int keep, boolean onShutdown, Verification verification,
+            Duration patience, Set<String> discardTypes) {
+        this(directory, interval, keep, onShutdown, verification, patience, discardTypes, Set.of());
     }
 
     /**
@@ -79,7 +98,8 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
      * @return a copy with this value
      */
     public SnapshotSettings interval(Duration value) {
-        return new SnapshotSettings(directory, value, keep, onShutdown, verification, patience, discardTypes);
+        return new SnapshotSettings(directory, value, keep, onShutdown, verification, patience, discardTypes,
+                discardMessages);
     }
 
     /**
@@ -89,7 +109,8 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
      * @return a copy with this value
      */
     public SnapshotSettings keep(int value) {
-        return new SnapshotSettings(directory, interval, value, onShutdown, verification, patience, discardTypes);
+        return new SnapshotSettings(directory, interval, value, onShutdown, verification, patience, discardTypes,
+                discardMessages);
     }
 
     /**
@@ -99,7 +120,8 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
      * @return a copy with this value
      */
     public SnapshotSettings onShutdown(boolean value) {
-        return new SnapshotSettings(directory, interval, keep, value, verification, patience, discardTypes);
+        return new SnapshotSettings(directory, interval, keep, value, verification, patience, discardTypes,
+                discardMessages);
     }
 
     /**
@@ -109,7 +131,8 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
      * @return a copy with this value
      */
     public SnapshotSettings verification(Verification value) {
-        return new SnapshotSettings(directory, interval, keep, onShutdown, value, patience, discardTypes);
+        return new SnapshotSettings(directory, interval, keep, onShutdown, value, patience, discardTypes,
+                discardMessages);
     }
 
     /**
@@ -119,7 +142,8 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
      * @return a copy with this value
      */
     public SnapshotSettings patience(Duration value) {
-        return new SnapshotSettings(directory, interval, keep, onShutdown, verification, value, discardTypes);
+        return new SnapshotSettings(directory, interval, keep, onShutdown, verification, value, discardTypes,
+                discardMessages);
     }
 
     /**
@@ -129,6 +153,17 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
      * @return a copy with this value
      */
     public SnapshotSettings discardTypes(Set<String> value) {
-        return new SnapshotSettings(directory, interval, keep, onShutdown, verification, patience, value);
+        return new SnapshotSettings(directory, interval, keep, onShutdown, verification, patience, value,
+                discardMessages);
+    }
+
+    /**
+     * Changes which changed or removed message classes are discarded.
+     *
+     * @param value as {@link #discardMessages()}
+     * @return a copy with this value
+     */
+    public SnapshotSettings discardMessages(Set<String> value) {
+        return new SnapshotSettings(directory, interval, keep, onShutdown, verification, patience, discardTypes, value);
     }
 }

@@ -7,12 +7,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Gives the former names of a state property, on its getter or on the component of a record that is state. A snapshot
- * taken under an old name is restored under the new one. Without this annotation, renaming drops the old value, and the
- * new property starts at zero.
+ * Gives the former names of a state property, of a component of a record, or of a message class. What was stored under
+ * an old name is restored under the new one. Without this annotation, a renamed property or component starts at zero,
+ * and stored messages of a renamed class are refused.
+ *
+ * <p>A property has it on its getter. A class is named as in Java: {@code "Expire"}, {@code "Cart.Expire"} or
+ * {@code "com.example.Cart.Expire"}.
  */
 @Documented
-@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT})
+@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT, ElementType.TYPE})
 @Retention(RetentionPolicy.CLASS)
 public @interface Formerly {
 

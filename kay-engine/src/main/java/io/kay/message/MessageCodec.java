@@ -3,6 +3,7 @@ package io.kay.message;
 import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,19 @@ public abstract class MessageCodec<M> {
      */
     public final String schema() {
         return schema;
+    }
+
+    /**
+     * {@return the schema with what a conversion needs to know} That is the former names of components, as in
+     * {@code (turn|round long)}, and the class of each record that contains itself.
+     */
+    public String declaredSchema() {
+        return schema;
+    }
+
+    /** {@return the binary names that the {@code Formerly} of the record may stand for} */
+    public List<String> formerNames() {
+        return List.of();
     }
 
     /**

@@ -29,6 +29,11 @@ public abstract class QuestionCodec<Q, R> extends MessageCodec<Q> {
         return answerSchema;
     }
 
+    /** Describes the answer, like {@link #declaredSchema} the question. */
+    public String declaredAnswerSchema() {
+        return answerSchema;
+    }
+
     /** Whether answers contain arrays or lists, which a handler could modify after answering. */
     public boolean isAnswerMutable() {
         return false;

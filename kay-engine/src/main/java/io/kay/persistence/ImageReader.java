@@ -1,5 +1,26 @@
 package io.kay.persistence;
 
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
@@ -8,7 +29,6 @@ import io.kay.door.Input;
 import io.kay.door.Policy;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
-import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySchema;
 import io.kay.route.RegisteredType;
@@ -26,24 +46,6 @@ import io.kay.timer.Timers;
 import io.kay.turn.BroadcastPassImage;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Restores a snapshot into a newly built system: the counterpart of {@link ImageWriter}. One thread, before any other
@@ -62,12 +64,14 @@ public final class ImageReader {
     private final Manifest manifest;
     private final StoredKeys keys;
     private final Set<String> discarded;
-    private final TagTranslation tags;
+    private final StoredMessages messages;
     private final LaneReader lanes;
     private final ChunkLoader loader;
     /** By number. */
     private final Map<Integer, RegisteredType<?>> types = new HashMap<>();
     private final Set<Integer> gone = new HashSet<>();
+    /** Rows whose birth threw and is discarded. */
+    private final Set<Long> unborn = new LinkedHashSet<>();
     private final List<TimerImage> timers = new ArrayList<>();
     /** Partitions with work to do. */
     private final Set<Partition> busy = new LinkedHashSet<>(); // in order, so that simulations can be repeated
@@ -92,8 +96,8 @@ public final class ImageReader {
                 .map(written -> TypeNames.find(written, names))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
-        this.tags = new TagTranslation("snapshot", manifest.messageTypes(), keys);
-        this.lanes = new LaneReader(routing.blocks(), time, tags, busy);
+        this.messages = StoredMessages.of(snapshot, keys, Set.of());
+        this.lanes = new LaneReader(routing.blocks(), time, messages, busy);
         this.loader = snapshot.loader(storage);
         registry.types().forEach(type -> types.put(type.number(), type));
     }
@@ -210,6 +214,14 @@ public final class ImageReader {
         }
         byte[] ids = snapshot.section("ids-" + old.number()).orElseThrow();
         type.reservations().restore(old.freshSlot(), batches(longs(ids)));
+        unborn.forEach(id -> remove(partitions.of(type).get(Id.slot(id) & (old.partitions() - 1)), id));
+        unborn.clear();
+    }
+
+    private static void remove(Partition partition, long id) {
+        InstanceStore store = partition.store();
+        store.remove(store.find(id));
+        partition.mailbox().counters().publish(store.count(), store.bytes());
     }
 
     private void instances(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, boolean rekeyed) {
@@ -247,7 +259,7 @@ public final class ImageReader {
     }
 
     private void panics(Manifest.Type old, RegisteredType<?> type, List<InstanceStore> stores) {
-        section("panics", in -> new PanicsReader(old, partitions.of(type), stores, tags, busy).read(in));
+        section("panics", in -> new PanicsReader(old, partitions.of(type), stores, messages, busy, unborn).read(in));
     }
 
     private static long[] longs(byte[] bytes) {
@@ -287,10 +299,15 @@ public final class ImageReader {
             int row = in.readInt();
             int ids = in.readInt();
             long[] remaining = ids < 0 ? null : longs(in.readNBytes(ids * Long.BYTES));
-            EncodedMessage message = tags.message(letter(in));
-            LaneReader.requireHandler(partition, message.type());
-            partition.passes().interrupted(new BroadcastPassImage(message, essential, row, remaining));
-            busy.add(partition);
+            if (remaining == null && !unborn.isEmpty()) { // their removal moves rows
+                remaining = IntStream.range(0, partition.store().count()).mapToLong(partition.store()::id).toArray();
+            }
+            StoredMessages.Letter letter = messages.readFor(partition.type(), EncodedMessage.open(letter(in)), 0,
+                    "an unfinished broadcast to " + partition.type().name());
+            if (letter != null) {
+                partition.passes().interrupted(new BroadcastPassImage(letter.message(), essential, row, remaining));
+                busy.add(partition);
+            }
         }
     }
 
@@ -298,8 +315,10 @@ public final class ImageReader {
         while (in.available() > 0) {
             byte[] letter = letter(in);
             long to = recipient(letter);
-            if (isKnown(to)) {
-                EncodedMessage message = tags.message(letter);
+            StoredMessages.Letter stored =
+                    isKnown(to) ? messages.read(EncodedMessage.open(letter), 0, "the orElseSend of a reply") : null;
+            if (stored != null) {
+                EncodedMessage message = stored.message();
                 ingress.submit(Policy.ENGINE, new Input(Envelope.MESSAGE, to, message, false));
             }
         }
@@ -327,20 +346,12 @@ public final class ImageReader {
             long period = in.readLong();
             byte[] letter = letter(in);
             long to = recipient(letter);
-            if (isKnown(to)) {
-                EncodedMessage message = tags.message(letter);
-                requireReached(to, message.type());
+            StoredMessages.Letter stored =
+                    isKnown(to) ? messages.readAddressed(EncodedMessage.open(letter), 0, "a timer") : null;
+            if (stored != null) {
                 timers.add(new TimerImage(left, Math.abs(period),
-                        period < 0 ? Timers.Missed.CAUGHT_UP : Timers.Missed.LEFT_OUT, to, message));
+                        period < 0 ? Timers.Missed.CAUGHT_UP : Timers.Missed.LEFT_OUT, to, stored.message()));
             }
-        }
-    }
-
-    private void requireReached(long to, MessageType type) {
-        if (registry.isHere(to) && !registry.reaches(to, type)) {
-            throw new SnapshotException("Snapshot " + manifest.name() + " contains a timer that sends "
-                    + type.codec().type().getName() + " to " + new Id<>(to) + ", which no longer has a handler for it."
-                    + " Start the version that wrote the snapshot again, cancel the timer, then upgrade");
         }
     }
 }

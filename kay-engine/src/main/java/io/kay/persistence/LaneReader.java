@@ -10,7 +10,6 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
-import io.kay.route.RegisteredType;
 import io.kay.turn.Partition;
 
 /** Enqueues the unread messages of a snapshot again. One thread, before any other thread uses the system. */
@@ -18,19 +17,19 @@ final class LaneReader {
 
     private final BlockPool blocks;
     private final TimeSource time;
-    private final TagTranslation tags;
+    private final StoredMessages messages;
     private final Set<Partition> busy;
 
     /**
      * Reads the lanes of one snapshot.
      *
-     * @param tags those of the snapshot
+     * @param messages those of the snapshot
      * @param busy gets the partitions that have messages
      */
-    LaneReader(BlockPool blocks, TimeSource time, TagTranslation tags, Set<Partition> busy) {
+    LaneReader(BlockPool blocks, TimeSource time, StoredMessages messages, Set<Partition> busy) {
         this.blocks = blocks;
         this.time = time;
-        this.tags = tags;
+        this.messages = messages;
         this.busy = busy;
     }
 
@@ -47,10 +46,12 @@ final class LaneReader {
             (essential ? partition.mailbox().essential() : partition.mailbox().user()).offer(block);
             busy.add(partition);
         });
+        String place = "an inbox of " + partition.type().name();
         for (int at = 0; at < letters.length; at += Envelope.length(from, at)) {
-            MessageType type = tags.checked(from, at);
-            requireHandler(partition, type);
-            copy(from, at, type, filler);
+            StoredMessages.Letter letter = messages.readFor(partition.type(), from, at, place);
+            if (letter != null) {
+                copy(letter.block(), letter.offset(), letter.type(), filler);
+            }
         }
         filler.done();
     }
@@ -79,19 +80,5 @@ final class LaneReader {
             to.fill(time.nanoTime());
         }
         to.append(start + length, Envelope.isSpawn(kind));
-    }
-
-    /**
-     * Checks that a partition can handle a message of the snapshot.
-     *
-     * @throws SnapshotException if it has no handler for it
-     */
-    static void requireHandler(Partition partition, MessageType type) {
-        if (partition.type().handler(type.tag()) == RegisteredType.NO_HANDLER) {
-            throw new SnapshotException("The snapshot contains an unread message "
-                    + type.codec().type().getName() + " for " + partition.type().name()
-                    + ", which no longer has a handler for it. Start the version that wrote the snapshot again,"
-                    + " stop it when its inboxes are empty, then upgrade");
-        }
     }
 }

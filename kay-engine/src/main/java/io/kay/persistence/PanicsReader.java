@@ -27,8 +27,9 @@ final class PanicsReader {
     private final Manifest.Type type;
     private final List<Partition> partitions;
     private final List<InstanceStore> stores;
-    private final TagTranslation tags;
+    private final StoredMessages messages;
     private final Set<Partition> busy;
+    private final Set<Long> unborn;
     /** The oldest panic of an instance comes first. The states of later ones contain what its handler has left. */
     private final Set<Long> rolledBack = new HashSet<>();
 
@@ -38,16 +39,18 @@ final class PanicsReader {
      * @param type the type as it was
      * @param partitions those of the type now
      * @param stores their instances, in the layout of the snapshot
-     * @param tags those of the snapshot
+     * @param messages those of the snapshot
      * @param busy gets the partitions that have messages
+     * @param unborn gets the ids of rows whose birth threw and is discarded
      */
-    PanicsReader(Manifest.Type type, List<Partition> partitions, List<InstanceStore> stores, TagTranslation tags,
-            Set<Partition> busy) {
+    PanicsReader(Manifest.Type type, List<Partition> partitions, List<InstanceStore> stores, StoredMessages messages,
+            Set<Partition> busy, Set<Long> unborn) {
         this.type = type;
         this.partitions = partitions;
         this.stores = stores;
-        this.tags = tags;
+        this.messages = messages;
         this.busy = busy;
+        this.unborn = unborn;
     }
 
     /** Reads the section, and skips the panics of other types. */
@@ -88,14 +91,18 @@ final class PanicsReader {
         if (row == InstanceStore.NONE && !birth && !id.isAll()) { // a birth may have found no memory for a row
             return;
         }
-        if (image.length > 0 && row != InstanceStore.NONE && rolledBack.add(id.bits())) {
+        StoredMessages.Letter message =
+                messages.readFor(partition.type(), block, 0, "an unresolved panic of " + type.name());
+        if (message == null && birth && row != InstanceStore.NONE) {
+            unborn.add(id.bits());
+        } else if (image.length > 0 && row != InstanceStore.NONE && rolledBack.add(id.bits())) {
             store.touch(row);
             StateBefore.Image.of(type.layout(), image, contents)
                     .restore(store.chunk(row), store.offset(row), store.tails());
         }
-        partition.turn()
-                .deferred()
-                .readFirst(id, birth, tags.message(letter), false);
-        busy.add(partition);
+        if (message != null) {
+            partition.turn().deferred().readFirst(id, birth, message.message(), false);
+            busy.add(partition);
+        }
     }
 }

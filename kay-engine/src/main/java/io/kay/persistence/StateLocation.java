@@ -50,7 +50,7 @@ public final class StateLocation {
         }
         LOG.info("This system continues in {}, the only domain that a cluster has stored", found);
         return new SnapshotSettings(found, settings.interval(), settings.keep(), settings.onShutdown(),
-                settings.verification(), settings.patience(), settings.discardTypes());
+                settings.verification(), settings.patience(), settings.discardTypes(), settings.discardMessages());
     }
 
     private static Path find(Path root) {

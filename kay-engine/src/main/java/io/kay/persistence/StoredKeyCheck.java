@@ -67,9 +67,6 @@ final class StoredKeyCheck {
             throw refusal(message, type, "has changed its field, type or @MaxLength, and is now "
                     + KeySchema.of(type.definition()));
         }
-        if (birth && !KeySuffix.isNamedBy(to)) {
-            requirePartition(type, to, KeySuffix.hash(block.bytes(), end));
-        }
     }
 
     /** Whether this build finds another key in the components of a birth than the one that follows them. */
@@ -96,7 +93,14 @@ final class StoredKeyCheck {
     }
 
     /** Only a snapshot fixes the number of partitions, and an id belongs to the partition that its key had. */
-    private void requirePartition(RegisteredType<?> type, long id, long hash) {
+    void requirePartition(Block block, int offset) {
+        long id = Envelope.recipient(block, offset);
+        RegisteredType<?> type =
+                Envelope.isSpawn(Envelope.kind(block, offset)) ? keys.registry().typeAnywhere(id) : null;
+        if (type == null || type.keyFormat() == null || KeySuffix.isNamedBy(id)) {
+            return;
+        }
+        long hash = KeySuffix.hash(block.bytes(), offset + Envelope.length(block, offset));
         int partitions = type.mailboxes().size();
         if (((Id.slot(id) ^ hash) & (partitions - 1)) != 0) {
             throw new SnapshotException("The " + where + " contains births of " + type.name() + " for fewer than its "
@@ -108,7 +112,6 @@ final class StoredKeyCheck {
     private SnapshotException refusal(MessageType message, RegisteredType<?> type, String change) {
         return new SnapshotException("The " + where + " contains unread messages " + message.codec().type().getName()
                 + " by key, but the key of " + type.name() + " " + change + ". If it was only renamed, annotate it"
-                + " with @Formerly. Otherwise start the version that wrote the " + where
-                + " again, stop it when its inboxes are empty, then upgrade");
+                + " with @Formerly");
     }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +24,6 @@ import io.kay.link.StreamsImage.Receiving;
 import io.kay.link.StreamsImage.Sending;
 import io.kay.link.StreamsImage.Unconfirmed;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.snapshot.SnapshotReader;
 
@@ -34,18 +32,16 @@ public final class StreamsReader {
 
     private final DomainGate gate;
     private final SnapshotReader snapshot;
-    private final TagTranslation tags;
     private final boolean hasRuns;
     /** By class of the question, what answers looked like. */
     private final Map<String, String> answersBefore = new HashMap<>();
-    private final Map<String, String> answersNow;
+    private final StoredFrames stored;
 
     private StreamsReader(DomainGate gate, SnapshotReader snapshot, StoredKeys keys) {
         this.gate = gate;
         this.snapshot = snapshot;
         this.hasRuns = snapshot.manifest().version() > 1;
-        this.tags = new TagTranslation("snapshot", snapshot.manifest().messageTypes(), keys);
-        this.answersNow = StreamsWriter.answers(gate.messages());
+        this.stored = new StoredFrames(StoredMessages.of(snapshot, keys, Set.of()), answersBefore, gate.blocks());
     }
 
     /**
@@ -120,36 +116,9 @@ public final class StreamsReader {
             long number = in.readLong();
             int count = in.readInt();
             int length = in.readInt();
-            unconfirmed.add(new Unconfirmed(run, number, block(messages, offset, count, length)));
+            unconfirmed.add(new Unconfirmed(run, number, stored.read(messages, offset, count, length, stream.to())));
             offset += length;
         }
         return new Sending(stream, sent, unconfirmed);
-    }
-
-    private Block block(Block messages, int offset, int count, int length) {
-        Block block = gate.blocks().acquireFitting(length);
-        block.copyFrom(messages, offset, 0, length);
-        block.load(count, length);
-        for (int at = 0; at < length; at += Envelope.length(block, at)) {
-            translate(block, at);
-        }
-        return block;
-    }
-
-    /** Gives a message the tag that its class has now. The receiver knows this build, not the former one. */
-    private void translate(Block block, int at) {
-        int outcome = at + Envelope.size(Envelope.ANSWER);
-        boolean answers = Envelope.kind(block, at) == Envelope.ANSWER;
-        if (answers && (block.getByte(outcome) == Envelope.UNKNOWN
-                || block.getByte(outcome) == Envelope.INTERRUPTED)) {
-            return; // says nothing about a class
-        }
-        MessageType type = tags.checked(block, at);
-        Envelope.adopt(block, at, type.tag(), Envelope.recipient(block, at));
-        String question = type.codec().type().getName();
-        if (answers && block.getByte(outcome) == Envelope.ANSWERED
-                && !Objects.equals(answersNow.get(question), answersBefore.get(question))) {
-            block.putByte(outcome, Envelope.UNKNOWN); // nobody can read it any longer
-        }
     }
 }

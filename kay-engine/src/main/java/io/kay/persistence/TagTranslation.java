@@ -1,6 +1,5 @@
 package io.kay.persistence;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +39,7 @@ final class TagTranslation {
 
     /** The entries for a file that this build writes: its message classes, then its keys. */
     static List<Manifest.MessageEntry> entries(MessageTypes messages) {
-        List<Manifest.MessageEntry> entries = new ArrayList<>();
-        for (MessageType type : messages.all()) {
-            entries.add(new Manifest.MessageEntry(type.tag(), type.codec().type().getName(), type.codec().schema()));
-        }
-        messages.keys()
-                .forEach((key, schema) -> entries.add(new Manifest.MessageEntry((short) entries.size(), key, schema)));
-        return entries;
+        return StoredMessages.entries(messages);
     }
 
     /**
@@ -57,6 +50,7 @@ final class TagTranslation {
     MessageType checked(Block block, int offset) {
         MessageType type = of(Envelope.tag(block, offset));
         keys.check(block, offset, type);
+        keys.requirePartition(block, offset);
         return type;
     }
 

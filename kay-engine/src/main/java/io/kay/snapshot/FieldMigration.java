@@ -78,12 +78,17 @@ final class FieldMigration {
         if (from.kind() == FieldKind.TEXT && to.kind() == FieldKind.TEXT) {
             return from.size() <= to.size();
         }
-        return from.kind() == to.kind() || switch (from.kind()) {
+        return from.kind() == to.kind() || widens(from.kind(), to.kind());
+    }
+
+    /** Whether another kind of number holds all values of one exactly. */
+    static boolean widens(FieldKind from, FieldKind to) {
+        return switch (from) {
             case BYTE -> Set.of(FieldKind.SHORT, FieldKind.INT, FieldKind.LONG, FieldKind.FLOAT, FieldKind.DOUBLE)
-                    .contains(to.kind());
-            case SHORT -> Set.of(FieldKind.INT, FieldKind.LONG, FieldKind.FLOAT, FieldKind.DOUBLE).contains(to.kind());
-            case INT -> Set.of(FieldKind.LONG, FieldKind.DOUBLE).contains(to.kind());
-            case FLOAT -> to.kind() == FieldKind.DOUBLE;
+                    .contains(to);
+            case SHORT -> Set.of(FieldKind.INT, FieldKind.LONG, FieldKind.FLOAT, FieldKind.DOUBLE).contains(to);
+            case INT -> Set.of(FieldKind.LONG, FieldKind.DOUBLE).contains(to);
+            case FLOAT -> to == FieldKind.DOUBLE;
             default -> false;
         };
     }
@@ -125,7 +130,7 @@ final class FieldMigration {
         return (short) now;
     }
 
-    private static void widen(MemorySegment source, long from, FieldKind kind, MemorySegment target, long to,
+    static void widen(MemorySegment source, long from, FieldKind kind, MemorySegment target, long to,
             FieldKind wanted) {
         long whole = switch (kind) {
             case BYTE -> source.get(RowAccess.BYTE, from);

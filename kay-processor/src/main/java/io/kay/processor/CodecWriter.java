@@ -1,5 +1,6 @@
 package io.kay.processor;
 
+import java.util.List;
 import java.util.Optional;
 import javax.lang.model.element.Modifier;
 
@@ -64,6 +65,11 @@ final class CodecWriter {
             codec.addMethod(writeAnswer(answer)).addMethod(readAnswer(answer));
             check("checkAnswer", answer, message.declaration().answerPath()).ifPresent(codec::addMethod);
         });
+        declared("declaredSchema", message.shape()).ifPresent(codec::addMethod);
+        message.answer().flatMap(answer -> declared("declaredAnswerSchema", answer)).ifPresent(codec::addMethod);
+        if (!message.formerNames().isEmpty()) {
+            codec.addMethod(formerNames());
+        }
         codec.addMethods(records.methods());
         codec.addField(FieldSpec.builder(name, "INSTANCE", Modifier.PUBLIC, Modifier.STATIC, Modifier.FINAL)
                 .initializer("new $T()", name)
@@ -96,6 +102,21 @@ final class CodecWriter {
                     size(message.shape()), Schemas.of(message));
         }
         return constructor.build();
+    }
+
+    // @Override public String declaredSchema() { return "…Tree(…[Tree]…"; }
+    private static Optional<MethodSpec> declared(String method, Shape shape) {
+        String schema = Schemas.declared(shape);
+        return schema.equals(Schemas.of(shape)) ? Optional.empty()
+                : Optional.of(overriding(method).returns(String.class).addStatement("return $S", schema).build());
+    }
+
+    // @Override public List<String> formerNames() { return List.of("city.Halt"); }
+    private MethodSpec formerNames() {
+        List<CodeBlock> names = message.formerNames().stream().map(former -> CodeBlock.of("$S", former)).toList();
+        return overriding("formerNames").returns(ParameterizedTypeName.get(List.class, String.class))
+                .addStatement("return $T.of($L)", List.class, CodeBlock.join(names, ",$W"))
+                .build();
     }
 
     // VARIABLE

@@ -1,5 +1,6 @@
 package io.kay.processor;
 
+import java.util.List;
 import java.util.Optional;
 
 import com.palantir.javapoet.ClassName;
@@ -12,9 +13,10 @@ import com.palantir.javapoet.ClassName;
  * @param runsUserCode whether reading its components runs code of users
  * @param isPublic whether the whole world sees the record, and so its codec
  * @param browser what pages in browsers have to do with it, if anything
+ * @param formerNames the binary names that the record may have had
  */
 record MessageModel(MessageDeclaration declaration, Shape.Composite shape, Optional<Shape> answer, boolean essential,
-        boolean runsUserCode, boolean isPublic, Optional<BrowserModel> browser) {
+        boolean runsUserCode, boolean isPublic, Optional<BrowserModel> browser, List<String> formerNames) {
 
     ClassName name() {
         return ClassName.get(declaration.record());

@@ -44,6 +44,7 @@ final class MessageReader {
         if (!mirrors.isRecord(type)) {
             return Optional.empty();
         }
+        List<String> formerNames = FormerNames.of(type, mirrors, diagnostics);
         Shape.Composite shape = shape(type);
         Optional<Shape> answer = declaration.answer().flatMap(answerType -> answer(declaration, answerType));
         if (diagnostics.count() > before) {
@@ -54,7 +55,7 @@ final class MessageReader {
             return Optional.empty();
         }
         return Optional.of(new MessageModel(declaration, shape, answer, mirrors.has(type, Names.ESSENTIAL),
-                accessors.isIn(type), mirrors.isPublic(type), browser));
+                accessors.isIn(type), mirrors.isPublic(type), browser, formerNames));
     }
 
     private void checkClass(MessageDeclaration declaration) {
@@ -141,7 +142,8 @@ final class MessageReader {
         for (RecordComponentElement component : type.getRecordComponents()) {
             String name = component.getSimpleName().toString();
             reader.read(component.asType(), mirrors.field(type, component), type.getSimpleName() + "." + name)
-                    .ifPresent(read -> shape.components().add(new Shape.Component(name, List.of(), read, 0)));
+                    .ifPresent(read -> shape.components()
+                            .add(new Shape.Component(name, reader.formerNames(component), read, 0)));
         }
         return shape;
     }

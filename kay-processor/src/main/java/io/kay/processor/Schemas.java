@@ -4,13 +4,19 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Collectors;
 
+import javax.lang.model.SourceVersion;
+
 /** Describes what a message consists of: {@code (from Id, speed double, names [text])}. */
 final class Schemas {
 
     /** The records around the one that is described: a record may hold a list of itself. */
     private final Deque<Shape.Composite> around = new ArrayDeque<>();
 
-    private Schemas() {}
+    private final boolean declared;
+
+    private Schemas(boolean declared) {
+        this.declared = declared;
+    }
 
     /** A message as journals and snapshots describe it. A birth with a key has more bytes than its components. */
     static String of(MessageModel message) {
@@ -18,7 +24,12 @@ final class Schemas {
     }
 
     static String of(Shape shape) {
-        return new Schemas().describe(shape);
+        return new Schemas(false).describe(shape);
+    }
+
+    /** With former names, and the classes of records that contain themselves: {@code Node(children|kids [Node])}. */
+    static String declared(Shape shape) {
+        return new Schemas(true).describe(shape);
     }
 
     private String describe(Shape shape) {
@@ -44,9 +55,17 @@ final class Schemas {
         around.push(composite);
         String components = composite.components()
                 .stream()
-                .map(component -> component.name() + " " + describe(component.shape()))
+                .map(component -> names(component) + " " + describe(component.shape()))
                 .collect(Collectors.joining(", ", "(", ")"));
         around.pop();
-        return components;
+        return declared && composite.isRecursive() ? composite.simpleName() + components : components;
+    }
+
+    private String names(Shape.Component component) {
+        return component.name() + component.formerly()
+                .stream()
+                .filter(former -> declared && SourceVersion.isIdentifier(former)) // no component had any other name
+                .map(former -> "|" + former)
+                .collect(Collectors.joining());
     }
 }

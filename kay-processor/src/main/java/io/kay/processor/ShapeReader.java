@@ -289,7 +289,7 @@ final class ShapeReader {
     }
 
     /** Compilers that lose an annotation on a component keep it on the accessor. */
-    private List<String> formerNames(RecordComponentElement component) {
+    List<String> formerNames(RecordComponentElement component) {
         List<String> names = mirrors.formerNames(component);
         return names.isEmpty() ? mirrors.formerNames(component.getAccessor()) : names;
     }

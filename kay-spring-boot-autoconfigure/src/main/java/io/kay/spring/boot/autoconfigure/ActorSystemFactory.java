@@ -121,7 +121,8 @@ final class ActorSystemFactory {
             ActorSystemBuilder builder) {
         if (directory != null) {
             builder.snapshots(new SnapshotSettings(directory, snapshot.interval(), snapshot.keep(),
-                    snapshot.onShutdown(), snapshot.verify(), snapshot.patience(), snapshot.discardTypes()));
+                    snapshot.onShutdown(), snapshot.verify(), snapshot.patience(), snapshot.discardTypes(),
+                    snapshot.discardMessages()));
         }
         if (journal.enabled()) {
             builder.journal(new JournalSettings(journal.sync(), journal.interval(),

@@ -233,16 +233,40 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
      *     a minute.
      * @param dryRun Whether to report what would happen to the state in the newest snapshot, instead of starting.
      * @param discardTypes Names of removed actor types whose instances in a snapshot are discarded.
+     * @param discardMessages Names of changed or removed message classes whose stored messages are discarded.
      */
     public record Snapshot(@Nullable Path directory, @DefaultValue("0s") Duration interval,
             @DefaultValue("2") int keep, @DefaultValue("true") boolean onShutdown,
             @DefaultValue("start") Verification verify, @DefaultValue("10s") Duration patience,
             @Nullable Duration maxAge,
-            @DefaultValue("false") boolean dryRun, @DefaultValue Set<String> discardTypes) {
+            @DefaultValue("false") boolean dryRun, @DefaultValue Set<String> discardTypes,
+            @DefaultValue Set<String> discardMessages) {
 
         private static final int INTERVALS = 3;
         /** A snapshot may take longer than the interval. */
         private static final Duration SHORTEST = Duration.ofMinutes(1);
+
+        /** The constructor that Spring binds. */
+        @ConstructorBinding
+        public Snapshot {}
+
+        /**
+         * Properties that discard no messages.
+         *
+         * @param directory as {@link #directory()}
+         * @param interval as {@link #interval()}
+         * @param keep as {@link #keep()}
+         * @param onShutdown as {@link #onShutdown()}
+         * @param verify as {@link #verify()}
+         * @param patience as {@link #patience()}
+         * @param maxAge as {@link #maxAge()}
+         * @param dryRun as {@link #dryRun()}
+         * @param discardTypes as {@link #discardTypes()}
+         */
+        public Snapshot(@Nullable Path directory, Duration interval, int keep, boolean onShutdown, Verification verify,
+                Duration patience, @Nullable Duration maxAge, boolean dryRun, Set<String> discardTypes) {
+            this(directory, interval, keep, onShutdown, verify, patience, maxAge, dryRun, discardTypes, Set.of());
+        }
 
         /** {@return the age above which the last snapshot is too old; null if any age is fine} */
         public @Nullable Duration oldest() {

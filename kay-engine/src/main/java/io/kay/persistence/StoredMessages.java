@@ -1,0 +1,277 @@
+package io.kay.persistence;
+
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.SnapshotException;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.MessageCodec;
+import io.kay.message.MessageType;
+import io.kay.message.MessageTypes;
+import io.kay.message.PageRequest;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
+import io.kay.route.RegisteredType;
+import io.kay.snapshot.Manifest;
+import io.kay.snapshot.SchemaMigration;
+import io.kay.snapshot.SnapshotReader;
+
+/**
+ * Reads the messages of one snapshot or journal file for this build. Each is taken as it is, converted, discarded or
+ * refused. The file does not change. One thread.
+ *
+ * <p>{@code kay.snapshot.discard-messages} spares messages that can be handled as they are. Otherwise a setting that is
+ * left in place would lose new messages at each restart, and at each move of a domain.
+ */
+public final class StoredMessages {
+
+    private final String file;
+    private final StoredKeys keys;
+    private final StoredKeyCheck keyCheck;
+    private final Set<String> discard;
+    private final MessageReport report;
+    private final Map<Short, Manifest.MessageEntry> entries = new HashMap<>();
+    /** The classes of this file that {@link #discard} names. */
+    private final Set<String> discarded = new HashSet<>();
+    /** What was found already, by tag: a journal has many messages. */
+    private final @Nullable StoredClass[] classes;
+
+    /**
+     * A stored message with the payload that this build reads.
+     *
+     * @param type its class now; the envelope still has the tag of the file
+     * @param offset of the envelope in the block
+     * @param place where it is stored
+     */
+    record Letter(MessageType type, Block block, int offset, String place) {
+
+        EncodedMessage message() {
+            return EncodedMessage.at(type, block, offset);
+        }
+    }
+
+    private StoredMessages(String file, List<Manifest.MessageEntry> written, StoredKeys keys, Set<String> discard,
+            MessageReport report) {
+        this.file = file;
+        this.keys = keys;
+        this.keyCheck = new StoredKeyCheck(file, keys);
+        this.discard = discard;
+        this.report = report;
+        written.forEach(entry -> entries.put(entry.tag(), entry));
+        this.classes = new StoredClass[1 + written.stream().mapToInt(Manifest.MessageEntry::tag).max().orElse(-1)];
+        discard.forEach(name -> discarded.addAll(named(name, written)));
+    }
+
+    /**
+     * The messages of a snapshot, which is null if there is none.
+     *
+     * @param discard names of classes, as written in the settings
+     */
+    public static StoredMessages of(@Nullable SnapshotReader snapshot, StoredKeys keys, Set<String> discard) {
+        return new StoredMessages("snapshot", snapshot == null ? List.of() : snapshot.manifest().messageTypes(), keys,
+                discard, new MessageReport());
+    }
+
+    /** The messages of a journal file that follows this snapshot. */
+    StoredMessages ofJournal(List<Manifest.MessageEntry> written) {
+        return new StoredMessages("journal", written, keys.ofJournal(written), discard, report);
+    }
+
+    /** The entries for a file that this build writes: its message classes, then its keys. */
+    static List<Manifest.MessageEntry> entries(MessageTypes messages) {
+        List<Manifest.MessageEntry> entries = new ArrayList<>();
+        for (MessageType type : messages.all()) {
+            entries.add(new Manifest.MessageEntry(type.tag(), type.codec().type().getName(), type.codec().schema()));
+        }
+        messages.keys()
+                .forEach((key, schema) -> entries.add(new Manifest.MessageEntry((short) entries.size(), key, schema)));
+        return entries;
+    }
+
+    /** The class with a full name, or the only one whose name ends so. Shells would expand the {@code $} of a name. */
+    private List<String> named(String name, List<Manifest.MessageEntry> written) {
+        String end = "." + name.strip().replace('$', '.');
+        List<String> found = written.stream()
+                .map(Manifest.MessageEntry::className)
+                .filter(stored -> !stored.contains(" ") && ("." + stored.replace('$', '.')).endsWith(end))
+                .toList();
+        List<String> exact = found.stream().filter(stored -> stored.length() + 1 == end.length()).toList();
+        if (exact.isEmpty() && found.size() > 1) {
+            throw new SnapshotException("kay.snapshot.discard-messages contains " + name + ", which means several"
+                    + " classes of the " + file + ": " + found + ". Use the full name");
+        }
+        return exact.isEmpty() ? found : exact;
+    }
+
+    StoredKeys keys() {
+        return keys;
+    }
+
+    /** Logs what was converted and discarded in the snapshot and its journal, and returns it line by line. */
+    public List<String> report() {
+        return report.log();
+    }
+
+    /** The class with a tag of the file. */
+    StoredClass storedClass(short tag) {
+        StoredClass stored = tag >= 0 && tag < classes.length ? classes[tag] : null;
+        if (stored == null) {
+            Manifest.MessageEntry entry = entries.get(tag);
+            if (entry == null) {
+                throw new SnapshotException("The " + file + " contains a message with the unknown tag " + tag);
+            }
+            stored = new StoredClass(entry.className(), entry.schema(), keys.registry().messages());
+            classes[tag] = stored;
+        }
+        return stored;
+    }
+
+    /**
+     * Reads the message whose envelope is at an offset.
+     *
+     * @param place where it is stored, for a refusal: {@code the timer "report"}
+     * @return null if it is discarded
+     * @throws SnapshotException if it cannot be converted, or if its key has changed its meaning
+     */
+    @Nullable
+    Letter read(Block block, int offset, String place) {
+        StoredClass stored = storedClass(Envelope.tag(block, offset));
+        boolean changed = !stored.isUnchanged();
+        if (changed && discards(stored)) {
+            return null;
+        }
+        Letter letter;
+        try {
+            letter = new Letter(stored.type(), block, offset, place);
+            if (!stored.hasSameBytes() && Envelope.kind(block, offset) != Envelope.FIND) {
+                letter = new Letter(letter.type(), convert(stored, block, offset), 0, place);
+            }
+            letter = ofCurrentKind(letter);
+        } catch (SnapshotException e) {
+            discardOrRefuse(block, offset, place, contains(stored) + e.getMessage());
+            return null;
+        }
+        try {
+            keyCheck.check(letter.block(), letter.offset(), letter.type());
+        } catch (SnapshotException e) {
+            discardOrRefuse(block, offset, place, String.valueOf(e.getMessage()));
+            return null;
+        }
+        keyCheck.requirePartition(letter.block(), letter.offset());
+        if (changed) {
+            report.converted(stored);
+        }
+        return letter;
+    }
+
+    /** As {@link #read}, for a message that an actor type must handle. */
+    @Nullable
+    Letter readFor(RegisteredType<?> recipient, Block block, int offset, String place) {
+        Letter letter = read(block, offset, place);
+        return letter == null || recipient.handler(letter.type().tag()) != RegisteredType.NO_HANDLER ? letter
+                : unhandled(letter);
+    }
+
+    /** As {@link #read}, for a message that the recipient in its envelope must handle, if that is in this domain. */
+    @Nullable
+    Letter readAddressed(Block block, int offset, String place) {
+        Letter letter = read(block, offset, place);
+        long to = Envelope.recipient(block, offset);
+        return letter == null || keys.registry().types(to).length == 0 || keys.registry().reaches(to, letter.type())
+                ? letter
+                : unhandled(letter);
+    }
+
+    /** Discards or refuses a message that nobody can handle, and returns null. */
+    @Nullable
+    Letter unhandled(Letter letter) {
+        StoredClass stored = storedClass(Envelope.tag(letter.block(), letter.offset()));
+        discardOrRefuse(letter.block(), letter.offset(), letter.place(),
+                contains(stored) + " for a recipient that no longer has a handler for them");
+        return null;
+    }
+
+    /** A question whose class is now a plain message is handled as one. */
+    private static Letter ofCurrentKind(Letter letter) {
+        byte stored = Envelope.kind(letter.block(), letter.offset());
+        MessageCodec.Kind now = letter.type().codec().kind();
+        boolean birth = Envelope.isSpawn(stored) || stored == Envelope.FIND;
+        if (birth != (now == MessageCodec.Kind.SPAWNING)) {
+            throw new SnapshotException(birth ? ", which is no longer a spawning" : ", which is now a spawning");
+        }
+        if (now == MessageCodec.Kind.MESSAGE && (stored == Envelope.COLLECT || stored == Envelope.PAGE)) {
+            throw new SnapshotException(", which is no longer a question");
+        }
+        if (now != MessageCodec.Kind.MESSAGE || stored != Envelope.QUESTION) {
+            return letter;
+        }
+        long to = Envelope.recipient(letter.block(), letter.offset());
+        Block plain = EncodedMessage.open(letter.message().letter(Envelope.MESSAGE, to));
+        Envelope.adopt(plain, 0, Envelope.tag(letter.block(), letter.offset()), to);
+        if (Envelope.isFromGuest(letter.block(), letter.offset())) {
+            Envelope.markFromGuest(plain, 0);
+        }
+        return new Letter(letter.type(), plain, 0, letter.place());
+    }
+
+    /** Keeps what precedes the payload, and the key that may follow it. */
+    private static Block convert(StoredClass stored, Block block, int offset) {
+        byte kind = Envelope.kind(block, offset);
+        int start = offset + Envelope.size(kind) + (kind == Envelope.PAGE ? PageRequest.BYTES : 0);
+        int end = offset + Envelope.length(block, offset);
+        SchemaMigration.Converted payload = stored.convert(block.bytes().asSlice(start, end - start));
+        int rest = start + payload.consumed();
+        if (rest < end && !(KeySuffix.isAt(block.bytes(), rest, end) && KeySuffix.start(block.bytes(), end) == rest)) {
+            throw stored.inconvertible("its bytes do not match the stored schema");
+        }
+        if (!Envelope.isFromGuest(block, offset)) { // what a page sent causes no panic, and must not prevent a start
+            stored.construct(payload.bytes());
+        }
+        return replace(block, offset, start, rest, payload.bytes());
+    }
+
+    /** A copy of the message at an offset, with other bytes in the place of those between two offsets. */
+    static Block replace(Block block, int offset, int from, int to, MemorySegment bytes) {
+        int head = from - offset;
+        int tail = offset + Envelope.length(block, offset) - to;
+        Block copy = EncodedMessage.open(new byte[head + (int) bytes.byteSize() + tail]);
+        copy.copyFrom(block, offset, 0, head);
+        copy.bytes().asSlice(head).copyFrom(bytes);
+        copy.copyFrom(block, to, copy.capacity() - tail, tail);
+        Envelope.length(copy, 0, copy.capacity());
+        return copy;
+    }
+
+    private boolean discards(StoredClass stored) {
+        boolean named = discarded.contains(stored.name());
+        if (named) {
+            report.discarded(stored);
+        }
+        return named;
+    }
+
+    private String contains(StoredClass stored) {
+        return "The " + file + " contains unread messages " + stored.name();
+    }
+
+    private void discardOrRefuse(Block block, int offset, String place, String problem) {
+        StoredClass stored = storedClass(Envelope.tag(block, offset));
+        if (!discards(stored)) {
+            long to = Envelope.recipient(block, offset);
+            throw new SnapshotException(problem + ". One is stored in " + place
+                    + (KeySuffix.isNamedBy(to) ? "" : ", for " + new Id<>(to)) + ". Undo the change, or add "
+                    + stored.name().replace('$', '.') + " to kay.snapshot.discard-messages"
+                    + " (SnapshotSettings.discardMessages) to drop them all. Start the version that wrote the " + file
+                    + " again if they must be handled first");
+        }
+    }
+}

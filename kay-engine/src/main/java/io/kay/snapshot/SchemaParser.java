@@ -1,0 +1,122 @@
+package io.kay.snapshot;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.kay.SnapshotException;
+import io.kay.state.FieldKind;
+
+/**
+ * Parses the schema of a codec.
+ *
+ * <pre>
+ * schema    = (word | record | "{" word, … "}" | "[" schema "]" | "[" schema ": " schema "]") ["?"]
+ * record    = [class] "(" component, … ")"
+ * component = name {"|" former name} " " schema
+ * </pre>
+ *
+ * <p>Files contain neither classes nor former names; only the running build knows those.
+ */
+final class SchemaParser {
+
+    private final String text;
+    private final List<Schema.Composite> enclosing = new ArrayList<>();
+    private int at;
+
+    private SchemaParser(String text) {
+        this.text = text;
+    }
+
+    /** Parses a text, and throws a {@link SnapshotException} if it is no schema. */
+    static Schema parse(String text) {
+        SchemaParser parser = new SchemaParser(text);
+        Schema schema = parser.schema();
+        parser.require(parser.at == text.length());
+        return schema;
+    }
+
+    private Schema schema() {
+        Schema schema = take("{") ? enumeration() : take("[") ? collection() : named(word());
+        return take("?") ? new Schema.Option(schema) : schema;
+    }
+
+    private Schema enumeration() {
+        List<String> constants = words(", ");
+        require(take("}"));
+        return new Schema.Enumeration(constants);
+    }
+
+    private Schema collection() {
+        Schema first = schema();
+        Schema collection = take(": ") ? new Schema.Mapping(first, schema()) : new Schema.Sequence(first);
+        require(take("]"));
+        return collection;
+    }
+
+    private Schema named(String word) {
+        if (take("(")) {
+            return composite(word);
+        }
+        require(!word.isEmpty());
+        return switch (word) {
+            case "boolean" -> new Schema.Fixed(FieldKind.BOOLEAN, 1);
+            case "byte" -> new Schema.Fixed(FieldKind.BYTE, Byte.BYTES);
+            case "short" -> new Schema.Fixed(FieldKind.SHORT, Short.BYTES);
+            case "char" -> new Schema.Fixed(FieldKind.CHAR, Character.BYTES);
+            case "int" -> new Schema.Fixed(FieldKind.INT, Integer.BYTES);
+            case "long" -> new Schema.Fixed(FieldKind.LONG, Long.BYTES);
+            case "float" -> new Schema.Fixed(FieldKind.FLOAT, Float.BYTES);
+            case "double" -> new Schema.Fixed(FieldKind.DOUBLE, Double.BYTES);
+            case "id" -> new Schema.Fixed(FieldKind.ID, Long.BYTES);
+            case "instant" -> new Schema.Fixed(FieldKind.INSTANT, Long.BYTES + Integer.BYTES);
+            case "duration" -> new Schema.Fixed(FieldKind.DURATION, Long.BYTES + Integer.BYTES);
+            case "local_date" -> new Schema.Fixed(FieldKind.LOCAL_DATE, Long.BYTES);
+            case "uuid" -> new Schema.Fixed(FieldKind.UUID, 2 * Long.BYTES);
+            case "text" -> new Schema.Text();
+            case "decimal" -> new Schema.Decimal();
+            default -> new Schema.Recursion(word, List.copyOf(enclosing));
+        };
+    }
+
+    private Schema composite(String name) {
+        Schema.Composite composite = new Schema.Composite(name, new ArrayList<>());
+        enclosing.add(composite);
+        while (!take(")")) {
+            require(composite.components().isEmpty() || take(", "));
+            List<String> names = words("|");
+            require(take(" "));
+            composite.components()
+                    .add(new Schema.Component(names.getFirst(), names.subList(1, names.size()), schema()));
+        }
+        enclosing.removeLast();
+        return composite;
+    }
+
+    private List<String> words(String separator) {
+        List<String> words = new ArrayList<>();
+        do {
+            words.add(word());
+        } while (take(separator));
+        return words;
+    }
+
+    private String word() {
+        int start = at;
+        while (at < text.length() && Character.isJavaIdentifierPart(text.codePointAt(at))) {
+            at = text.offsetByCodePoints(at, 1);
+        }
+        return text.substring(start, at);
+    }
+
+    private boolean take(String expected) {
+        boolean found = text.startsWith(expected, at);
+        at += found ? expected.length() : 0;
+        return found;
+    }
+
+    private void require(boolean wellFormed) {
+        if (!wellFormed) {
+            throw new SnapshotException("the schema " + text + " cannot be read at index " + at);
+        }
+    }
+}

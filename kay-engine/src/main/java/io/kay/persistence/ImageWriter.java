@@ -227,7 +227,7 @@ public final class ImageWriter {
             PanicCase panic = taken.panic();
             PanicEvidence evidence = taken.evidence();
             EncodedMessage message = evidence.encoded();
-            if (message == null) {
+            if (message == null && evidence.kind() != PanicEvidence.Kind.ALARM) {
                 continue;
             }
             StateBefore.Image before = taken.before();
@@ -240,6 +240,11 @@ public final class ImageWriter {
                 for (StateBefore.Content content : before.contents()) {
                     content(out, content);
                 }
+            }
+            if (message == null) { // an alarm: only the id, which is shorter than any message
+                out.writeInt(Long.BYTES);
+                out.writeLong(evidence.instance().bits());
+                continue;
             }
             byte kind = panic.isBirth() ? Envelope.SPAWN : Envelope.MESSAGE;
             letter(out, kind, evidence.instance().bits(), message);

@@ -6,6 +6,11 @@ public interface AlarmClock {
     /** The time of the running or next handler, in microseconds since 1970. */
     long now();
 
+    /** The time that {@code World.now()} gives the running handler of an instance, rounded up to microseconds. */
+    default long nowFor(long id) {
+        return now();
+    }
+
     /**
      * An alarm is about to be set for the first time, or to an earlier time than it has. Postponing and cancelling are
      * not announced: the runtime finds that out when it looks at the row.

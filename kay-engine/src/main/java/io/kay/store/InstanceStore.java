@@ -46,6 +46,7 @@ public final class InstanceStore implements Rows {
     private final AlarmIndex alarms;
 
     private int count;
+    private long deaths;
     private long[] freed = new long[SlotReservations.RANGE];
     private int freedCount;
     /** A sum of what was read only to prefetch it. Without it the JIT would leave the reads out. */
@@ -136,6 +137,11 @@ public final class InstanceStore implements Rows {
     /** Number of live instances; all row numbers are below it. */
     public int count() {
         return count;
+    }
+
+    /** Number of instances removed since the start. */
+    public long deaths() {
+        return deaths;
     }
 
     /** Bytes taken by rows, slots and growing values. */
@@ -288,6 +294,7 @@ public final class InstanceStore implements Rows {
         }
         slots.set(localSlot(id), -Id.version(id));
         count = last;
+        deaths++;
         rows.trim(count);
         free(reservations.successor(id));
     }

@@ -2,13 +2,10 @@ package io.kay.turn;
 
 import io.kay.Fate;
 import io.kay.dispatch.AlarmRules;
-import io.kay.lifecycle.TimeSource;
 import io.kay.state.AlarmClock;
 import io.kay.state.RowAlarm;
 import io.kay.store.AlarmIndex;
 import io.kay.store.InstanceStore;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 
 /**
@@ -19,9 +16,6 @@ import java.util.ArrayDeque;
  * microseconds since 1970. Owner only.
  */
 public final class Alarms implements AlarmClock {
-    private static final int FIRST_SLICE = 16;
-    private static final int MAX_SLICE = 4096;
-    private static final long SLICE_NANOS = 1_000_000;
     /** Groups of loaded rows that are indexed between two turns. */
     private static final int INDEXED_AT_ONCE = 64;
 
@@ -30,9 +24,6 @@ public final class Alarms implements AlarmClock {
     private final AlarmIndex index;
     private final AlarmRules rules;
     private final PanicRecorder panics;
-    private final TimeSource time;
-    /** Limits the handler calls and scanned groups of a slice. */
-    private final CallBudget budget = new CallBudget(FIRST_SLICE, MAX_SLICE, SLICE_NANOS);
     /** Instances that were rolled back after the handler of an alarm threw. */
     private final ArrayDeque<Long> retries = new ArrayDeque<>();
     /** The row that the unfinished tick has reached. */
@@ -43,18 +34,22 @@ public final class Alarms implements AlarmClock {
     /** A bit for each alarm of that instance that the unfinished tick has fired. */
     private long fired;
 
-    Alarms(TurnState turn, PanicRecorder panics, TimeSource time) {
+    Alarms(TurnState turn, PanicRecorder panics) {
         this.turn = turn;
         this.store = turn.store();
         this.index = store.alarms();
         this.panics = panics;
-        this.time = time;
         this.rules = new AlarmRules(turn.type().definition(), this);
     }
 
     @Override
     public long now() {
-        return ChronoUnit.MICROS.between(Instant.EPOCH, time.now());
+        return turn.time().micros();
+    }
+
+    @Override
+    public long nowFor(long id) {
+        return (turn.recentNow(id) + 999) / 1000;
     }
 
     @Override
@@ -81,19 +76,20 @@ public final class Alarms implements AlarmClock {
     }
 
     private boolean slice(long tick) {
-        long start = time.nanoTime();
-        int steps = 0;
-        int from;
-        while ((from = index.next(cursor, tick)) != AlarmIndex.NONE && (steps == 0 || continues(steps))) {
+        for (int steps = 0;; steps++) {
+            int from = index.next(cursor, tick);
+            if (from == AlarmIndex.NONE) {
+                return true;
+            }
+            if (steps == MessageBatch.MAX || (steps > 0 && mustYield())) {
+                return false;
+            }
             step(from, tick);
-            steps++;
         }
-        budget.took(steps, time.nanoTime() - start);
-        return from == AlarmIndex.NONE;
     }
 
-    private boolean continues(int steps) {
-        return steps < budget.calls() && !turn.isPaused() && !turn.runner().safepoint().isWanted();
+    private boolean mustYield() {
+        return turn.isPaused() || turn.hasTasks() || turn.runner().safepoint().isWanted();
     }
 
     /**
@@ -211,8 +207,7 @@ public final class Alarms implements AlarmClock {
     // Starting
 
     /** Starts the idle time of converted instances that had none. Before the first turn. */
-    public void converted() {
-        long now = ChronoUnit.MICROS.between(Instant.EPOCH, time.now());
+    public void converted(long now) {
         for (int row = 0; rules.expires() && row < store.count(); row++) {
             if (rules.lacksDeadline(store.chunk(row), store.offset(row))) {
                 store.touch(row);

@@ -76,6 +76,7 @@ final class Births {
         if (keys != null) {
             keys.put(row, key(block, offset), hash(block, offset));
         }
+        turn.alarms().renew(row);
         Dispatcher dispatcher = turn.dispatcher();
         dispatcher.at(store.chunk(row), store.offset(row));
         dispatcher.spawn(turn.type().handler(Envelope.tag(block, offset)), block, offset + Envelope.size(kind),

@@ -282,6 +282,7 @@ public final class BroadcastPass {
     }
 
     private int call(MemorySegment chunk, long row, int count) {
+        turn.time().expire();
         Dispatcher dispatcher = turn.dispatcher();
         Object handled = shared;
         if (handled == null) {

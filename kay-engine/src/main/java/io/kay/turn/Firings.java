@@ -21,7 +21,7 @@ final class Firings {
     /** Does a short part of a tick's work. Returns whether the tick is done; otherwise it must stay unread. */
     boolean fire(Tick tick) {
         turn.time().advance(tick.now(), tick.uptime());
-        if (!tick.paused() && !fireAlarms(tick.now() / 1000)) {
+        if (!tick.paused() && !turn.alarms().fire(tick.now() / 1000)) {
             return false;
         }
         announceAlarms();
@@ -37,18 +37,10 @@ final class Firings {
 
     /** Tells the clock when the next alarm is due. */
     void announceAlarms() {
-        long due = nextAlarm();
+        long due = turn.alarms().nextDue();
         if (due != alarmDue) {
             alarmDue = due;
             ticker.alarmDue(due);
         }
-    }
-
-    private boolean fireAlarms(long micros) {
-        return nextAlarm() > micros;
-    }
-
-    private long nextAlarm() {
-        return SystemTime.NEVER;
     }
 }

@@ -168,7 +168,7 @@ final class MessageLoop {
             }
             case SPAWN -> births.end(Envelope.recipient(block, current));
             case ASK -> turn.undo(named.row(block, current));
-            case BROADCAST, PAGE, OTHER -> {
+            case BROADCAST, PAGE, ALARM, OTHER -> {
                 // the code running there was rolled back already, or changes nothing
             }
         }
@@ -249,6 +249,7 @@ final class MessageLoop {
         Dispatcher dispatcher = turn.dispatcher();
         int end;
         dispatcher.reached(first);
+        turn.alarms().renew(batch.rows, first, to);
         try {
             end = dispatcher.receive(batch.handler(first), block, batch.payloads, batch.rows, store, first, to,
                     turn.world());
@@ -324,6 +325,7 @@ final class MessageLoop {
             return;
         }
         store.touch(row);
+        turn.alarms().renew(row);
         Dispatcher dispatcher = turn.dispatcher();
         dispatcher.at(store.chunk(row), store.offset(row));
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));

@@ -49,7 +49,12 @@ final class PanicResolution {
         // First: if this runs out of memory, nothing has changed yet and the panic can be resolved later.
         Block first = again == null ? null
                 : turn.deferred().block(resolved.isBirth() ? Envelope.SPAWN : Envelope.MESSAGE, id.bits(), again);
-        boolean retry = again != null && !id.isAll();
+        boolean retryAlarm = action == ResumeAction.RETRY_MESSAGE && isThere
+                && evidence.kind() == PanicEvidence.Kind.ALARM;
+        if (retryAlarm) {
+            turn.alarms().retry(id.bits());
+        }
+        boolean retry = retryAlarm || (again != null && !id.isAll());
         if (row != InstanceStore.NONE && !retry && (resolved.isBirth() || action == ResumeAction.KILL_INSTANCE)) {
             store.remove(row);
         }
@@ -59,6 +64,7 @@ final class PanicResolution {
         }
         turn.forget(resolved.evidence());
         resume(id, again, first, retry);
+        turn.alarms().resumed(id.bits());
     }
 
     private void resume(Id<?> id, @Nullable EncodedMessage again, @Nullable Block first,

@@ -59,7 +59,7 @@ public final class Partition implements Asker {
     private final Firings firings;
     /** Limits the messages per turn, so that the worker's other partitions do not wait long. */
     private final CallBudget budget = new CallBudget(FIRST_TURN_MESSAGES, Integer.MAX_VALUE / 2, TURN_NANOS);
-    /** Whether the turn left memory to free. */
+    /** Whether the turn left memory to free, or rows to index. */
     private boolean untidy;
     /** Whether a turn has waited for the JIT's preparation. */
     private boolean prepared;
@@ -81,6 +81,7 @@ public final class Partition implements Asker {
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
                 new ExceededLimits(turn, services));
+        turn.alarms(new Alarms(turn, panics));
         this.passes = new Passes(turn, panics, blocks, time, execution);
         this.firings = new Firings(turn, timers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);
@@ -146,13 +147,15 @@ public final class Partition implements Asker {
         }
         gate.fetch(runner); // also while user messages are pending: they are counted then
         if (!mailbox.isPaused()) {
+            turn.alarms().fireRetries();
             passes.resumeSuspended();
             loop.handle(turn.user(), Math.min(runner.turnMessages(), budget.calls()));
         }
         turn.dispatcher().leave();
         waitlist.endTurn();
-        firings.announceAlarms();
         untidy = store.tidy();
+        untidy |= turn.alarms().indexLoaded();
+        firings.announceAlarms();
         if (store.hasAbandoned()) {
             runner.completions().announce(store::closeAbandoned);
         }
@@ -246,6 +249,8 @@ public final class Partition implements Asker {
             passes.cutShort();
         } else if (call == ExitDetector.Call.PAGE) {
             turn.undo(turn.askedRow());
+        } else if (call == ExitDetector.Call.ALARM) {
+            turn.alarms().cutShort();
         }
         loop.cutShort(call);
     }

@@ -1,7 +1,26 @@
 package io.kay.turn;
 
+import io.kay.Id;
+import io.kay.Instance;
+import io.kay.World;
+import io.kay.dispatch.Dispatcher;
+import io.kay.inbox.BlockPool;
+import io.kay.inbox.InboxReader;
+import io.kay.lifecycle.TimeSource;
+import io.kay.panic.PanicEvidence;
+import io.kay.route.Counters;
+import io.kay.route.Mailbox;
+import io.kay.route.RegisteredType;
+import io.kay.state.RowView;
+import io.kay.state.StateBefore;
+import io.kay.state.StateReader;
+import io.kay.state.Tails;
+import io.kay.store.InstanceStore;
+import io.kay.timer.PartitionTime;
 import java.lang.foreign.MemorySegment;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +60,8 @@ public final class TurnState {
     private final Watches watches = new Watches(this);
     /** Set when the system starts, before the worker's thread starts. */
     private @Nullable Dispatcher dispatcher;
+    /** Set by the partition's constructor, as they need this object. */
+    private @Nullable Alarms alarms;
     /** The worker of the current or last turn. */
     private @Nullable Runner runner;
     /** The row last asked for a page of answers. */
@@ -63,6 +84,7 @@ public final class TurnState {
     /** Sets the dispatcher, which calls the handlers. Called before the first turn. */
     void begin(Dispatcher handlers) {
         dispatcher = handlers;
+        handlers.alarmClock(alarms());
     }
 
     /** A turn begins. */
@@ -89,6 +111,13 @@ public final class TurnState {
             timedInstance = handlers.id();
             clock.expire();
         }
+        return clock.now();
+    }
+
+    /** As {@link #now}, but takes the batch's reading if there is one. The instance's running handler keeps that time. */
+    long recentNow(long instance) {
+        timedMessage = dispatcher().reached();
+        timedInstance = instance;
         return clock.now();
     }
 
@@ -127,6 +156,14 @@ public final class TurnState {
 
     public PausedInstances paused() {
         return paused;
+    }
+
+    void alarms(Alarms ofPartition) {
+        alarms = ofPartition;
+    }
+
+    public Alarms alarms() {
+        return Objects.requireNonNull(alarms);
     }
 
     public Watches watches() {

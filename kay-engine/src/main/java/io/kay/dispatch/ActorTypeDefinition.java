@@ -95,6 +95,11 @@ public abstract class ActorTypeDefinition<A> {
         return List.of();
     }
 
+    /** Whether a handler takes an {@link io.kay.Answer} instead of returning the answer. */
+    public boolean answersLater(int handler) {
+        return false;
+    }
+
     /** The key of the instances; null if they have none. */
     public @Nullable KeyDefinition key() {
         return null;

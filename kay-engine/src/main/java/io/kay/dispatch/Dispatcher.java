@@ -1,5 +1,6 @@
 package io.kay.dispatch;
 
+import io.kay.Answer;
 import io.kay.Fate;
 import io.kay.World;
 import io.kay.message.Block;
@@ -113,6 +114,11 @@ public abstract class Dispatcher {
 
     /** Calls a question handler on the current row. */
     public @Nullable Object answer(int handler, Object question, World world) {
+        throw unknown(handler);
+    }
+
+    /** Calls a handler that {@linkplain ActorTypeDefinition#answersLater answers later} on the current row. */
+    public Fate answerLater(int handler, Object question, Answer<?> answer, World world) {
         throw unknown(handler);
     }
 

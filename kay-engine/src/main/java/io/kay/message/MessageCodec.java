@@ -109,6 +109,15 @@ public abstract class MessageCodec<M> {
         return nameHash;
     }
 
+    /** Whether a hash is that of its name, or of a former one. */
+    public final boolean hasNameHash(int hash) {
+        boolean found = hash == nameHash;
+        for (String former : formerNames()) {
+            found |= hash == AnswerHandles.hash(former);
+        }
+        return found;
+    }
+
     /** The name of the component with {@code @RequestId}; null if there is none. */
     public @Nullable String requestIdName() {
         return null;
@@ -117,6 +126,11 @@ public abstract class MessageCodec<M> {
     /** The value of that component: a {@code UUID}, {@code String} or {@code Long}. */
     public Object requestId(M message) {
         throw new IllegalStateException(type.getName() + " has no request id");
+    }
+
+    /** For the hash of a request: the components of its record or of one inside it; null for any other value. */
+    public Object @Nullable [] components(Object value) {
+        return null;
     }
 
     /** How long an instance remembers a request, in microseconds; 0 without a request id. */

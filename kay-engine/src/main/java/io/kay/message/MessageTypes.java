@@ -2,6 +2,7 @@ package io.kay.message;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Question;
 import io.kay.Spawning;
+import org.jspecify.annotations.Nullable;
 
 /** All message classes of one system and their tags, which follow the order of the class names. Immutable. */
 public final class MessageTypes {
@@ -20,6 +22,7 @@ public final class MessageTypes {
 
     private final IdentityHashMap<Class<?>, MessageType> byClass = new IdentityHashMap<>();
     private final MessageType[] byTag;
+    private final Map<Integer, MessageType> questions = new HashMap<>();
     private final Map<String, String> keys;
 
     public MessageTypes(Collection<? extends MessageCodec<?>> codecs) {
@@ -47,6 +50,12 @@ public final class MessageTypes {
         for (short tag = 0; tag < byTag.length; tag++) {
             byTag[tag] = new MessageType(tag, sorted.get(tag));
             byClass.put(sorted.get(tag).type(), byTag[tag]);
+            if (sorted.get(tag).kind() == MessageCodec.Kind.QUESTION) {
+                questions.put(sorted.get(tag).nameHash(), byTag[tag]); // a present name wins over a former one
+                for (String former : sorted.get(tag).formerNames()) {
+                    questions.putIfAbsent(AnswerHandles.hash(former), byTag[tag]);
+                }
+            }
         }
     }
 
@@ -66,6 +75,16 @@ public final class MessageTypes {
     /** The type that a tag in a block identifies. */
     public MessageType of(short tag) {
         return byTag[tag];
+    }
+
+    /** The question whose present or former name has a {@linkplain MessageCodec#nameHash hash}; null if none has. */
+    public @Nullable MessageType questionOf(int nameHash) {
+        return questions.get(nameHash);
+    }
+
+    /** Whether an actor type of the system handles a class. */
+    public boolean contains(Class<?> messageClass) {
+        return byClass.get(messageClass) != null;
     }
 
     /** All types, by tag. */

@@ -1,5 +1,6 @@
 package io.kay.reply;
 
+import io.kay.RequestConflictException;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 
@@ -17,9 +18,18 @@ import io.kay.message.Envelope;
  */
 public record InstanceOutcome(Id<?> id, String text) {
 
+    /** Instead of the id of none in a refusal: it is a {@link RequestConflictException}. */
+    private static final Id<?> CONFLICT = new Id<>(1);
+
     /** A handler refused a birth or an answer. */
     public static InstanceOutcome of(RefusedException refusal) {
-        return new InstanceOutcome(Id.none(), String.valueOf(Text.message(refusal)));
+        return new InstanceOutcome(refusal instanceof RequestConflictException ? CONFLICT : Id.none(),
+                String.valueOf(Text.message(refusal)));
+    }
+
+    /** The counterpart of {@link #of}. */
+    RefusedException refusal() {
+        return id.equals(CONFLICT) ? new RequestConflictException(text) : new RefusedException(text);
     }
 
     /** The bytes after the first one of an answer. */

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
@@ -45,6 +46,7 @@ public final class InstanceStore implements Rows {
     private final @Nullable KeyedRows keys;
     private final AlarmIndex alarms;
 
+    private @Nullable IntConsumer beforeRemoval;
     private int count;
     private long deaths;
     private long[] freed = new long[SlotReservations.RANGE];
@@ -95,6 +97,11 @@ public final class InstanceStore implements Rows {
     /** Where alarms may be due. Whoever overwrites a whole row must have it {@linkplain AlarmIndex#include included}. */
     public AlarmIndex alarms() {
         return alarms;
+    }
+
+    /** Has each row shown to a reader before it is {@linkplain #remove removed}. */
+    public void beforeRemoval(IntConsumer reader) {
+        beforeRemoval = reader;
     }
 
     /** The growing values of these instances. */
@@ -278,6 +285,9 @@ public final class InstanceStore implements Rows {
 
     /** Removes the instance in a row. If that is not the last row, the last row takes its place. */
     public void remove(int row) {
+        if (beforeRemoval != null) {
+            beforeRemoval.accept(row);
+        }
         long id = id(row);
         if (keys != null) {
             keys.remove(row);

@@ -120,6 +120,10 @@ public final class Alarms implements AlarmClock {
         store.touch(row);
         boolean died;
         try {
+            if (turn.requests().tables().isAlarm(alarm)) {
+                turn.requests().tables().compact(row);
+                return;
+            }
             died = rules.fire(alarm, store.chunk(row), store.offset(row), turn.dispatcher(), turn.world()) == Fate.DIE;
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
             var _ = panics.panicOnAlarm(thrown, firing, rules.subject(alarm));

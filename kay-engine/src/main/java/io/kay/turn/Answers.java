@@ -1,5 +1,8 @@
 package io.kay.turn;
 
+import io.kay.KayException;
+import io.kay.UnknownMessageException;
+import io.kay.route.RegisteredType;
 import java.util.List;
 
 import io.kay.Id;
@@ -15,6 +18,7 @@ import io.kay.reply.InstanceOutcome;
 import io.kay.reply.PendingReplies;
 import io.kay.route.Operation;
 import io.kay.route.Routing;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells askers what became of their questions. An asker is an external thread, a partition of this system, or another
@@ -33,6 +37,15 @@ final class Answers {
         this.turn = turn;
         this.routing = routing;
         this.askers = askers;
+    }
+
+    /** What a handler has returned, which must not be null. */
+    static Object present(@Nullable Object answer, RegisteredType<?> type, Object question) {
+        if (answer == null) {
+            throw new NullPointerException(type.name() + " answered null to " + question.getClass().getName()
+                    + "; an answer must not be null: use an empty text or list, Id.none(), or a record that says so");
+        }
+        return answer;
     }
 
     /** A handler has answered. */
@@ -70,6 +83,20 @@ final class Answers {
         } else {
             tell(asked, asker, number, Envelope.REFUSED, InstanceOutcome.of(refusal));
         }
+    }
+
+    /** A request was handled, but this build cannot give its answer. */
+    void unreadable(MessageType asked, int asker, long number) {
+        if (asker == Envelope.ASKED_FROM_OUTSIDE) {
+            turn.completions().fail(number, KayException.inDoubt(new UnknownMessageException(unreadable(asked))));
+        } else {
+            noAnswer(asked, asker, number, Envelope.UNKNOWN, NO_DESCRIPTION);
+        }
+    }
+
+    static String unreadable(MessageType asked) {
+        return "This " + asked.codec().type().getSimpleName() + " was handled, but by a build that answers it in another"
+                + " way; ask the instance for its state";
     }
 
     private void tell(MessageType question, int asker, long number, byte outcome, InstanceOutcome instance) {

@@ -1,5 +1,7 @@
 package io.kay.turn;
 
+import io.kay.Fate;
+import io.kay.message.AnswerHandles;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.Collection;
@@ -197,7 +199,8 @@ public final class BroadcastPass {
             }
             int watched = turn.watches().nextRow(row);
             int alone = watched == row ? 1 : watched - row;
-            int most = shared == null ? 1 : Math.min(budget.calls(), store.contiguous(row));
+            int most = shared == null || turn.requests().takes(handler) ? 1
+                    : Math.min(budget.calls(), store.contiguous(row));
             int count = Math.min(most, Math.min(standing - row, alone));
             boolean measured = budget.isMeasured(count);
             long begin = measured && clock == 0 ? passes.time().nanoTime() : clock;
@@ -205,7 +208,7 @@ public final class BroadcastPass {
             next = row;
             try {
                 store.touch(row);
-                handled = call(store.chunk(row), store.offset(row), count);
+                handled = call(row, count);
                 clock = measured ? passes.time().nanoTime() : 0;
                 if (measured) {
                     budget.took(Math.max(1, handled), clock - begin);
@@ -253,7 +256,7 @@ public final class BroadcastPass {
             next = i;
             try {
                 store.touch(row);
-                int handled = call(store.chunk(row), store.offset(row), 1);
+                int handled = call(row, 1);
                 turn.counters().handled++;
                 if (turn.watches().contains(ids[i])) {
                     turn.watches().handled(row, shown(), handled == 0);
@@ -281,7 +284,9 @@ public final class BroadcastPass {
         return copied;
     }
 
-    private int call(MemorySegment chunk, long row, int count) {
+    private int call(int first, int count) {
+        MemorySegment chunk = turn.store().chunk(first);
+        long row = turn.store().offset(first);
         turn.time().expire();
         Dispatcher dispatcher = turn.dispatcher();
         Object handled = shared;
@@ -289,11 +294,22 @@ public final class BroadcastPass {
             dispatcher.at(chunk, row); // if decoding throws, a rollback must not undo what the previous call wrote
             handled = decoded();
         }
+        if (turn.requests().takes(handler)) {
+            return request(first, handled) == Fate.DIE ? 0 : 1;
+        }
         if (answers == null) {
             return dispatcher.broadcast(handler, handled, chunk, row, count, turn.world());
         }
         dispatcher.collect(handler, handled, chunk, row, count, turn.world(), taken(answers));
         return count;
+    }
+
+    private Fate request(int row, Object handled) {
+        if (answers == null) {
+            return turn.requests().handle(row, message.type(), handled, AnswerHandles.unasked());
+        }
+        taken(answers).accept(turn.requests().collect(row, message.type(), handled));
+        return Fate.LIVE;
     }
 
     /** Passes on answers as they would arrive in another turn. */

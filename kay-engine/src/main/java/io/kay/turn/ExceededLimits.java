@@ -1,5 +1,6 @@
 package io.kay.turn;
 
+import io.kay.RequestConflictException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,11 +34,17 @@ final class ExceededLimits {
 
     /** Whether a message may have brought a value that did not fit. One of fixed size has no text and no decimal. */
     static boolean isCause(MessageType handled, Throwable thrown) {
+        if (handled.codec().requestIdName() != null) { // the id may be taken, or the instance's table full
+            return thrown instanceof LimitExceededException || thrown instanceof RequestConflictException;
+        }
         return thrown instanceof LimitExceededException && handled.size() == MessageCodec.VARIABLE;
     }
 
     /** What the asker is told. */
     static RefusedException refusal(Throwable exceeded) {
+        if (exceeded instanceof RefusedException already) {
+            return already;
+        }
         RefusedException refusal = new RefusedException(String.valueOf(exceeded.getMessage()));
         refusal.initCause(exceeded);
         return refusal;

@@ -1,15 +1,17 @@
 package io.kay.turn;
 
-import org.jspecify.annotations.Nullable;
 
+import io.kay.Fate;
 import io.kay.Id;
 import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.InboxReader;
+import io.kay.message.AnswerHandles;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.LateAnswer;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.panic.PanicEvidence;
@@ -39,6 +41,7 @@ final class MessageLoop {
     private final BirthWaitlist waitlist;
     private final PendingReplies replies;
     private final Answers answers;
+    private final Requests requests;
     private final Routing routing;
     private final MessageTypes messages;
     private final DeadLetters deadLetters;
@@ -74,6 +77,8 @@ final class MessageLoop {
         this.replies = replies;
         this.routing = services.routing();
         this.answers = new Answers(turn, routing, services.replies());
+        this.requests = new Requests(turn, new HandleAnswers(turn, answers, routing.registry(), services.time()));
+        turn.requests(requests);
         this.messages = routing.registry().messages();
         this.deadLetters = services.deadLetters();
         this.timers = services.timers();
@@ -235,13 +240,46 @@ final class MessageLoop {
                 turn.deferred().add(batch.recipient(message), block, batch.offset(message));
                 message++;
             } else {
-                message = receive(block, message, batch.sameHandler(message));
+                message = requests.takes(batch.handler(message)) ? receive(block, message)
+                        : receive(block, message, batch.sameHandler(message));
             }
         }
     }
 
     private boolean isDeferred(InboxReader from, long recipient) {
         return !from.essential && turn.paused().reason(recipient) != null;
+    }
+
+    /** Handles one message that has a request id, or whose handler takes an answer handle. Returns the next. */
+    private int receive(Block block, int message) {
+        int row = batch.rows[message];
+        int offset = batch.offset(message);
+        MessageType sent = messages.of(Envelope.tag(block, offset));
+        turn.dispatcher().reached(message);
+        turn.alarms().renew(row);
+        turn.dispatcher().at(store.chunk(row), store.offset(row));
+        Fate fate;
+        try {
+            fate = requests.handle(row, sent, sent.untyped().read(block, batch.payloads[message]),
+                    AnswerHandles.unasked());
+        } finally {
+            reached(block, offset, batch.end(message), 1);
+        }
+        handled(row, block, offset, fate);
+        if (fate == Fate.DIE) {
+            batch.died(message, store.count());
+        }
+        return message + 1;
+    }
+
+    private void handled(int row, Block block, int offset, Fate fate) {
+        counters.handled++;
+        if (turn.watches().contains(store.id(row))) {
+            watched(row, block, offset, fate == Fate.DIE);
+        }
+        if (fate == Fate.DIE) {
+            store.remove(row);
+        }
     }
 
     /** Handles messages with one handler until an instance dies or the worker is wanted at a safepoint. */
@@ -280,7 +318,9 @@ final class MessageLoop {
     }
 
     private void notFound(InboxReader from, Block block, int offset) {
-        if (isDeferred(from, Envelope.recipient(block, offset))) { // its birth failed before it got a row
+        if (messages.of(Envelope.tag(block, offset)).codec().type() == LateAnswer.class) {
+            requests.awaited().settle(block, offset);
+        } else if (isDeferred(from, Envelope.recipient(block, offset))) { // its birth failed before it got a row
             turn.deferred().add(Envelope.recipient(block, offset), block, offset);
         } else if (!awaitBirth(from, block, offset) && !forwarder.passIfByKey(block, offset)) {
             counters.dead++;
@@ -329,7 +369,13 @@ final class MessageLoop {
         Dispatcher dispatcher = turn.dispatcher();
         dispatcher.at(store.chunk(row), store.offset(row));
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));
-        Object answer = present(dispatcher.answer(type.handler(asked.tag()), question, turn.world()), question);
+        int handler = type.handler(asked.tag());
+        if (requests.takes(handler)) {
+            handled(row, block, offset, requests.handle(row, asked, question,
+                    requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset))));
+            return;
+        }
+        Object answer = Answers.present(dispatcher.answer(handler, question, turn.world()), type, question);
         counters.handled++;
         if (turn.watches().contains(recipient)) {
             int payload = offset + Envelope.size(Envelope.QUESTION); // the handler may have changed the object
@@ -345,14 +391,6 @@ final class MessageLoop {
             answers.instance(messages.of(Envelope.tag(block, offset)), Envelope.asker(block, offset),
                     Envelope.number(block, offset), row == InstanceStore.NONE ? Id.none().bits() : store.id(row));
         }
-    }
-
-    private Object present(@Nullable Object answer, Object question) {
-        if (answer == null) {
-            throw new NullPointerException(type.name() + " answered null to " + question.getClass().getName()
-                    + "; an answer must not be null: use an empty text or list, Id.none(), or a record that says so");
-        }
-        return answer;
     }
 
     private void noInstance(MessageType asked, Block block, int offset) {
@@ -419,7 +457,7 @@ final class MessageLoop {
                 : recorder.refused(thrown, recipient, handled);
         if (refusal != null && asked) {
             answers.refused(handled, Envelope.asker(block, offset), Envelope.number(block, offset), refusal);
-        } else if (refusal != null && thrown instanceof RefusedException) {
+        } else if (refusal != null && !ExceededLimits.isCause(handled, thrown)) {
             refusals.question(handled, refusal);
         }
         return refusal != null;

@@ -62,6 +62,7 @@ public final class TurnState {
     private @Nullable Dispatcher dispatcher;
     /** Set by the partition's constructor, as they need this object. */
     private @Nullable Alarms alarms;
+    private @Nullable Requests requests;
     /** The worker of the current or last turn. */
     private @Nullable Runner runner;
     /** The row last asked for a page of answers. */
@@ -164,6 +165,14 @@ public final class TurnState {
 
     public Alarms alarms() {
         return Objects.requireNonNull(alarms);
+    }
+
+    void requests(Requests ofPartition) {
+        requests = ofPartition;
+    }
+
+    public Requests requests() {
+        return Objects.requireNonNull(requests);
     }
 
     public Watches watches() {

@@ -57,13 +57,18 @@ final class ActorReader {
         List<Handler> handled = handlers.read(members);
         List<Property> state = properties.read(members);
         Optional<KeyModel> key = keys.read(members, state, handled);
-        List<AlarmModel> alarms = new AlarmReader(mirrors, diagnostics, sources).read(members, state);
+        List<AlarmModel> alarms = new ArrayList<>(new AlarmReader(mirrors, diagnostics, sources).read(members, state));
+        new RequestReader(mirrors, diagnostics).check(type, handled, alarms);
         if (diagnostics.count() > before) {
             return Optional.empty();
         }
         List<RowLayout.Field> hidden = new ArrayList<>();
         if (alarms.stream().anyMatch(AlarmModel::idle)) {
             hidden.add(AlarmModel.IDLE_FIELD);
+        }
+        if (handled.stream().anyMatch(handler -> handler.request().isPresent())) {
+            hidden.addAll(List.of(RequestModel.TABLE, RequestModel.FORGET));
+            alarms.add(RequestModel.ALARM);
         }
         return rows(type, state, hidden).map(rows -> new ActorModel(type, label(type), partitions,
                 members.leavesIdOpen(), constructors.getFirst(), mirrors.traits(type), rows,

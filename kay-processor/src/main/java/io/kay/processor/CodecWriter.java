@@ -70,6 +70,7 @@ final class CodecWriter {
         if (!message.formerNames().isEmpty()) {
             codec.addMethod(formerNames());
         }
+        message.request().ifPresent(request -> RequestWriter.addToCodec(codec, message.shape(), request));
         codec.addMethods(records.methods());
         codec.addField(FieldSpec.builder(name, "INSTANCE", Modifier.PUBLIC, Modifier.STATIC, Modifier.FINAL)
                 .initializer("new $T()", name)

@@ -62,6 +62,7 @@ final class DefinitionWriter {
             definition.addType(key.write());
         });
         new AlarmWriter(actor, undo).addToDefinition(definition);
+        RequestWriter.addToDefinition(definition, actor.handlers());
         limits.method(actor).ifPresent(definition::addMethod);
         definition.addTypes(elements.typeSpecs());
         return JavaFile.builder(name.packageName(), definition.build()).indent("    ").build();
@@ -82,6 +83,9 @@ final class DefinitionWriter {
         List<CodeBlock> codecs = new ArrayList<>();
         for (Handler handler : actor.handlers()) {
             codecs.add(CodeBlock.of("$T.INSTANCE", handler.codec()));
+        }
+        if (actor.handlers().stream().anyMatch(handler -> handler.answersLater() && handler.request().isPresent())) {
+            codecs.add(CodeBlock.of("$T.CODEC", RequestWriter.LATE_ANSWER));
         }
         return MethodSpec.constructorBuilder()
                 .addModifiers(Modifier.PUBLIC)

@@ -1,5 +1,6 @@
 package io.kay.processor;
 
+import com.palantir.javapoet.WildcardTypeName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,9 @@ final class DispatcherWriter {
         if (!questions().isEmpty()) {
             dispatcher.addMethod(answer()).addMethod(collect());
         }
+        if (!handlers(Handler::answersLater).isEmpty()) {
+            dispatcher.addMethod(answerLater());
+        }
         received().forEach(handler -> dispatcher.addMethod(receiveLoop(handler)));
         received().forEach(handler -> dispatcher.addMethod(broadcastLoop(handler)));
         questions().forEach(handler -> dispatcher.addMethod(collectLoop(handler)));
@@ -77,7 +81,7 @@ final class DispatcherWriter {
     }
 
     private List<Handler> questions() {
-        return handlers(handler -> handler.kind() == MessageKind.QUESTION);
+        return handlers(handler -> handler.kind() == MessageKind.QUESTION && !handler.answersLater());
     }
 
     private List<Handler> handlers(Predicate<Handler> which) {
@@ -258,6 +262,31 @@ final class DispatcherWriter {
     }
 
     // @Override
+    // public Fate answerLater(int handler, Object question, Answer<?> answer, World world) {
+    //     return switch (handler) {
+    //         case 0 -> {
+    //             self.pay((Till.Pay) question, Answer.ofBits(answer.high(), answer.low()));
+    //             yield Fate.LIVE;
+    //         }
+    //         case 1 -> self.close((Till.Close) question, Answer.ofBits(answer.high(), answer.low()), world);
+    //         default -> throw unknown(handler);
+    //     };
+    // }
+    private MethodSpec answerLater() {
+        ClassName answer = JdkValue.ANSWER.type();
+        MethodSpec.Builder method = overriding("answerLater").returns(Names.FATE)
+                .addParameter(int.class, "handler")
+                .addParameter(Object.class, "question")
+                .addParameter(ParameterizedTypeName.get(answer, WildcardTypeName.subtypeOf(Object.class)), "answer")
+                .addParameter(Names.WORLD, "world");
+        return switchOnHandler(method, "return ", handlers(Handler::answersLater), handler -> {
+            CodeBlock call = callWith(handler,
+                    CodeBlock.of("($T) question, $T.ofBits(answer.high(), answer.low())", handler.messageName(), answer));
+            return handler.returnsFate() ? call : CodeBlock.of("{\n$>$L;\nyield $T.LIVE;\n$<}", call, Names.FATE);
+        });
+    }
+
+    // @Override
     // public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count, World world) {
     //     self.chunk = chunk;
     //     self.owner = Thread.currentThread();
@@ -397,7 +426,13 @@ final class DispatcherWriter {
 
     // self.close(Stall__Codecs.Close__Codec.INSTANCE.read(block, payloads[i]), world)
     private CodeBlock call(Handler handler, CodeBlock message) {
-        return CodeBlock.of("self.$L($L$L)", RowWriter.target(handler, actor, mirrors), message,
+        return callWith(handler,
+                handler.answersLater() ? CodeBlock.of("$L, $T.unasked()", message, RequestWriter.HANDLES) : message);
+    }
+
+    // self.close(message, AnswerHandles.unasked(), world)
+    private CodeBlock callWith(Handler handler, CodeBlock arguments) {
+        return CodeBlock.of("self.$L($L$L)", RowWriter.target(handler, actor, mirrors), arguments,
                 worldArgument(handler));
     }
 

@@ -1,16 +1,25 @@
 package io.kay.processor;
 
+import java.util.Optional;
 import javax.lang.model.element.ExecutableElement;
 
 import com.palantir.javapoet.ClassName;
+import javax.lang.model.type.TypeMirror;
 
 /**
  * A handler without mistakes.
  *
- * @param wantsWorld whether it has the second parameter
+ * @param wantsWorld whether its last parameter is the world
  * @param returnsFate whether its return value decides about the instance
+ * @param handle the type of its {@code Answer} parameter, if it has one
+ * @param request the request id of its message
  */
-record Handler(ExecutableElement method, MessageDeclaration message, boolean wantsWorld, boolean returnsFate) {
+record Handler(ExecutableElement method, MessageDeclaration message, boolean wantsWorld, boolean returnsFate,
+        Optional<TypeMirror> handle, Optional<RequestModel> request) {
+
+    boolean answersLater() {
+        return handle.isPresent();
+    }
 
     String methodName() {
         return method.getSimpleName().toString();

@@ -8,6 +8,8 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
@@ -63,13 +65,47 @@ final class HandlerCheck {
 
     private void checkParameters(ExecutableElement method, String path, Element where) {
         List<? extends VariableElement> parameters = method.getParameters();
-        if (parameters.isEmpty() || parameters.size() > 2) {
+        if (parameters.stream().skip(1).anyMatch(this::isHandle)) {
+            if (!takesHandle(method) || parameters.size() > 3
+                    || (parameters.size() == 3 && !mirrors.is(parameters.getLast().asType(), Names.WORLD))) {
+                diagnostics.error(where, path + ": these are not the parameters of a handler that answers later;"
+                        + " declare the question, then Answer, then World if needed");
+            }
+        } else if (parameters.isEmpty() || parameters.size() > 2) {
             diagnostics.error(where, path + ": a handler has one or two parameters, not " + parameters.size()
                     + "; declare the message, then World if needed");
         } else if (parameters.size() == 2 && !mirrors.is(parameters.get(1).asType(), Names.WORLD)) {
             diagnostics.error(where, path + ": the second parameter of a handler must be World, not "
                     + mirrors.display(parameters.get(1).asType()) + "; replace or remove it");
         }
+    }
+
+    /** Whether its second parameter is an {@code Answer}. */
+    boolean takesHandle(ExecutableElement method) {
+        return method.getParameters().size() > 1 && isHandle(method.getParameters().get(1));
+    }
+
+    private boolean isHandle(VariableElement parameter) {
+        return mirrors.is(parameter.asType(), JdkValue.ANSWER.type());
+    }
+
+    /** Whether a handler that takes an {@code Answer} fits its message; if not, says why. */
+    boolean checkHandle(ExecutableType signature, MessageDeclaration message, Element where, String path) {
+        if (message.kind() != MessageKind.QUESTION) {
+            diagnostics.error(where, path + ": " + message.name() + " is a " + message.kind().word()
+                    + " and has no answer; remove the Answer, or declare a Question");
+            return false;
+        }
+        DeclaredType handle = (DeclaredType) signature.getParameterTypes().get(1);
+        TypeMirror answer = message.answer().orElse(null);
+        if (answer != null && handle.getTypeArguments().stream().noneMatch(it -> mirrors.types().isSameType(it, answer))) {
+            diagnostics.error(where, path + ": " + mirrors.display(handle) + " cannot answer " + message.name()
+                    + "; declare: Answer<" + mirrors.display(answer) + ">");
+            return false;
+        }
+        TypeMirror returned = signature.getReturnType();
+        return returned.getKind() == TypeKind.VOID || mirrors.is(returned, Names.FATE)
+                || wrongReturn(returned, message, "void or Fate if it takes an Answer", where, path);
     }
 
     /** Whether the return type is what the message asks for; if not, says so. */

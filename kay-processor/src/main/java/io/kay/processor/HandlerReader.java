@@ -73,11 +73,17 @@ final class HandlerReader {
         if (!checks.visible(message.get().record(), mirrors.packageOf(members.type()), where, path)) {
             return Optional.empty();
         }
-        if (!handlerCheck.checkReturn(signature.getReturnType(), message.get(), where, path)) {
+        Optional<TypeMirror> handle =
+                handlerCheck.takesHandle(method) ? Optional.of(signature.getParameterTypes().get(1)) : Optional.empty();
+        if (handle.isPresent() ? !handlerCheck.checkHandle(signature, message.get(), where, path)
+                : !handlerCheck.checkReturn(signature.getReturnType(), message.get(), where, path)) {
             return Optional.empty();
         }
-        return Optional.of(new Handler(method, message.get(), signature.getParameterTypes().size() == 2,
-                message.get().kind() == MessageKind.MESSAGE && signature.getReturnType().getKind() != TypeKind.VOID));
+        boolean mayDie = message.get().kind() == MessageKind.MESSAGE || handle.isPresent();
+        return Optional.of(new Handler(method, message.get(),
+                mirrors.is(signature.getParameterTypes().getLast(), Names.WORLD),
+                mayDie && signature.getReturnType().getKind() != TypeKind.VOID, handle,
+                new RequestReader(mirrors, diagnostics).read(message.get().record())));
     }
 
     /** Handlers written in a trait serve every type that has it, so they may handle the messages of the trait only. */

@@ -16,7 +16,8 @@ import com.palantir.javapoet.ClassName;
  * @param formerNames the binary names that the record may have had
  */
 record MessageModel(MessageDeclaration declaration, Shape.Composite shape, Optional<Shape> answer, boolean essential,
-        boolean runsUserCode, boolean isPublic, Optional<BrowserModel> browser, List<String> formerNames) {
+        boolean runsUserCode, boolean isPublic, Optional<BrowserModel> browser,
+        Optional<RequestModel> request, List<String> formerNames) {
 
     ClassName name() {
         return ClassName.get(declaration.record());

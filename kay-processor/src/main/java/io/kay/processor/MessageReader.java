@@ -47,6 +47,8 @@ final class MessageReader {
         List<String> formerNames = FormerNames.of(type, mirrors, diagnostics);
         Shape.Composite shape = shape(type);
         Optional<Shape> answer = declaration.answer().flatMap(answerType -> answer(declaration, answerType));
+        RequestReader requests = new RequestReader(mirrors, diagnostics);
+        requests.check(declaration, shape, answer);
         if (diagnostics.count() > before) {
             return Optional.empty();
         }
@@ -55,7 +57,7 @@ final class MessageReader {
             return Optional.empty();
         }
         return Optional.of(new MessageModel(declaration, shape, answer, mirrors.has(type, Names.ESSENTIAL),
-                accessors.isIn(type), mirrors.isPublic(type), browser, formerNames));
+                accessors.isIn(type), mirrors.isPublic(type), browser, requests.read(type), formerNames));
     }
 
     private void checkClass(MessageDeclaration declaration) {

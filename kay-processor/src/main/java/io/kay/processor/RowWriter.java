@@ -172,11 +172,13 @@ final class RowWriter {
         MethodSpec.Builder method = MethodSpec.methodBuilder(target(handler, actor, mirrors))
                 .returns(returned)
                 .addParameter(qualifier.name(handler.messageName()), "message");
+        handler.handle().ifPresent(handle -> method.addParameter(qualifier.name(handle), "answer"));
         if (handler.wantsWorld()) {
             method.addParameter(Names.WORLD, "world");
         }
         return method.addStatement("$L$L($L)", returned.equals(TypeName.VOID) ? "" : "return ", handler.methodName(),
-                handler.wantsWorld() ? "message, world" : "message").build();
+                "message" + (handler.answersLater() ? ", answer" : "") + (handler.wantsWorld() ? ", world" : ""))
+                .build();
     }
 
     // @Override protected Id<Car> leader()

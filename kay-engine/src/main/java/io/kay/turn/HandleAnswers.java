@@ -1,0 +1,124 @@
+package io.kay.turn;
+
+import io.kay.Answer;
+import io.kay.RefusedException;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.AnswerHandles;
+import io.kay.message.Envelope;
+import io.kay.message.LateAnswer;
+import io.kay.message.MessageCodec;
+import io.kay.message.MessageType;
+import io.kay.reply.KeptOutcome;
+import io.kay.reply.PendingAsks;
+import io.kay.route.Outbox;
+import io.kay.route.Registry;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends what the handlers of one partition answer by a handle to where that leads. Owner only. */
+public final class HandleAnswers {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Answer.class);
+
+    private final TurnState turn;
+    private final Answers answers;
+    private final Registry registry;
+    private final ReportLimit reports;
+
+    HandleAnswers(TurnState turn, Answers answers, Registry registry, TimeSource time) {
+        this.turn = turn;
+        this.answers = answers;
+        this.registry = registry;
+        this.reports = new ReportLimit(time);
+    }
+
+    /** Refuses a question whose handles would be taken for those of another one. */
+    void requireDistinct(MessageCodec<?> question) {
+        MessageType found = registry.messages().questionOf(question.nameHash());
+        if (found != null && found.codec().type() != question.type()) {
+            throw new IllegalArgumentException(question.type().getName() + " and " + found.codec().type().getName()
+                    + " have names with the same hash, so answers cannot tell them apart; rename one of them");
+        }
+    }
+
+    /** The handle of an ask, from the values in its envelope. */
+    Answer<?> of(MessageType asked, int asker, long number) {
+        if (asker == Envelope.ASKED_FROM_OUTSIDE && number == PendingAsks.NOBODY) {
+            return AnswerHandles.unasked();
+        }
+        return AnswerHandles.toAsker(asked.codec().nameHash(),
+                Envelope.isAway(asker) ? asker : Envelope.askerOf(registry.domain(), asker), number);
+    }
+
+    /** See {@link io.kay.World#answer}. */
+    public void answer(Answer<?> handle, Object value) {
+        Objects.requireNonNull(value,
+                "An answer must not be null: use an empty text or list, Id.none(), or a record that says so");
+        MessageType asked = question(handle);
+        if (asked != null && AnswerHandles.leadsToRecord(handle)) {
+            send(handle, KeptOutcome.answered(asked, value));
+        } else if (asked != null) {
+            answers.answer(asked, asker(handle), handle.high(), value);
+        }
+    }
+
+    /** See {@link io.kay.World#refuse}. */
+    public void refuse(Answer<?> handle, String reason) {
+        RefusedException refusal = new RefusedException(Objects.requireNonNull(reason, "A refusal needs a reason"));
+        MessageType asked = question(handle);
+        if (asked != null && AnswerHandles.leadsToRecord(handle)) {
+            send(handle, KeptOutcome.of(asked, refusal));
+        } else if (asked != null) {
+            answers.refused(asked, asker(handle), handle.high(), refusal);
+        }
+    }
+
+    /** Gives an asker the outcome of its request; null if it was handled without one. */
+    void tell(Answer<?> asker, @Nullable KeptOutcome outcome) {
+        MessageType asked = question(asker);
+        if (asked == null) {
+            return;
+        }
+        if (outcome != null && outcome.refused()) {
+            answers.refused(asked, asker(asker), asker.high(), outcome.refusal());
+        } else if (outcome != null && outcome.isAnswerTo(asked)) {
+            answers.answer(asked, asker(asker), asker.high(), outcome.answer(asked));
+        } else {
+            answers.unreadable(asked, asker(asker), asker.high());
+        }
+    }
+
+    private void send(Answer<?> handle, KeptOutcome outcome) {
+        LateAnswer late = new LateAnswer(handle, outcome.bytes());
+        Outbox outbox = turn.runner().outbox();
+        outbox.send(AwaitedRequests.recipient(handle), outbox.find(late), late);
+    }
+
+    /** The question of a handle; null if its answer is dropped. */
+    private @Nullable MessageType question(Answer<?> handle) {
+        if (AnswerHandles.leadsNowhere(handle) || isOfFormerBuild(handle)) {
+            return null;
+        }
+        MessageType asked = registry.messages().questionOf(AnswerHandles.question(handle));
+        if (asked == null) {
+            reports.report(others -> LOG.warn("{} answered a question whose class this build does not have. The answer"
+                    + " is dropped, as were {} others since the last report; give a renamed question @Formerly",
+                    turn.type().name(), others));
+        }
+        return asked;
+    }
+
+    /** Whether a handle leads to a record although no type keeps any, or to a partition that there no longer is. */
+    private boolean isOfFormerBuild(Answer<?> handle) {
+        return AnswerHandles.leadsToRecord(handle) ? !registry.messages().contains(LateAnswer.class)
+                : !Envelope.isAway(asker(handle)) && asker(handle) >= registry.mailboxes().size();
+    }
+
+    /** The asker in terms of this domain. */
+    private int asker(Answer<?> handle) {
+        int asker = AnswerHandles.asker(handle);
+        return Envelope.domain(asker) == registry.domain() ? Envelope.home(asker) : asker;
+    }
+}

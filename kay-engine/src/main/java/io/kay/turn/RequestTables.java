@@ -1,0 +1,92 @@
+package io.kay.turn;
+
+import io.kay.state.RequestTable;
+import io.kay.state.RowAccess;
+import io.kay.state.RowAlarm;
+import io.kay.state.StateField;
+import io.kay.state.StateLayout;
+import io.kay.store.InstanceStore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The request tables in the rows of one partition. A hidden alarm compacts each, so that an instance which hears nothing
+ * more still gives its memory back. Owner only.
+ */
+final class RequestTables {
+
+    private static final String ALARM = "#forget";
+    private static final int ABSENT = -1;
+
+    /** Delays the alarm, so that requests with a short keep do not have a large table compacted all the time. */
+    private static final long MICROS_PER_ENTRY = 100;
+
+    private final TurnState turn;
+    private final InstanceStore store;
+    private final int table;
+    private final int alarm;
+    /** The alarm's number; it is the last one. */
+    private final int alarmNumber;
+
+    RequestTables(TurnState turn) {
+        this.turn = turn;
+        this.store = turn.store();
+        this.table = offset(store.layout(), RequestTable.FIELD);
+        this.alarm = offset(store.layout(), ALARM);
+        this.alarmNumber = alarm == ABSENT ? ABSENT : turn.type().definition().alarms().size() - 1;
+    }
+
+    private static int offset(StateLayout layout, String name) {
+        return layout.fields()
+                .stream()
+                .filter(field -> field.name().equals(name))
+                .mapToInt(StateField::offset)
+                .findFirst()
+                .orElse(ABSENT);
+    }
+
+    /** The time of the running or next handler, in microseconds since 1970. */
+    long now() {
+        return TimeUnit.NANOSECONDS.toMicros(turn.time().now());
+    }
+
+    RequestTable of(int row) {
+        return new RequestTable(store.tails(), store.chunk(row), store.offset(row), table, now());
+    }
+
+    /** Begins a new call on a row: an undo goes back no further than this. */
+    void beginChange(int row) {
+        store.touch(row);
+        turn.dispatcher().at(store.chunk(row), store.offset(row));
+    }
+
+    /** A touched row is about to get an entry that expires at a time. */
+    void expect(int row, long expiry) {
+        long due = expiry + MICROS_PER_ENTRY * of(row).entries();
+        if (RowAlarm.isEarlier(due, store.chunk(row).get(RowAccess.LONG, alarmAt(row)))) {
+            setAlarm(row, due);
+        }
+    }
+
+    /** Whether an alarm is the one that calls for {@link #compact}. */
+    boolean isAlarm(int number) {
+        return number == alarmNumber;
+    }
+
+    /** Drops the expired requests of a row. */
+    void compact(int row) {
+        beginChange(row);
+        long due = of(row).compact();
+        setAlarm(row, due == RowAlarm.NEVER ? RowAlarm.UNSET : due);
+    }
+
+    private void setAlarm(int row, long due) {
+        if (due != RowAlarm.UNSET) {
+            store.alarms().lower(row, due);
+        }
+        store.chunk(row).set(RowAccess.LONG, alarmAt(row), due);
+    }
+
+    private long alarmAt(int row) {
+        return store.offset(row) + store.layout().distance(alarm);
+    }
+}

@@ -58,6 +58,14 @@ public final class Envelope {
     public static final byte SUCCESSORS = 12;
     /** Fires the timers and alarms of a partition that are due. It has no message class. */
     public static final byte TICK = 20;
+    /** Sets a timer without a name. Inboxes never contain this kind or the next three; see {@code TimerCommand}. */
+    public static final byte SET_TIMER = 21;
+    /** Sets a named timer. */
+    public static final byte SET_NAMED_TIMER = 22;
+    /** Cancels a timer by its number and its message. */
+    public static final byte CANCEL_TIMER = 23;
+    /** Cancels a timer by its name. It has no message class. */
+    public static final byte CANCEL_NAMED_TIMER = 24;
 
     /** Flag: the message waited for its recipient to be born, which will not happen. */
     private static final byte HOPELESS = 1;
@@ -115,6 +123,8 @@ public final class Envelope {
             case QUESTION, COLLECT, PAGE, ARRIVAL, TRY_SPAWN, FIND_OR_SPAWN, FIND -> 28;
             case TIMED -> 24;
             case ANSWER -> 20;
+            case SET_TIMER, CANCEL_TIMER -> 48;
+            case SET_NAMED_TIMER, CANCEL_NAMED_TIMER -> 248;
             default -> 16;
         };
     }

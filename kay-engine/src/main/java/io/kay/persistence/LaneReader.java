@@ -10,6 +10,7 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
+import io.kay.timer.Tick;
 import io.kay.turn.Partition;
 
 /** Enqueues the unread messages of a snapshot again. One thread, before any other thread uses the system. */
@@ -48,6 +49,12 @@ final class LaneReader {
         });
         String place = "an inbox of " + partition.type().name();
         for (int at = 0; at < letters.length; at += Envelope.length(from, at)) {
+            if (Envelope.kind(from, at) == Envelope.TICK) {
+                Block to = filler.room(Tick.BYTES);
+                to.fill(time.nanoTime());
+                Tick.read(from, at).appendTo(to);
+                continue;
+            }
             StoredMessages.Letter letter = messages.readFor(partition.type(), from, at, place);
             if (letter != null) {
                 copy(letter.block(), letter.offset(), letter.type(), filler);

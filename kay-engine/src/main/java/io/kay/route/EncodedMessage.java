@@ -147,6 +147,11 @@ public final class EncodedMessage {
         return type;
     }
 
+    /** The payload. Not copied, so it must not be changed. */
+    public byte[] payload() {
+        return payload;
+    }
+
     /** The payload size in bytes. */
     public int size() {
         return payload.length;

@@ -24,6 +24,7 @@ import io.kay.store.KeyIndexImage;
 import io.kay.store.SavedChunk;
 import io.kay.store.StoreImage;
 import io.kay.store.TailImage;
+import io.kay.store.TimerTableImage;
 
 /** Reads what {@link ManifestWriter} wrote. An unexpected word may cause any exception; see {@link #read}. */
 final class ManifestReader {
@@ -177,7 +178,19 @@ final class ManifestReader {
         }
         return new Manifest.Store(Integer.parseInt(words[1]), Integer.parseInt(words[2]),
                 new StoreImage(Integer.parseInt(words[3]), Integer.parseInt(words[4]), rows, slots, tails,
-                        isNext("keys") ? keys() : null));
+                        isNext("keys") ? keys() : null, timers()));
+    }
+
+    private List<TimerTableImage> timers() {
+        List<TimerTableImage> tables = new ArrayList<>();
+        while (isNext("timers")) {
+            String[] words = take("timers");
+            ChunkImage rows = chunks(Integer.parseInt(words[4]));
+            take("bodies");
+            tables.add(new TimerTableImage(Integer.parseInt(words[1]), Integer.parseInt(words[2]),
+                    Long.parseLong(words[3]), rows, chunks(Integer.parseInt(words[5]))));
+        }
+        return tables;
     }
 
     private KeyIndexImage keys() {

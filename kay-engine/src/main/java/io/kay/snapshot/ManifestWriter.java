@@ -14,6 +14,7 @@ import io.kay.store.KeyIndexImage;
 import io.kay.store.SavedChunk;
 import io.kay.store.StoreImage;
 import io.kay.store.TailImage;
+import io.kay.store.TimerTableImage;
 
 /**
  * Writes a manifest as lines of words that people can read too. One line of each kind, with what it says:
@@ -42,6 +43,8 @@ import io.kay.store.TailImage;
  * tails 1 3 -1 0 8                         size class, places used, first hole, holes, shift as for rows; parts follow
  * keys 2 4 9 8                            depth of the directory, segments, shifts as for rows; parts of the segments follow
  * directory                                parts follow
+ * timers 0 12 48 19 19                     table, rows, last number, shifts as for rows; parts of the rows follow
+ * bodies                                   parts follow
  * section user-1-0 0 144 165a1080          name, offset, length, checksum
  * crc32c 47634d09                          checksum of the lines before it
  * </pre>
@@ -133,6 +136,13 @@ final class ManifestWriter {
             parts(keys.segments());
             line("directory");
             parts(keys.directory());
+        }
+        for (TimerTableImage timers : image.timers()) {
+            line("timers", timers.table(), timers.count(), timers.lastNumber(), timers.rows().shift(),
+                    timers.bodies().shift());
+            parts(timers.rows());
+            line("bodies");
+            parts(timers.bodies());
         }
     }
 

@@ -14,12 +14,25 @@ import org.jspecify.annotations.Nullable;
  * @param slots the slot map
  * @param tails their growing values
  * @param keys their keys, null if the type had none
+ * @param timers the timers of the partition
  */
 public record StoreImage(int count, int externals, ChunkImage rows, ChunkImage slots, List<TailImage> tails,
-        @Nullable KeyIndexImage keys) {
+        @Nullable KeyIndexImage keys, List<TimerTableImage> timers) {
 
     public StoreImage {
         tails = List.copyOf(tails);
+        timers = List.copyOf(timers);
+    }
+
+    /** An image without timers. */
+    public StoreImage(int count, int externals, ChunkImage rows, ChunkImage slots, List<TailImage> tails,
+            @Nullable KeyIndexImage keys) {
+        this(count, externals, rows, slots, tails, keys, List.of());
+    }
+
+    /** The same instances with timers. */
+    public StoreImage with(List<TimerTableImage> tables) {
+        return new StoreImage(count, externals, rows, slots, tails, keys, tables);
     }
 
     /** All chunks. */
@@ -29,6 +42,10 @@ public record StoreImage(int count, int externals, ChunkImage rows, ChunkImage s
         tails.forEach(size -> parts.addAll(size.chunks().parts()));
         if (keys != null) {
             parts.addAll(keys.parts());
+        }
+        for (TimerTableImage table : timers) {
+            parts.addAll(table.rows().parts());
+            parts.addAll(table.bodies().parts());
         }
         return parts;
     }

@@ -1,11 +1,21 @@
 package io.kay.persistence;
 
+import io.kay.Id;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.route.EncodedMessage;
+import io.kay.snapshot.Manifest;
+import io.kay.state.StateBefore;
+import io.kay.store.InstanceStore;
+import io.kay.turn.Partition;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +75,9 @@ final class PanicsReader {
                 contents.add(content(in));
             }
             byte[] letter = in.readNBytes(in.readInt());
-            if (number == type.number()) {
+            if (number == type.number() && letter.length == Long.BYTES) {
+                restoreAlarm(partition, row, contents, ByteBuffer.wrap(letter).getLong());
+            } else if (number == type.number()) {
                 restore(partition, row, contents, letter);
             }
         }
@@ -79,6 +91,22 @@ final class PanicsReader {
                     in.readNBytes(in.readInt()), in.readNBytes(in.readInt()));
             default -> StateBefore.Content.whole(in.readNBytes(length));
         };
+    }
+
+    private void rollBack(InstanceStore store, long id, byte[] image, List<StateBefore.@Nullable Content> contents) {
+        int row = store.find(id);
+        if (image.length > 0 && row != InstanceStore.NONE && rolledBack.add(id)) {
+            store.touch(row);
+            StateBefore.Image.of(type.layout(), image, contents)
+                    .restore(store.chunk(row), store.offset(row), store.tails());
+        }
+    }
+
+    /** The panic of an alarm has an id in place of a message: the rollback makes the alarm due again. */
+    private void restoreAlarm(int index, byte[] image, List<StateBefore.@Nullable Content> contents, long id) {
+        rollBack(stores.get(index), id, image, contents);
+        partitions.get(index).turn().alarms().retry(id);
+        busy.add(partitions.get(index));
     }
 
     private void restore(int index, byte[] image, List<StateBefore.@Nullable Content> contents, byte[] letter) {
@@ -95,10 +123,8 @@ final class PanicsReader {
                 messages.readFor(partition.type(), block, 0, "an unresolved panic of " + type.name());
         if (message == null && birth && row != InstanceStore.NONE) {
             unborn.add(id.bits());
-        } else if (image.length > 0 && row != InstanceStore.NONE && rolledBack.add(id.bits())) {
-            store.touch(row);
-            StateBefore.Image.of(type.layout(), image, contents)
-                    .restore(store.chunk(row), store.offset(row), store.tails());
+        } else {
+            rollBack(store, id.bits(), image, contents);
         }
         if (message != null) {
             partition.turn().deferred().readFirst(id, birth, message.message(), false);

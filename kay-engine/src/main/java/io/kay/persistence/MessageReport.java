@@ -1,11 +1,12 @@
 package io.kay.persistence;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,31 +18,44 @@ final class MessageReport {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 
-    private final Map<StoredClass, Long> converted = new LinkedHashMap<>();
-    private final Map<String, Long> discarded = new TreeMap<>();
-
-    void converted(StoredClass stored) {
-        converted.merge(stored, 1L, Long::sum);
+    /** What is stored of a class. */
+    enum Kind {
+        MESSAGES, ANSWERS
     }
 
-    void discarded(StoredClass stored) {
-        discarded.merge(stored.name(), 1L, Long::sum);
+    private record Counted(String className, Kind kind) {
+
+        String line(long count, String fate) {
+            return className + ": " + count + " " + kind.name().toLowerCase(Locale.ROOT) + " " + fate;
+        }
+    }
+
+    private final Set<StoredClass> changed = new LinkedHashSet<>();
+    private final Map<Counted, Long> converted = new LinkedHashMap<>();
+    private final Map<Counted, Long> discarded = new LinkedHashMap<>();
+
+    void converted(StoredClass stored, Kind kind) {
+        changed.add(stored);
+        converted.merge(new Counted(stored.name(), kind), 1L, Long::sum);
+    }
+
+    void discarded(StoredClass stored, Kind kind) {
+        discarded.merge(new Counted(stored.name(), kind), 1L, Long::sum);
     }
 
     /** Logs the findings and returns them, line by line. */
     List<String> log() {
-        Map<String, Long> totals = new TreeMap<>();
-        converted.forEach((stored, count) -> totals.merge(stored.name(), count, Long::sum));
-        Set<String> lines = new LinkedHashSet<>();
-        for (StoredClass stored : converted.keySet()) {
-            lines.add(stored.name() + ": " + totals.get(stored.name()) + " messages converted");
-            stored.changes().forEach(change -> lines.add(stored.name() + ": " + change));
-        }
+        List<String> lines = new ArrayList<>();
+        converted.forEach((counted, count) -> lines.add(counted.line(count, "converted")));
+        changed.stream()
+                .flatMap(stored -> stored.changes().stream().map(change -> stored.name() + ": " + change))
+                .distinct() // each file has the class again
+                .forEach(lines::add);
         lines.forEach(LOG::info);
-        discarded.forEach((name, count) -> {
-            LOG.warn("{} stored messages {} are discarded", count, name);
-            lines.add(name + ": " + count + " messages discarded");
+        discarded.forEach((counted, count) -> {
+            lines.add(counted.line(count, "discarded"));
+            LOG.warn(lines.getLast());
         });
-        return List.copyOf(lines);
+        return lines;
     }
 }

@@ -59,6 +59,18 @@ final class StoredClass {
         return sameBytes && name(type()).equals(name);
     }
 
+    /** Whether this build can still ask the question, but under another name or with other answers. */
+    boolean hasOtherAnswers(String before) {
+        return successors.size() == 1 && type().codec() instanceof QuestionCodec<?, ?> question
+                && !(question.answerSchema().equals(before) && name(type()).equals(name));
+    }
+
+    /** The way out of each refusal. */
+    String remedy() {
+        return "Undo the change, or add " + name.replace('$', '.') + " to kay.snapshot.discard-messages"
+                + " (SnapshotSettings.discardMessages) to drop them";
+    }
+
     /** The class of this build. */
     MessageType type() {
         if (successors.isEmpty()) {
@@ -81,6 +93,11 @@ final class StoredClass {
         try {
             if (components == null) {
                 components = new SchemaMigration(named(name, schema), named(name(type()), codec.declaredSchema()));
+            }
+            String id = codec.requestIdName();
+            if (id != null && components.startsAsZero(id)) {
+                throw new SnapshotException("the new @RequestId " + id + " would be zero in all of them, so they would"
+                        + " count as repetitions; a String would be empty, which is no id");
             }
             return components.convert(stored, MessageType.MAX_BYTES);
         } catch (SnapshotException e) {

@@ -18,6 +18,7 @@ import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.message.PageRequest;
+import io.kay.message.QuestionCodec;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
@@ -39,6 +40,7 @@ public final class StoredMessages {
     private final StoredKeyCheck keyCheck;
     private final Set<String> discard;
     private final MessageReport report;
+    private final KeptAnswers answers;
     private final Map<Short, Manifest.MessageEntry> entries = new HashMap<>();
     /** The classes of this file that {@link #discard} names. */
     private final Set<String> discarded = new HashSet<>();
@@ -69,6 +71,15 @@ public final class StoredMessages {
         written.forEach(entry -> entries.put(entry.tag(), entry));
         this.classes = new StoredClass[1 + written.stream().mapToInt(Manifest.MessageEntry::tag).max().orElse(-1)];
         discard.forEach(name -> discarded.addAll(named(name, written)));
+        this.answers = new KeptAnswers(file, discarded, report);
+        Map<String, String> schemas = new HashMap<>();
+        written.forEach(entry -> schemas.put(entry.className(), entry.schema()));
+        for (Manifest.MessageEntry entry : written) {
+            String answerSchema = schemas.get(KeptAnswers.ANSWER_TO + entry.className());
+            if (answerSchema != null) {
+                answers.add(storedClass(entry.tag()), answerSchema);
+            }
+        }
     }
 
     /**
@@ -86,7 +97,7 @@ public final class StoredMessages {
         return new StoredMessages("journal", written, keys.ofJournal(written), discard, report);
     }
 
-    /** The entries for a file that this build writes: its message classes, then its keys. */
+    /** The entries for a file that this build writes: its message classes, its keys, and the answers it keeps. */
     static List<Manifest.MessageEntry> entries(MessageTypes messages) {
         List<Manifest.MessageEntry> entries = new ArrayList<>();
         for (MessageType type : messages.all()) {
@@ -94,6 +105,12 @@ public final class StoredMessages {
         }
         messages.keys()
                 .forEach((key, schema) -> entries.add(new Manifest.MessageEntry((short) entries.size(), key, schema)));
+        for (MessageType type : messages.all()) {
+            if (type.codec() instanceof QuestionCodec<?, ?> question && question.requestIdName() != null) {
+                entries.add(new Manifest.MessageEntry((short) entries.size(),
+                        KeptAnswers.ANSWER_TO + question.type().getName(), question.answerSchema()));
+            }
+        }
         return entries;
     }
 
@@ -110,6 +127,10 @@ public final class StoredMessages {
                     + " classes of the " + file + ": " + found + ". Use the full name");
         }
         return exact.isEmpty() ? found : exact;
+    }
+
+    KeptAnswers answers() {
+        return answers;
     }
 
     StoredKeys keys() {
@@ -168,9 +189,17 @@ public final class StoredMessages {
         }
         keyCheck.requirePartition(letter.block(), letter.offset());
         if (changed) {
-            report.converted(stored);
+            report.converted(stored, MessageReport.Kind.MESSAGES);
         }
-        return letter;
+        return answers.concerns(letter.type()) ? withConvertedAnswer(letter) : letter;
+    }
+
+    private Letter withConvertedAnswer(Letter late) {
+        int start = late.offset() + Envelope.size(Envelope.kind(late.block(), late.offset()));
+        SchemaMigration.Converted payload = answers.convert(late.block(), start, late.place());
+        return new Letter(late.type(),
+                replace(late.block(), late.offset(), start, start + payload.consumed(), payload.bytes()), 0,
+                late.place());
     }
 
     /** As {@link #read}, for a message that an actor type must handle. */
@@ -254,7 +283,7 @@ public final class StoredMessages {
     private boolean discards(StoredClass stored) {
         boolean named = discarded.contains(stored.name());
         if (named) {
-            report.discarded(stored);
+            report.discarded(stored, MessageReport.Kind.MESSAGES);
         }
         return named;
     }
@@ -268,10 +297,8 @@ public final class StoredMessages {
         if (!discards(stored)) {
             long to = Envelope.recipient(block, offset);
             throw new SnapshotException(problem + ". One is stored in " + place
-                    + (KeySuffix.isNamedBy(to) ? "" : ", for " + new Id<>(to)) + ". Undo the change, or add "
-                    + stored.name().replace('$', '.') + " to kay.snapshot.discard-messages"
-                    + " (SnapshotSettings.discardMessages) to drop them all. Start the version that wrote the " + file
-                    + " again if they must be handled first");
+                    + (KeySuffix.isNamedBy(to) ? "" : ", for " + new Id<>(to)) + ". " + stored.remedy()
+                    + ". Start the version that wrote the " + file + " again if they must be handled first");
         }
     }
 }

@@ -29,7 +29,12 @@ sealed interface Schema {
     }
 
     /** A value of constant size, whose default is all zeros. */
-    record Fixed(FieldKind kind, int bytes) implements Schema {}
+    record Fixed(FieldKind kind) implements Schema {
+
+        int bytes() {
+            return kind.size();
+        }
+    }
 
     /** An int with twice the length, plus one if chars take two bytes; then the chars. */
     record Text() implements Schema {}

@@ -4,10 +4,12 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import io.kay.SnapshotException;
 import io.kay.snapshot.Schema.Component;
@@ -34,6 +36,7 @@ public final class SchemaMigration {
     private final IdentityHashMap<Composite, IdentityHashMap<Composite, int[]>> sources = new IdentityHashMap<>();
     private final Map<Recursion, Composite> targets = new HashMap<>();
     private final List<String> changes = new ArrayList<>();
+    private final Set<String> zeros = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
 
     /**
@@ -64,6 +67,15 @@ public final class SchemaMigration {
     /** {@return what has changed, one change per line} */
     public List<String> changes() {
         return List.copyOf(changes);
+    }
+
+    /**
+     * {@return whether a component is new, and starts as zero rather than empty}
+     *
+     * @param name its current name
+     */
+    public boolean startsAsZero(String name) {
+        return zeros.contains(name);
     }
 
     /**
@@ -162,6 +174,9 @@ public final class SchemaMigration {
                     : component.formerly().stream().filter(gone::contains).findFirst().orElse(null);
             if (source == null) {
                 changes.add(path + " is new and starts as zero or empty");
+                if (component.schema() instanceof Fixed) {
+                    zeros.add(path);
+                }
                 continue;
             }
             if (gone.remove(source)) {

@@ -2,6 +2,7 @@ package io.kay.snapshot;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 import io.kay.SnapshotException;
 import io.kay.state.FieldKind;
@@ -59,19 +60,9 @@ final class SchemaParser {
         }
         require(!word.isEmpty());
         return switch (word) {
-            case "boolean" -> new Schema.Fixed(FieldKind.BOOLEAN, 1);
-            case "byte" -> new Schema.Fixed(FieldKind.BYTE, Byte.BYTES);
-            case "short" -> new Schema.Fixed(FieldKind.SHORT, Short.BYTES);
-            case "char" -> new Schema.Fixed(FieldKind.CHAR, Character.BYTES);
-            case "int" -> new Schema.Fixed(FieldKind.INT, Integer.BYTES);
-            case "long" -> new Schema.Fixed(FieldKind.LONG, Long.BYTES);
-            case "float" -> new Schema.Fixed(FieldKind.FLOAT, Float.BYTES);
-            case "double" -> new Schema.Fixed(FieldKind.DOUBLE, Double.BYTES);
-            case "id" -> new Schema.Fixed(FieldKind.ID, Long.BYTES);
-            case "instant" -> new Schema.Fixed(FieldKind.INSTANT, Long.BYTES + Integer.BYTES);
-            case "duration" -> new Schema.Fixed(FieldKind.DURATION, Long.BYTES + Integer.BYTES);
-            case "local_date" -> new Schema.Fixed(FieldKind.LOCAL_DATE, Long.BYTES);
-            case "uuid" -> new Schema.Fixed(FieldKind.UUID, 2 * Long.BYTES);
+            case "boolean", "byte", "short", "char", "int", "long", "float", "double", "id", "instant", "duration",
+                    "local_date", "uuid", "answer" ->
+                new Schema.Fixed(FieldKind.valueOf(word.toUpperCase(Locale.ROOT)));
             case "text" -> new Schema.Text();
             case "decimal" -> new Schema.Decimal();
             default -> new Schema.Recursion(word, List.copyOf(enclosing));

@@ -100,6 +100,10 @@ final class ActorReader {
             diagnostics.error(type, name + ": an actor type cannot be an inner class; make it static");
         }
         checks.notPrivate(type, "an actor type");
+        if (mirrors.has(type, Names.FORMERLY)) {
+            diagnostics.error(type, name + ": @Formerly does not rename an actor type; keep its old name in"
+                    + " @ActorType(name = …), and annotate each message inside it");
+        }
         if (!mirrors.isActorOfItself(type)) {
             diagnostics.error(type, name + ": an actor type must implement Actor of itself; declare: implements Actor<"
                     + type.getSimpleName() + ">");

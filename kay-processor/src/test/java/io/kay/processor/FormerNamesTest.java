@@ -7,9 +7,11 @@ class FormerNamesTest extends RefusalTest {
 
     @Test
     void aTextThatNamesNoClassIsRefused() {
-        assertCarRefused("""
-                @Receive void park(Park park) {}
-                @Formerly("Car.") record Park() implements Message<Car> {} // here
+        assertRefused("""
+                @ActorType abstract class Car implements Actor<Car> {
+                    @Receive void park(Park park) {}
+                    @Formerly("Car.") record Park() implements Message<Car> {} // here
+                }
                 """, "Car.Park: @Formerly(\"Car.\") is not the name of a class; write it like Expire, Cart.Expire or"
                 + " com.example.Cart.Expire");
     }

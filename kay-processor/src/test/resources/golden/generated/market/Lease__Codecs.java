@@ -1,0 +1,37 @@
+package market;
+
+import io.kay.message.Block;
+import io.kay.message.MessageCodec;
+import java.lang.Override;
+import java.lang.SuppressWarnings;
+import javax.annotation.processing.Generated;
+import org.jspecify.annotations.NullUnmarked;
+
+/**
+ * The messages of {@link Lease} as bytes.
+ */
+@Generated("io.kay.processor.KayProcessor")
+@NullUnmarked
+@SuppressWarnings({"all", "deprecation", "removal"})
+final class Lease__Codecs {
+    private Lease__Codecs() {
+    }
+
+    static final class Sign__Codec extends MessageCodec<Lease.Sign> {
+        public static final Sign__Codec INSTANCE = new Sign__Codec();
+
+        private Sign__Codec() {
+            super(Lease.Sign.class, MessageCodec.Kind.SPAWNING, false, 0, "()");
+        }
+
+        @Override
+        public Lease.Sign read(Block block, int offset) {
+            return new Lease.Sign();
+        }
+
+        @Override
+        public int write(Lease.Sign message, Block block, int offset) {
+            return offset;
+        }
+    }
+}

@@ -207,6 +207,9 @@ public final class ImageReader {
         }
         for (Partition partition : partitions.of(type)) {
             partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
+            if (partition.turn().alarms().indexLoaded()) {
+                busy.add(partition);
+            }
             String name = old.number() + "-" + partition.mailbox().index();
             section("sweeps-" + name, in -> passes(in, partition));
             snapshot.section("user-" + name).ifPresent(letters -> lanes.read(letters, partition, false));
@@ -254,6 +257,7 @@ public final class ImageReader {
             panics(old, type, before);
             for (Partition partition : partitions.of(type)) {
                 partition.store().takeOver(before.get(partition.mailbox().index()), migration::convert);
+                partition.turn().alarms().converted(partitions.timers().ticks().time().now() / 1000);
             }
         }
     }

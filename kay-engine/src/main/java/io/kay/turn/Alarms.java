@@ -220,13 +220,8 @@ public final class Alarms implements AlarmClock {
         }
     }
 
-    /** Indexes the first loaded rows, before the first turn. Returns whether the partition may have alarms. */
-    public boolean restored() {
-        return indexLoaded() || index.bound() != RowAlarm.NEVER;
-    }
-
-    /** Indexes some of the rows that a snapshot brought. Returns whether more remain. */
-    boolean indexLoaded() {
+    /** Indexes some of the rows that a snapshot brought, before or between turns. Returns whether more remain. */
+    public boolean indexLoaded() {
         for (int left = INDEXED_AT_ONCE; index.bound() == AlarmIndex.UNKNOWN; left--) {
             if (left == 0) {
                 return true;

@@ -6,8 +6,8 @@ public interface AlarmClock {
     /** The time of the running or next handler, in microseconds since 1970. */
     long now();
 
-    /** The time that {@code World.now()} gives the running handler of an instance, rounded up to microseconds. */
-    default long nowFor(long id) {
+    /** The time that {@code World.now()} gives the running handler, rounded up to microseconds. */
+    default long startOfDelay() {
         return now();
     }
 

@@ -42,7 +42,7 @@ public abstract class RowAlarm implements Alarm {
     public final void after(Duration delay) {
         Objects.requireNonNull(delay, "The delay of an alarm is null; use cancel() for none");
         long before = read();
-        long now = clock().nowFor(instance());
+        long now = clock().startOfDelay();
         long micros = micros(delay.getSeconds(), delay.getNano());
         replace(before, micros > 0 && now > LATEST - micros ? LATEST : now + micros);
     }

@@ -11,6 +11,8 @@ public final class PartitionTime {
     private long micros;
     private long uptime;
     private boolean fresh;
+    private boolean held;
+    private boolean eager;
 
     public PartitionTime(Ticks ticks) {
         this.ticks = ticks;
@@ -32,6 +34,28 @@ public final class PartitionTime {
     /** Has the next reader of the wall clock read it anew. */
     public void expire() {
         fresh = false;
+        held = false;
+        if (eager && (now != 0 || !ticks.isRecorded())) {
+            refresh();
+        }
+    }
+
+    /** Has {@link #expire} read the clock itself. The JIT then leaves that call out of loops that {@link #hold} it. */
+    public void readEagerly() {
+        eager = true;
+    }
+
+    /** As {@link #now}, and asks the rest of the batch to keep this reading. */
+    public long hold() {
+        if (!fresh) {
+            refresh();
+        }
+        held = true;
+        return now;
+    }
+
+    public boolean isHeld() {
+        return held;
     }
 
     /** The wall clock in nanoseconds, as first read after {@link #expire}. */

@@ -6,6 +6,7 @@ import io.kay.state.AlarmClock;
 import io.kay.state.RowAlarm;
 import io.kay.store.AlarmIndex;
 import io.kay.store.InstanceStore;
+import io.kay.timer.PartitionTime;
 import java.util.ArrayDeque;
 
 /**
@@ -16,6 +17,9 @@ import java.util.ArrayDeque;
  * microseconds since 1970. Owner only.
  */
 public final class Alarms implements AlarmClock {
+    /** Rows of a broadcast between two updates of the index. */
+    static final int BROADCAST_ROWS = 1024;
+
     /** Groups of loaded rows that are indexed between two turns. */
     private static final int INDEXED_AT_ONCE = 64;
 
@@ -24,6 +28,13 @@ public final class Alarms implements AlarmClock {
     private final AlarmIndex index;
     private final AlarmRules rules;
     private final PanicRecorder panics;
+    private final PartitionTime time;
+    /**
+     * Ids of instances with an alarm that the index does not cover yet. Updating it at once would put a call into the
+     * loops of handlers, and the JIT would repeat all checks for each row.
+     */
+    private final long[] uncovered;
+    private int uncoveredCount;
     /** Instances that were rolled back after the handler of an alarm threw. */
     private final ArrayDeque<Long> retries = new ArrayDeque<>();
     /** The row that the unfinished tick has reached. */
@@ -40,21 +51,45 @@ public final class Alarms implements AlarmClock {
         this.index = store.alarms();
         this.panics = panics;
         this.rules = new AlarmRules(turn.type().definition(), this);
+        this.time = turn.time();
+        int alarms = turn.type().definition().alarms().size();
+        this.uncovered = new long[alarms * BROADCAST_ROWS];
+        if (alarms > 0) {
+            time.readEagerly();
+        }
     }
 
     @Override
     public long now() {
-        return turn.time().micros();
+        return time.micros();
     }
 
     @Override
-    public long nowFor(long id) {
-        return (turn.recentNow(id) + 999) / 1000;
+    public long startOfDelay() {
+        return (time.hold() + 999) / 1000;
     }
 
     @Override
     public void dueEarlier(long id, long due) {
-        index.lower(store.find(id), due);
+        if (uncoveredCount == uncovered.length) {
+            updateIndex();
+        }
+        uncovered[uncoveredCount++] = id;
+    }
+
+    /** Covers the alarms that handlers have set. Called before each batch, so that {@link #dueEarlier} finds room. */
+    void updateIndex() {
+        for (; uncoveredCount > 0; uncoveredCount--) {
+            include(uncovered[uncoveredCount - 1]);
+        }
+    }
+
+    /** Covers the alarms of an instance, if it lives. Needed after a panic: they count again, or were rolled back. */
+    void include(long id) {
+        int row = store.find(id);
+        if (row != InstanceStore.NONE) {
+            index.include(row);
+        }
     }
 
     /**
@@ -62,11 +97,13 @@ public final class Alarms implements AlarmClock {
      * would have to read them while messages wait behind it.
      */
     long nextDue() {
+        updateIndex();
         return index.bound() == AlarmIndex.UNKNOWN ? RowAlarm.NEVER : index.bound();
     }
 
     /** Handles a slice of a tick. Returns whether the tick is finished. */
     boolean fire(long tick) {
+        updateIndex();
         boolean finished = index.bound() > tick || slice(tick);
         if (finished) {
             cursor = 0;
@@ -166,14 +203,6 @@ public final class Alarms implements AlarmClock {
 
     // Panics
 
-    /** A panic of an instance is resolved. Its alarms count again, and may have been rolled back. */
-    void resumed(long id) {
-        int row = store.find(id);
-        if (row != InstanceStore.NONE) {
-            index.include(row);
-        }
-    }
-
     /** Has the overdue alarm of an instance that was rolled back fire before the next user message. */
     public void retry(long id) {
         retries.add(id);
@@ -196,6 +225,7 @@ public final class Alarms implements AlarmClock {
 
     /** The instance in a touched row is about to handle its birth, or a message or question to it alone. */
     void renew(int row) {
+        updateIndex();
         if (rules.expires()) {
             rules.renew(store.chunk(row), store.offset(row), now());
         }
@@ -203,8 +233,9 @@ public final class Alarms implements AlarmClock {
 
     /** As {@link #renew(int)}, for a range of an array of rows. */
     void renew(int[] rows, int from, int to) {
+        updateIndex();
         for (int i = from; rules.expires() && i < to; i++) {
-            renew(rows[i]);
+            rules.renew(store.chunk(rows[i]), store.offset(rows[i]), now());
         }
     }
 

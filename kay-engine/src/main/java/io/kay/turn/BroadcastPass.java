@@ -288,6 +288,7 @@ public final class BroadcastPass {
         MemorySegment chunk = turn.store().chunk(first);
         long row = turn.store().offset(first);
         turn.time().expire();
+        turn.alarms().updateIndex();
         Dispatcher dispatcher = turn.dispatcher();
         Object handled = shared;
         if (handled == null) {

@@ -64,7 +64,7 @@ final class PanicResolution {
         }
         turn.forget(resolved.evidence());
         resume(id, again, first, retry);
-        turn.alarms().resumed(id.bits());
+        turn.alarms().include(id.bits());
     }
 
     private void resume(Id<?> id, @Nullable EncodedMessage again, @Nullable Block first,

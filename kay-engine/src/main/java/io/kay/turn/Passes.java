@@ -42,7 +42,8 @@ public final class Passes {
         this.time = time;
         this.execution = execution;
         this.budgets = new CallBudget[turn.type().definition().handled().size()];
-        Arrays.setAll(budgets, _ -> new CallBudget(1, MAX_ROWS, ROWS_NANOS));
+        int most = turn.type().definition().alarms().isEmpty() ? MAX_ROWS : Alarms.BROADCAST_ROWS;
+        Arrays.setAll(budgets, _ -> new CallBudget(1, most, ROWS_NANOS));
     }
 
     TurnState turn() {

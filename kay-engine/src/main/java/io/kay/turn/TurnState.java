@@ -104,21 +104,14 @@ public final class TurnState {
         return clock;
     }
 
-    /** The wall clock in nanoseconds, read once for each handler call that asks. */
+    /** The wall clock in nanoseconds, read once for each handler call that asks, until an alarm counts from it. */
     public long now() {
         Dispatcher handlers = dispatcher();
-        if (handlers.reached() != timedMessage || handlers.id() != timedInstance) {
+        if (!clock.isHeld() && (handlers.reached() != timedMessage || handlers.id() != timedInstance)) {
             timedMessage = handlers.reached();
             timedInstance = handlers.id();
             clock.expire();
         }
-        return clock.now();
-    }
-
-    /** As {@link #now}, but takes the batch's reading if there is one. The instance's running handler keeps that time. */
-    long recentNow(long instance) {
-        timedMessage = dispatcher().reached();
-        timedInstance = instance;
         return clock.now();
     }
 

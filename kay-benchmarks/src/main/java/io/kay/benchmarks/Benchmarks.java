@@ -30,6 +30,7 @@ import io.kay.benchmarks.snapshot.DurableTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.spawn.SpawnTable;
 import io.kay.benchmarks.stores.StoreTable;
+import io.kay.benchmarks.timers.TimerTables;
 
 /** Measures the table that is named, or all, and prints it. */
 public final class Benchmarks {
@@ -51,7 +52,7 @@ public final class Benchmarks {
                 SavinaTable.table(),
                 AskTable.table(), IdleTable.table(), ScalingTable.table(), LinkTable.table(), FarAskTable.table(),
                 BroadcastTable.linked(), BrowserTable.table(), BrowserTable.asks(), CompileTable.table(),
-                ScaleTable.table(), DurableTable.table());
+                ScaleTable.table(), DurableTable.table(), TimerTables.fired(), TimerTables.pending());
     }
 
     /**

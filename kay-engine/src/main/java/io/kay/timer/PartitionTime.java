@@ -11,8 +11,7 @@ public final class PartitionTime {
     private long micros;
     private long uptime;
     private boolean fresh;
-    private boolean held;
-    private boolean eager;
+    private boolean shared;
 
     public PartitionTime(Ticks ticks) {
         this.ticks = ticks;
@@ -34,28 +33,29 @@ public final class PartitionTime {
     /** Has the next reader of the wall clock read it anew. */
     public void expire() {
         fresh = false;
-        held = false;
-        if (eager && (now != 0 || !ticks.isRecorded())) {
+        if (shared && (now != 0 || !ticks.isRecorded())) {
             refresh();
         }
     }
 
-    /** Has {@link #expire} read the clock itself. The JIT then leaves that call out of loops that {@link #hold} it. */
-    public void readEagerly() {
-        eager = true;
+    /**
+     * Gives all handlers of a batch one reading, which {@link #expire} takes. For types with alarms: reading the clock
+     * costs more than resetting an alarm.
+     */
+    public void share() {
+        shared = true;
     }
 
-    /** As {@link #now}, and asks the rest of the batch to keep this reading. */
-    public long hold() {
+    /** As {@link #now}. The JIT profiles this copy apart, finds it always fresh, and leaves the call out of loops. */
+    public long sharedNow() {
         if (!fresh) {
             refresh();
         }
-        held = true;
         return now;
     }
 
-    public boolean isHeld() {
-        return held;
+    public boolean isShared() {
+        return shared;
     }
 
     /** The wall clock in nanoseconds, as first read after {@link #expire}. */

@@ -55,7 +55,7 @@ public final class Alarms implements AlarmClock {
         int alarms = turn.type().definition().alarms().size();
         this.uncovered = new long[alarms * BROADCAST_ROWS];
         if (alarms > 0) {
-            time.readEagerly();
+            time.share();
         }
     }
 
@@ -66,7 +66,7 @@ public final class Alarms implements AlarmClock {
 
     @Override
     public long startOfDelay() {
-        return (time.hold() + 999) / 1000;
+        return (time.sharedNow() + 999) / 1000;
     }
 
     @Override

@@ -104,10 +104,13 @@ public final class TurnState {
         return clock;
     }
 
-    /** The wall clock in nanoseconds, read once for each handler call that asks, until an alarm counts from it. */
+    /** The wall clock in nanoseconds, read once for each handler call that asks, or for a batch if it is shared. */
     public long now() {
+        if (clock.isShared()) {
+            return clock.sharedNow();
+        }
         Dispatcher handlers = dispatcher();
-        if (!clock.isHeld() && (handlers.reached() != timedMessage || handlers.id() != timedInstance)) {
+        if (handlers.reached() != timedMessage || handlers.id() != timedInstance) {
             timedMessage = handlers.reached();
             timedInstance = handlers.id();
             clock.expire();

@@ -1,6 +1,6 @@
 package io.kay.turn;
 
-import io.kay.Fate;
+import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.AlarmRules;
 import io.kay.state.AlarmClock;
 import io.kay.state.RowAlarm;
@@ -10,8 +10,7 @@ import io.kay.timer.PartitionTime;
 import java.util.ArrayDeque;
 
 /**
- * Fires the alarms of one partition. A tick goes up the rows in slices, and stays in the inbox until it has passed the
- * last. Only the rows say what is due, and firing changes them; so a tick that a snapshot contains simply begins again.
+ * Knows when the alarms of one partition are due, and restarts idle times. {@code AlarmPass} fires them.
  *
  * <p>The index leaves out paused instances, or their overdue alarms would cause ticks without end. Times are
  * microseconds since 1970. Owner only.
@@ -23,11 +22,10 @@ public final class Alarms implements AlarmClock {
     /** Groups of loaded rows that are indexed between two turns. */
     private static final int INDEXED_AT_ONCE = 64;
 
-    private final TurnState turn;
     private final InstanceStore store;
     private final AlarmIndex index;
     private final AlarmRules rules;
-    private final PanicRecorder panics;
+    private final PausedInstances paused;
     private final PartitionTime time;
     /**
      * Ids of instances with an alarm that the index does not cover yet. Updating it at once would put a call into the
@@ -37,26 +35,22 @@ public final class Alarms implements AlarmClock {
     private int uncoveredCount;
     /** Instances that were rolled back after the handler of an alarm threw. */
     private final ArrayDeque<Long> retries = new ArrayDeque<>();
-    /** The row that the unfinished tick has reached. */
-    private int cursor;
-    /** The instance and the alarm of the current or last handler call. */
-    private long firing;
-    private int firingAlarm;
-    /** A bit for each alarm of that instance that the unfinished tick has fired. */
-    private long fired;
 
-    Alarms(TurnState turn, PanicRecorder panics) {
-        this.turn = turn;
-        this.store = turn.store();
+    Alarms(ActorTypeDefinition<?> type, InstanceStore store, PausedInstances paused, PartitionTime time) {
+        this.store = store;
         this.index = store.alarms();
-        this.panics = panics;
-        this.rules = new AlarmRules(turn.type().definition(), this);
-        this.time = turn.time();
-        int alarms = turn.type().definition().alarms().size();
+        this.paused = paused;
+        this.rules = new AlarmRules(type, this);
+        this.time = time;
+        int alarms = type.alarms().size();
         this.uncovered = new long[alarms * BROADCAST_ROWS];
         if (alarms > 0) {
             time.share();
         }
+    }
+
+    AlarmRules rules() {
+        return rules;
     }
 
     @Override
@@ -101,81 +95,8 @@ public final class Alarms implements AlarmClock {
         return index.bound() == AlarmIndex.UNKNOWN ? RowAlarm.NEVER : index.bound();
     }
 
-    /** Handles a slice of a tick. Returns whether the tick is finished. */
-    boolean fire(long tick) {
-        updateIndex();
-        boolean finished = index.bound() > tick || slice(tick);
-        if (finished) {
-            cursor = 0;
-            fired = 0;
-        }
-        return finished;
-    }
-
-    private boolean slice(long tick) {
-        for (int steps = 0;; steps++) {
-            int from = index.next(cursor, tick);
-            if (from == AlarmIndex.NONE) {
-                return true;
-            }
-            if (steps == MessageBatch.MAX || (steps > 0 && mustYield())) {
-                return false;
-            }
-            step(from, tick);
-        }
-    }
-
-    private boolean mustYield() {
-        return turn.isPaused() || turn.hasTasks() || turn.runner().safepoint().isWanted();
-    }
-
-    /**
-     * Fires the next due alarm of a group, or leaves the group. The cursor stays on a row that fired: it may have
-     * another alarm, or hold another instance after a death.
-     */
-    private void step(int from, long tick) {
-        int first = from - from % AlarmIndex.ROWS;
-        for (int row = from, end = end(first); row < end; row++) {
-            if (index.earliest(row) <= tick && !isPaused(row)) {
-                long done = store.id(row) == firing ? fired : 0;
-                int alarm = rules.firstDue(store.chunk(row), store.offset(row), tick, done);
-                if (alarm != AlarmRules.NONE) {
-                    cursor = row;
-                    fired = done | (1L << alarm);
-                    call(row, alarm);
-                    return;
-                }
-            }
-        }
-        reindex(first);
-        cursor = first + AlarmIndex.ROWS;
-    }
-
-    private void call(int row, int alarm) {
-        firing = store.id(row);
-        firingAlarm = alarm;
-        store.touch(row);
-        boolean died;
-        try {
-            if (turn.requests().tables().isAlarm(alarm)) {
-                turn.requests().tables().compact(row);
-                return;
-            }
-            died = rules.fire(alarm, store.chunk(row), store.offset(row), turn.dispatcher(), turn.world()) == Fate.DIE;
-        } catch (Throwable thrown) { // any of them: JVM errors are panics too
-            var _ = panics.panicOnAlarm(thrown, firing, rules.subject(alarm));
-            return;
-        }
-        turn.counters().handled++;
-        if (turn.watches().contains(firing)) {
-            turn.watches().handled(row, rules.subject(alarm), died);
-        }
-        if (died) {
-            store.remove(row);
-        }
-    }
-
-    private void reindex(int first) {
+    /** Makes the bound of the group that begins with a row exact. */
+    void reindex(int first) {
         long bound = RowAlarm.NEVER;
         for (int row = first, end = end(first); row < end; row++) {
             long due = index.earliest(row);
@@ -186,19 +107,13 @@ public final class Alarms implements AlarmClock {
         index.replace(first, bound);
     }
 
-    private int end(int first) {
+    /** The row after the last of the group that begins with a row. */
+    int end(int first) {
         return Math.min(first + AlarmIndex.ROWS, store.count());
     }
 
-    private boolean isPaused(int row) {
-        return turn.paused().reason(store.id(row)) != null;
-    }
-
-    /** Ends the running handler as if it had done nothing: its thread never returns. */
-    void cutShort() {
-        int row = store.find(firing);
-        turn.undo(row);
-        rules.advance(firingAlarm, store.chunk(row), store.offset(row), turn.dispatcher());
+    boolean isPaused(int row) {
+        return paused.reason(store.id(row)) != null;
     }
 
     // Panics
@@ -208,17 +123,12 @@ public final class Alarms implements AlarmClock {
         retries.add(id);
     }
 
-    /** Begins the user messages of a turn. */
-    void fireRetries() {
-        while (!retries.isEmpty() && !turn.isPaused()) {
-            int row = store.find(retries.remove());
-            int alarm = row == InstanceStore.NONE || isPaused(row) ? AlarmRules.NONE
-                    : rules.firstDue(store.chunk(row), store.offset(row), now(), 0);
-            if (alarm != AlarmRules.NONE) {
-                fired = 0;
-                call(row, alarm);
-            }
-        }
+    boolean hasRetries() {
+        return !retries.isEmpty();
+    }
+
+    long nextRetry() {
+        return retries.remove();
     }
 
     // Idle expiry

@@ -16,7 +16,7 @@ public final class ExitDetector {
     static final Map<String, Call> CALLERS = Map.of(LOOP, Call.OTHER, "io.kay.turn.BroadcastPass", Call.BROADCAST,
             "io.kay.world.PageOperation", Call.PAGE, "io.kay.route.DeadLetters", Call.OTHER, "io.kay.panic.Panics",
             Call.OTHER, "io.kay.reply.PendingReply", Call.OTHER, "io.kay.turn.Watch", Call.OTHER,
-            "io.kay.turn.Watches", Call.OTHER, "io.kay.turn.Completions", Call.OTHER, "io.kay.turn.Alarms",
+            "io.kay.turn.Watches", Call.OTHER, "io.kay.turn.Completions", Call.OTHER, "io.kay.turn.AlarmPass",
             Call.ALARM);
 
     /** What a worker was doing when it called {@link System#exit}. */

@@ -9,19 +9,21 @@ import io.kay.timer.Timers;
 final class Firings {
 
     private final TurnState turn;
+    private final AlarmPass alarms;
     private final Ticker ticker;
     /** What the ticker knows. */
     private long alarmDue = SystemTime.NEVER;
 
-    Firings(TurnState turn, Timers timers) {
+    Firings(TurnState turn, AlarmPass alarms, Timers timers) {
         this.turn = turn;
+        this.alarms = alarms;
         this.ticker = timers.ticks().of(turn.mailbox());
     }
 
     /** Does a short part of a tick's work. Returns whether the tick is done; otherwise it must stay unread. */
     boolean fire(Tick tick) {
         turn.time().advance(tick.now(), tick.uptime());
-        if (!tick.paused() && !turn.alarms().fire(tick.now() / 1000)) {
+        if (!tick.paused() && !alarms.fire(tick.now() / 1000)) {
             return false;
         }
         announceAlarms();

@@ -55,6 +55,7 @@ public final class Partition implements Asker {
     private final BirthWaitlist waitlist;
     private final PanicRecorder panics;
     private final Passes passes;
+    private final AlarmPass alarmPass;
     private final MessageLoop loop;
     private final Firings firings;
     /** Limits the messages per turn, so that the worker's other partitions do not wait long. */
@@ -81,9 +82,9 @@ public final class Partition implements Asker {
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
                 new ExceededLimits(turn, services));
-        turn.alarms(new Alarms(turn, panics));
+        this.alarmPass = new AlarmPass(turn, panics);
         this.passes = new Passes(turn, panics, blocks, time, execution);
-        this.firings = new Firings(turn, timers);
+        this.firings = new Firings(turn, alarmPass, timers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);
     }
 
@@ -147,7 +148,7 @@ public final class Partition implements Asker {
         }
         gate.fetch(runner); // also while user messages are pending: they are counted then
         if (!mailbox.isPaused()) {
-            turn.alarms().fireRetries();
+            alarmPass.fireRetries();
             passes.resumeSuspended();
             loop.handle(turn.user(), Math.min(runner.turnMessages(), budget.calls()));
         }
@@ -250,7 +251,7 @@ public final class Partition implements Asker {
         } else if (call == ExitDetector.Call.PAGE) {
             turn.undo(turn.askedRow());
         } else if (call == ExitDetector.Call.ALARM) {
-            turn.alarms().cutShort();
+            alarmPass.cutShort();
         }
         loop.cutShort(call);
     }

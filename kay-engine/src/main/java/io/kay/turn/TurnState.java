@@ -56,12 +56,12 @@ public final class TurnState {
     private final InboxReader essential;
     private final DeferredMessages deferred;
     private final PartitionTime clock;
+    private final Alarms alarms;
     private final PausedInstances paused = new PausedInstances();
     private final Watches watches = new Watches(this);
     /** Set when the system starts, before the worker's thread starts. */
     private @Nullable Dispatcher dispatcher;
     /** Set by the partition's constructor, as they need this object. */
-    private @Nullable Alarms alarms;
     private @Nullable Requests requests;
     /** The worker of the current or last turn. */
     private @Nullable Runner runner;
@@ -77,6 +77,7 @@ public final class TurnState {
         this.type = mailbox.type();
         this.counters = mailbox.counters();
         this.store = store;
+        this.alarms = new Alarms(type.definition(), store, paused, clock);
         this.user = new InboxReader(mailbox.user(), false);
         this.essential = new InboxReader(mailbox.essential(), true);
         this.deferred = new DeferredMessages(blocks, time, user, essential);
@@ -155,12 +156,8 @@ public final class TurnState {
         return paused;
     }
 
-    void alarms(Alarms ofPartition) {
-        alarms = ofPartition;
-    }
-
     public Alarms alarms() {
-        return Objects.requireNonNull(alarms);
+        return alarms;
     }
 
     void requests(Requests ofPartition) {

@@ -1,36 +1,11 @@
 package io.kay.benchmarks;
 
-import io.kay.benchmarks.alarms.AlarmTable;
-import io.kay.benchmarks.ask.AskTable;
-import io.kay.benchmarks.ask.FarAskTable;
-import io.kay.benchmarks.broadcast.BroadcastTable;
-import io.kay.benchmarks.browser.BrowserTable;
-import io.kay.benchmarks.cluster.MoveFigures;
-import io.kay.benchmarks.compile.CompileTable;
-import io.kay.benchmarks.harness.Forks;
-import io.kay.benchmarks.harness.Report;
-import io.kay.benchmarks.harness.Table;
-import io.kay.benchmarks.idle.IdleTable;
-import io.kay.benchmarks.keys.KeyTable;
-import io.kay.benchmarks.link.LinkTable;
-import io.kay.benchmarks.memory.AllocationTable;
-import io.kay.benchmarks.memory.BacklogTable;
-import io.kay.benchmarks.memory.MemoryTable;
-import io.kay.benchmarks.models.AgentModels;
-import io.kay.benchmarks.ptp.OutsideTable;
-import io.kay.benchmarks.ptp.PointToPointTable;
-import io.kay.benchmarks.savina.SavinaTable;
-import io.kay.benchmarks.scale.ScaleTable;
-import io.kay.benchmarks.scaling.ScalingTable;
-import io.kay.benchmarks.snapshot.DurableTable;
-import io.kay.benchmarks.snapshot.SnapshotFigures;
-import io.kay.benchmarks.spawn.SpawnTable;
-import io.kay.benchmarks.stores.StoreTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
+import io.kay.benchmarks.alarms.AlarmTable;
 import io.kay.benchmarks.ask.AskTable;
 import io.kay.benchmarks.ask.FarAskTable;
 import io.kay.benchmarks.broadcast.BroadcastTable;

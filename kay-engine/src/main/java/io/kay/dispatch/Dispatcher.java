@@ -1,19 +1,15 @@
 package io.kay.dispatch;
 
+import java.lang.foreign.MemorySegment;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Answer;
 import io.kay.Fate;
 import io.kay.World;
 import io.kay.message.Block;
 import io.kay.state.AlarmClock;
-import io.kay.state.Rows;
-import java.lang.foreign.MemorySegment;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-
-import org.jspecify.annotations.Nullable;
-
-import io.kay.World;
-import io.kay.message.Block;
 import io.kay.state.Rows;
 
 /**

@@ -1,13 +1,5 @@
 package io.kay.persistence;
 
-import io.kay.Id;
-import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.route.EncodedMessage;
-import io.kay.snapshot.Manifest;
-import io.kay.state.StateBefore;
-import io.kay.store.InstanceStore;
-import io.kay.turn.Partition;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 

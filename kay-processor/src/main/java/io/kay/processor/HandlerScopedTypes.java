@@ -1,6 +1,5 @@
 package io.kay.processor;
 
-import com.palantir.javapoet.ClassName;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -9,7 +8,6 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
-import org.jspecify.annotations.Nullable;
 
 import com.palantir.javapoet.ClassName;
 import org.jspecify.annotations.Nullable;

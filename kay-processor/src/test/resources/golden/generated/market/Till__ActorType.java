@@ -1,0 +1,294 @@
+package market;
+
+import io.kay.Answer;
+import io.kay.Fate;
+import io.kay.Id;
+import io.kay.World;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.AlarmDefinition;
+import io.kay.dispatch.Dependencies;
+import io.kay.dispatch.Dispatcher;
+import io.kay.dispatch.GeneratedVersion;
+import io.kay.message.AnswerHandles;
+import io.kay.message.Block;
+import io.kay.message.LateAnswer;
+import io.kay.state.AlarmClock;
+import io.kay.state.FieldKind;
+import io.kay.state.RowAccess;
+import io.kay.state.Rows;
+import io.kay.state.StateField;
+import io.kay.state.StateLayout;
+import io.kay.state.Tails;
+import java.lang.Long;
+import java.lang.Object;
+import java.lang.Override;
+import java.lang.SuppressWarnings;
+import java.lang.Thread;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Objects;
+import javax.annotation.processing.Generated;
+import org.jspecify.annotations.NullUnmarked;
+
+/**
+ * What the engine knows about {@link Till}.
+ */
+@Generated("io.kay.processor.KayProcessor")
+@NullUnmarked
+@SuppressWarnings({"all", "deprecation", "removal"})
+@GeneratedVersion(4)
+public final class Till__ActorType extends ActorTypeDefinition<Till> {
+    private static final long STRIDE = 40;
+
+    public Till__ActorType() {
+        super(Till.class, "Till", 0, rowLayout(),
+                List.of(),
+                List.of(
+                Till__Codecs.Pay__Codec.INSTANCE,
+                Till__Codecs.Close__Codec.INSTANCE,
+                LateAnswer.CODEC));
+    }
+
+    private static StateLayout rowLayout() {
+        return new StateLayout(List.of(
+                StateField.of("customer", FieldKind.ANSWER, 8),
+                StateField.of("#requests", FieldKind.BYTES, 24),
+                StateField.of("#forget", FieldKind.ALARM, 32)), (int) STRIDE);
+    }
+
+    @Override
+    public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
+        return new TillDispatcher(new Row(), tails);
+    }
+
+    @Override
+    public List<AlarmDefinition> alarms() {
+        return List.of(new AlarmDefinition("#forget", 32, 0L, false));
+    }
+
+    @Override
+    public boolean answersLater(int handler) {
+        return handler == 0 || handler == 1;
+    }
+
+    /**
+     * A window onto one row, moved from instance to instance.
+     */
+    private static final class Row extends Till {
+        MemorySegment chunk;
+
+        Thread owner;
+
+        long row;
+
+        long wrote0;
+
+        long was32;
+
+        final byte[] was8 = new byte[16];
+
+        Tails tails;
+
+        AlarmClock alarmClock;
+
+        Row() {
+        }
+
+        @Override
+        public Id<Till> id() {
+            Dispatcher.requireHere(this.owner, "Till");
+            return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+        }
+
+        @Override
+        Answer<Long> customer() {
+            Dispatcher.requireHere(this.owner, "Till");
+            return Answer.ofBits(chunk.get(RowAccess.LONG, row + 8), chunk.get(RowAccess.LONG, row + 16));
+        }
+
+        @Override
+        void customer(Answer<Long> value) {
+            Dispatcher.requireHere(this.owner, "Till");
+            Objects.requireNonNull(value, "Till.customer is null; state carries no nulls");
+            if ((this.wrote0 & 0x2L) == 0) {
+                this.wrote0 |= 0x2L;
+                MemorySegment.copy(chunk, RowAccess.BYTE, row + 8, this.was8, 0, 16);
+            }
+            chunk.set(RowAccess.LONG, row + 8, value.high());
+            chunk.set(RowAccess.LONG, row + 16, value.low());
+        }
+
+        void set_32(long due) {
+            if ((this.wrote0 & 0x1L) == 0) {
+                this.wrote0 |= 0x1L;
+                this.was32 = chunk.get(RowAccess.LONG, row + 32);
+            }
+            chunk.set(RowAccess.LONG, row + 32, due);
+        }
+
+        Fate fire_32(World world) {
+            return Fate.LIVE;
+        }
+    }
+
+    /**
+     * Calls the handlers by number.
+     */
+    private static final class TillDispatcher extends Dispatcher {
+        private final Row self;
+
+        private final Tails tails;
+
+        TillDispatcher(Row self, Tails tails) {
+            this.self = self;
+            this.tails = tails;
+            self.tails = tails;
+        }
+
+        @Override
+        public void at(MemorySegment chunk, long row) {
+            if (self.chunk != chunk) {
+                self.chunk = chunk;
+            }
+            Thread thread = Thread.currentThread();
+            if (self.owner != thread) {
+                self.owner = thread;
+            }
+            self.row = row;
+            self.wrote0 = 0;
+            tails.enter();
+        }
+
+        @Override
+        public void leave() {
+            self.chunk = null;
+            self.owner = null;
+            tails.leave();
+        }
+
+        @Override
+        public long row() {
+            return self.row;
+        }
+
+        @Override
+        public long id() {
+            return self.chunk == null ? 0 : self.chunk.get(RowAccess.LONG, self.row + StateLayout.ID_OFFSET);
+        }
+
+        @Override
+        public void before(MemorySegment image) {
+            if ((self.wrote0 & 0x1L) != 0) {
+                image.set(RowAccess.LONG, 32, self.was32);
+            }
+            if ((self.wrote0 & 0x2L) != 0) {
+                MemorySegment.copy(self.was8, 0, image, RowAccess.BYTE, 8, 16);
+            }
+        }
+
+        @Override
+        public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store,
+                int from, int to, World world) {
+            return switch (handler) {
+                case 0 -> receivePay(block, payloads, rows, store, from, to);
+                case 1 -> receiveClose(block, payloads, rows, store, from, to, world);
+                default -> throw unknown(handler);
+            };
+        }
+
+        @Override
+        public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count,
+                World world) {
+            self.chunk = chunk;
+            self.owner = Thread.currentThread();
+            return switch (handler) {
+                case 0 -> eachPay((Till.Pay) message, row, count);
+                case 1 -> eachClose((Till.Close) message, row, count, world);
+                default -> throw unknown(handler);
+            };
+        }
+
+        @Override
+        public Fate answerLater(int handler, Object question, Answer<?> answer, World world) {
+            return switch (handler) {
+                case 0 -> {
+                    self.pay((Till.Pay) question, Answer.ofBits(answer.high(), answer.low()));
+                    yield Fate.LIVE;
+                }
+                case 1 -> self.close((Till.Close) question, Answer.ofBits(answer.high(), answer.low()), world);
+                default -> throw unknown(handler);
+            };
+        }
+
+        private int receivePay(Block block, int[] payloads, int[] rows, Rows store, int from,
+                int to) {
+            for (int i = from; i < to; i++) {
+                reach(i, rows, store);
+                self.pay(Till__Codecs.Pay__Codec.INSTANCE.read(block, payloads[i]), AnswerHandles.unasked());
+                if (safepoint.isWanted()) {
+                    return ~i;
+                }
+            }
+            return to;
+        }
+
+        private int receiveClose(Block block, int[] payloads, int[] rows, Rows store, int from,
+                int to, World world) {
+            for (int i = from; i < to; i++) {
+                reach(i, rows, store);
+                if (self.close(Till__Codecs.Close__Codec.INSTANCE.read(block, payloads[i]), AnswerHandles.unasked(), world) == Fate.DIE) {
+                    return i;
+                }
+                if (safepoint.isWanted()) {
+                    return ~i;
+                }
+            }
+            return to;
+        }
+
+        private int eachPay(Till.Pay message, long row, int count) {
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
+                self.wrote0 = 0;
+                tails.enter();
+                self.pay(message, AnswerHandles.unasked());
+            }
+            return count;
+        }
+
+        private int eachClose(Till.Close message, long row, int count, World world) {
+            Row self = Objects.requireNonNull(this.self);
+            for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
+                self.row = at;
+                self.wrote0 = 0;
+                tails.enter();
+                if (self.close(message, AnswerHandles.unasked(), world) == Fate.DIE) {
+                    return (int) ((at - row) / STRIDE);
+                }
+            }
+            return count;
+        }
+
+        @Override
+        public void alarmClock(AlarmClock clock) {
+            self.alarmClock = clock;
+        }
+
+        @Override
+        public void setAlarm(int alarm, long due) {
+            switch (alarm) {
+                case 0 -> self.set_32(due);
+                default -> throw unknown(alarm);
+            }
+        }
+
+        @Override
+        public Fate alarm(int alarm, World world) {
+            return switch (alarm) {
+                case 0 -> self.fire_32(world);
+                default -> throw unknown(alarm);
+            };
+        }
+    }
+}

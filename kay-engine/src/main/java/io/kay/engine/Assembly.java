@@ -163,7 +163,8 @@ final class Assembly {
         timers = new Timers(routing, ingress, panics, lifeCycle, callbacks, execution, execution.clock(name));
         results = new Results(lifeCycle, execution, workers, outputs, diagnoses);
         // No question gets the number of one that this domain asked before a restart; 0 means that nobody asked.
-        long firstAsk = identity == null ? 0 : identity.start() >>> 2;
+        long firstAsk = ((identity == null ? 0 : identity.start())
+                ^ (persistence == null ? 0 : orReturnMemory(() -> IdReservations.ofStart(persistence, execution.now())))) >>> 2;
         pendingAsks = new PendingAsks(results, callbacks, firstAsk);
         domainAnswers = pendingAsks.ofMany();
         List<PendingReplies> replies = new ArrayList<>();

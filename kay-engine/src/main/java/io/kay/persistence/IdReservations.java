@@ -1,6 +1,8 @@
 package io.kay.persistence;
 
+import io.kay.state.KeyFormat;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -59,6 +61,16 @@ public final class IdReservations implements AtCut {
             }
             type.reservations().goOn(given, since.slots(), since.versions(), starts, file);
         }
+    }
+
+    /**
+     * Random-looking bits that differ for each start from a directory, so that a stored answer handle fits no ask of a
+     * later one. The count of starts alone would repeat after a backup is restored, the time alone in a simulation.
+     */
+    public static long ofStart(Persistence persistence, Instant now) {
+        SnapshotReader newest = persistence.newest();
+        long starts = Math.max(persistence.ids().starts(), newest == null ? 0 : read(newest).starts + 1);
+        return KeyFormat.mixed(KeyFormat.mixed(starts) + now.toEpochMilli());
     }
 
     private static Saved read(SnapshotReader snapshot) {

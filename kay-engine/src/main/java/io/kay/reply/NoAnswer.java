@@ -5,7 +5,6 @@ import io.kay.Id;
 import io.kay.KayException;
 import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
-import io.kay.RefusedException;
 import io.kay.UnknownMessageException;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -41,7 +40,7 @@ public final class NoAnswer {
                 InstanceOutcome outcomeOfBirth = InstanceOutcome.read(block, offset);
                 yield new KeyTakenException(outcomeOfBirth.text(), outcomeOfBirth.id());
             }
-            case Envelope.REFUSED -> new RefusedException(InstanceOutcome.read(block, offset).text());
+            case Envelope.REFUSED -> InstanceOutcome.read(block, offset).refusal();
             case Envelope.UNKNOWN -> unknown(question, Id.domain(askedOf));
             case Envelope.INTERRUPTED -> new DomainLostException("Domain " + Id.domain(askedOf)
                     + " has stopped and resumed before all its instances had answered " + question + "; ask again");

@@ -17,6 +17,7 @@ final class AlarmPass {
     private final AlarmIndex index;
     private final AlarmRules rules;
     private final PanicRecorder panics;
+    private final RequestTables requests;
     /** The row that the unfinished tick has reached. */
     private int cursor;
     /** The instance and the alarm of the current or last handler call. */
@@ -32,6 +33,7 @@ final class AlarmPass {
         this.index = store.alarms();
         this.rules = alarms.rules();
         this.panics = panics;
+        this.requests = new RequestTables(turn);
     }
 
     /** Handles a slice of a tick. Returns whether the tick is finished. */
@@ -90,8 +92,8 @@ final class AlarmPass {
         store.touch(row);
         boolean died;
         try {
-            if (turn.requests().tables().isAlarm(alarm)) {
-                turn.requests().tables().compact(row);
+            if (requests.isAlarm(alarm)) {
+                requests.compact(row);
                 return;
             }
             died = rules.fire(alarm, store.chunk(row), store.offset(row), turn.dispatcher(), turn.world()) == Fate.DIE;

@@ -199,7 +199,7 @@ public final class BroadcastPass {
             }
             int watched = turn.watches().nextRow(row);
             int alone = watched == row ? 1 : watched - row;
-            int most = shared == null || turn.requests().takes(handler) ? 1
+            int most = shared == null || passes.requests().takes(handler) ? 1
                     : Math.min(budget.calls(), store.contiguous(row));
             int count = Math.min(most, Math.min(standing - row, alone));
             boolean measured = budget.isMeasured(count);
@@ -295,7 +295,7 @@ public final class BroadcastPass {
             dispatcher.at(chunk, row); // if decoding throws, a rollback must not undo what the previous call wrote
             handled = decoded();
         }
-        if (turn.requests().takes(handler)) {
+        if (passes.requests().takes(handler)) {
             return request(first, handled) == Fate.DIE ? 0 : 1;
         }
         if (answers == null) {
@@ -307,9 +307,9 @@ public final class BroadcastPass {
 
     private Fate request(int row, Object handled) {
         if (answers == null) {
-            return turn.requests().handle(row, message.type(), handled, AnswerHandles.unasked());
+            return passes.requests().handle(row, message.type(), handled, AnswerHandles.unasked());
         }
-        taken(answers).accept(turn.requests().collect(row, message.type(), handled));
+        taken(answers).accept(passes.requests().collect(row, message.type(), handled));
         return Fate.LIVE;
     }
 

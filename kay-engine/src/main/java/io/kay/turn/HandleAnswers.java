@@ -1,8 +1,13 @@
 package io.kay.turn;
 
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.Answer;
 import io.kay.RefusedException;
-import io.kay.lifecycle.TimeSource;
 import io.kay.message.AnswerHandles;
 import io.kay.message.Envelope;
 import io.kay.message.LateAnswer;
@@ -12,10 +17,6 @@ import io.kay.reply.KeptOutcome;
 import io.kay.reply.PendingAsks;
 import io.kay.route.Outbox;
 import io.kay.route.Registry;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends what the handlers of one partition answer by a handle to where that leads. Owner only. */
 public final class HandleAnswers {
@@ -27,11 +28,11 @@ public final class HandleAnswers {
     private final Registry registry;
     private final ReportLimit reports;
 
-    HandleAnswers(TurnState turn, Answers answers, Registry registry, TimeSource time) {
+    HandleAnswers(TurnState turn, PartitionServices services) {
         this.turn = turn;
-        this.answers = answers;
-        this.registry = registry;
-        this.reports = new ReportLimit(time);
+        this.answers = new Answers(turn, services.routing(), services.replies());
+        this.registry = services.routing().registry();
+        this.reports = new ReportLimit(services.time());
     }
 
     /** Refuses a question whose handles would be taken for those of another one. */

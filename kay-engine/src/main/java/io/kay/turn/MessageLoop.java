@@ -77,8 +77,7 @@ final class MessageLoop {
         this.replies = replies;
         this.routing = services.routing();
         this.answers = new Answers(turn, routing, services.replies());
-        this.requests = new Requests(turn, new HandleAnswers(turn, answers, routing.registry(), services.time()));
-        turn.requests(requests);
+        this.requests = passes.requests();
         this.messages = routing.registry().messages();
         this.deadLetters = services.deadLetters();
         this.timers = services.timers();

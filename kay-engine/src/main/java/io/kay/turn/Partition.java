@@ -54,6 +54,7 @@ public final class Partition implements Asker {
     private final IngressGate gate;
     private final BirthWaitlist waitlist;
     private final PanicRecorder panics;
+    private final Requests requests;
     private final Passes passes;
     private final AlarmPass alarmPass;
     private final MessageLoop loop;
@@ -83,7 +84,8 @@ public final class Partition implements Asker {
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
                 new ExceededLimits(turn, services));
         this.alarmPass = new AlarmPass(turn, panics);
-        this.passes = new Passes(turn, panics, blocks, time, execution);
+        this.requests = new Requests(turn, new HandleAnswers(turn, services));
+        this.passes = new Passes(turn, panics, requests, blocks, time, execution);
         this.firings = new Firings(turn, alarmPass, timers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);
     }
@@ -127,6 +129,11 @@ public final class Partition implements Asker {
     /** The broadcasts under way. */
     public Passes passes() {
         return passes;
+    }
+
+    /** Its request ids and answer handles. */
+    public Requests requests() {
+        return requests;
     }
 
     // Turns

@@ -21,6 +21,7 @@ public final class Passes {
 
     private final TurnState turn;
     private final PanicRecorder panics;
+    private final Requests requests;
     private final BlockPool blocks;
     private final TimeSource time;
     private final TurnExecution execution;
@@ -35,9 +36,11 @@ public final class Passes {
     /** The broadcast that is at a safepoint for a cut. */
     private @Nullable BroadcastPass standing;
 
-    Passes(TurnState turn, PanicRecorder panics, BlockPool blocks, TimeSource time, TurnExecution execution) {
+    Passes(TurnState turn, PanicRecorder panics, Requests requests, BlockPool blocks, TimeSource time,
+            TurnExecution execution) {
         this.turn = turn;
         this.panics = panics;
+        this.requests = requests;
         this.blocks = blocks;
         this.time = time;
         this.execution = execution;
@@ -52,6 +55,10 @@ public final class Passes {
 
     PanicRecorder panics() {
         return panics;
+    }
+
+    Requests requests() {
+        return requests;
     }
 
     BlockPool blocks() {

@@ -66,10 +66,6 @@ public final class Requests {
         return answers;
     }
 
-    RequestTables tables() {
-        return tables;
-    }
-
     AwaitedRequests awaited() {
         return awaited;
     }

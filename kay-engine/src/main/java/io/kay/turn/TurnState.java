@@ -61,8 +61,6 @@ public final class TurnState {
     private final Watches watches = new Watches(this);
     /** Set when the system starts, before the worker's thread starts. */
     private @Nullable Dispatcher dispatcher;
-    /** Set by the partition's constructor, as they need this object. */
-    private @Nullable Requests requests;
     /** The worker of the current or last turn. */
     private @Nullable Runner runner;
     /** The row last asked for a page of answers. */
@@ -158,14 +156,6 @@ public final class TurnState {
 
     public Alarms alarms() {
         return alarms;
-    }
-
-    void requests(Requests ofPartition) {
-        requests = ofPartition;
-    }
-
-    public Requests requests() {
-        return Objects.requireNonNull(requests);
     }
 
     public Watches watches() {

@@ -98,7 +98,8 @@ public final class PageOperation<R> implements Operation {
                 }
                 @SuppressWarnings("unchecked") // the handler returns the question's answer type
                 R answer = (R) AnswerCopy.of(blocks, asked, Objects.requireNonNull(
-                        dispatcher.answer(handler, decoded, turn.world())));
+                        partition.requests().takes(handler) ? partition.requests().collect(row, asked, decoded)
+                                : dispatcher.answer(handler, decoded, turn.world())));
                 answers.add(answer);
                 turn.counters().handled++;
                 if (turn.watches().contains(turn.store().id(row))) {

@@ -25,6 +25,7 @@ import io.kay.route.Registry;
 import io.kay.store.SlotCursor;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
+import io.kay.turn.Requests;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -98,6 +99,11 @@ public final class Questions {
         boolean answerable;
         if (Id.slot(to) == Id.ALL_SLOTS) {
             RegisteredType<?>[] types = registry.types(to);
+            for (RegisteredType<?> asked : types) {
+                if (asked.definition().answersLater(asked.handler(type.tag()))) {
+                    return new IllegalArgumentException(Requests.uncollectable(asked.name(), type));
+                }
+            }
             answerable = types.length > 0 ? Arrays.stream(types).allMatch(asked -> asked.understands(type))
                     : registry.reaches(to, type);
         } else {

@@ -1,5 +1,6 @@
 package io.kay.world;
 
+import io.kay.Answer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -204,6 +205,16 @@ public final class TurnWorld implements World {
         Stream.of(collector.supplier(), collector.accumulator(), collector.combiner(), collector.finisher())
                 .forEach(function -> CaptureCheck.requireNone(function, "collect"));
         return deliver(question.getClass(), services.questions.collect(outbox, asker, to.bits(), question, collector));
+    }
+
+    @Override
+    public <R> void answer(Answer<R> answer, R value) {
+        here().requests().answers().answer(answer, value);
+    }
+
+    @Override
+    public void refuse(Answer<?> answer, String reason) {
+        here().requests().answers().refuse(answer, reason);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.kay.simulation;
 
+import io.kay.Answer;
+import io.kay.Fate;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.function.Consumer;
@@ -97,6 +99,11 @@ final class ProbedDispatcher extends Dispatcher {
     public @Nullable Object answer(int handler, Object question, World world) {
         return this.<@Nullable Object>handle(question, world,
                 probed -> generated.answer(handler, question, probed));
+    }
+
+    @Override
+    public Fate answerLater(int handler, Object question, Answer<?> answer, World world) {
+        return handle(question, world, probed -> generated.answerLater(handler, question, answer, probed));
     }
 
     @Override

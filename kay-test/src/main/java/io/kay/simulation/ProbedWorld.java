@@ -1,5 +1,6 @@
 package io.kay.simulation;
 
+import io.kay.Answer;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -116,6 +117,16 @@ final class ProbedWorld implements World {
     @Override
     public <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message) {
         return timed(world.sendAtFixedRate(period, to, message));
+    }
+
+    @Override
+    public <R> void answer(Answer<R> answer, R value) {
+        world.answer(answer, value);
+    }
+
+    @Override
+    public void refuse(Answer<?> answer, String reason) {
+        world.refuse(answer, reason);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kay.simulation;
 
 import io.kay.Id;
+import io.kay.message.LateAnswer;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
@@ -54,7 +55,7 @@ final class SimulationProbe {
             public void sent(long to, Object message) {
                 if (message instanceof EncodedMessage encoded) {
                     sentEncoded(to, encoded, routing);
-                } else {
+                } else if (!(message instanceof LateAnswer)) { // a trace shows no answers
                     trace.sent(sender, to, null, message);
                 }
             }

@@ -24,7 +24,7 @@ import io.kay.annotation.Spawn;
 @ActorType(partitions = 4)
 abstract class Purse implements Actor<Purse> {
 
-    record Open(String owner) implements KeyedSpawning<Purse> {}
+    record Open(@Key String owner) implements KeyedSpawning<Purse> {}
 
     record Balance() implements Question<Purse, Long> {}
 

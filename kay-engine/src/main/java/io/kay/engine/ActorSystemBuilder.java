@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -503,7 +504,8 @@ public final class ActorSystemBuilder {
         JournalSettings wanted = journal;
         journal = null; // an earlier process's journal is read all the same
         try (Engine engine = Interrupts.setAside(() -> buildWhole(true))) {
-            return engine.restored().isEmpty() ? List.of("There is no snapshot") : engine.restoreReport();
+            return engine.restored().isPresent() ? engine.restoreReport()
+                    : Stream.concat(Stream.of("There is no snapshot"), engine.restoreReport().stream()).toList();
         } finally {
             journal = wanted;
         }

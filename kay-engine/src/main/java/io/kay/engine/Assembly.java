@@ -32,6 +32,7 @@ import io.kay.persistence.MemoryCheck;
 import io.kay.persistence.Persistence;
 import io.kay.persistence.Snapshots;
 import io.kay.persistence.StoredKeys;
+import io.kay.persistence.StoredMessages;
 import io.kay.persistence.StreamsReader;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
@@ -71,6 +72,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -181,13 +183,15 @@ final class Assembly {
         asks = new Asks(ingress, questions, expiry, pages);
         gate = identity == null ? null : new DomainGate(ingress, questions, pages, pendingAsks, expiry);
         SnapshotReader newest = persistence == null ? null : persistence.newest();
-        StoredKeys keys = orReturnMemory(() -> StoredKeys.of(registry, newest, settings.chunkBytes()));
-        streams = gate == null ? null : orReturnMemory(() -> StreamsReader.resume(gate, run, newest, keys));
+        StoredMessages messages =
+                orReturnMemory(() -> StoredMessages.of(newest, StoredKeys.of(registry, newest, settings.chunkBytes()),
+                        persistence == null ? Set.of() : persistence.settings().discardMessages()));
+        streams = gate == null ? null : orReturnMemory(() -> StreamsReader.resume(gate, run, newest, messages));
         guests = settings.guestTypes() == null ? null : guests(settings.guestTypes(), persistence);
         hire();
         scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
         resolver = new PanicResolver(panics, partitions, results, execution);
-        stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, keys));
+        stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
                 timers, callbacks, results, ingress, scans, execution, stored == null ? null : stored.snapshots(),
                 stored == null ? null : stored.journal());
@@ -238,20 +242,21 @@ final class Assembly {
         }
     }
 
-    private Stored restored(Persistence persistence, StoredKeys keys) {
+    private Stored restored(Persistence persistence, StoredMessages messages) {
         SnapshotReader newest = persistence.newest();
         ImageReader reader = newest == null ? null
                 : new ImageReader(routing, partitions, ingress, execution, storage, settings.chunkBytes(), newest,
-                        keys, persistence.settings().discardTypes());
-        List<String> report = newest == null || reader == null ? List.of()
-                : new MemoryCheck(storage, partitions, newest.manifest()).restore(reader);
+                        messages, persistence.settings().discardTypes());
+        List<String> report = new ArrayList<>(newest == null || reader == null ? List.of()
+                : new MemoryCheck(storage, partitions, newest.manifest()).restore(reader));
         IdReservations ids = new IdReservations(registry, persistence.ids(), newest, !persistence.journal().isEmpty());
         ForwardingSection forwarding = gate == null ? null : new ForwardingSection(registry, gate.forwarding());
         if (forwarding != null) {
             forwarding.restore(newest, persistence.journal());
         }
         JournalReplay replay = new JournalReplay(registry, ingress, ids, streams,
-                gate == null ? null : gate.forwarding(), persistence.journal(), keys);
+                gate == null ? null : gate.forwarding(), persistence.journal(), messages.keys());
+        report.addAll(messages.report());
         IngressJournal journal = journal(persistence);
         boolean complete = false;
         try {
@@ -259,7 +264,7 @@ final class Assembly {
             complete = true;
             return new Stored(snapshots, journal, replay, newest, persistence.restored(),
                     reader == null ? List.of() : reader.timers(), reader == null ? List.of() : reader.busy(),
-                    report);
+                    List.copyOf(report));
         } finally {
             if (!complete) {
                 journal.close(); // its thread would go on creating files in a directory that others may open

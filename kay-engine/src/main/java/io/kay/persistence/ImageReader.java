@@ -62,7 +62,6 @@ public final class ImageReader {
     private final int chunkBytes;
     private final SnapshotReader snapshot;
     private final Manifest manifest;
-    private final StoredKeys keys;
     private final Set<String> discarded;
     private final StoredMessages messages;
     private final LaneReader lanes;
@@ -83,20 +82,19 @@ public final class ImageReader {
      * @param discarded actor types that are gone and whose instances are given up, as written in the settings
      */
     public ImageReader(Routing routing, Partitions partitions, Ingress ingress, TimeSource time, ChunkStorage storage,
-            int chunkBytes, SnapshotReader snapshot, StoredKeys keys, Set<String> discarded) {
+            int chunkBytes, SnapshotReader snapshot, StoredMessages messages, Set<String> discarded) {
         this.registry = routing.registry();
         this.partitions = partitions;
         this.ingress = ingress;
         this.chunkBytes = chunkBytes;
         this.snapshot = snapshot;
         this.manifest = snapshot.manifest();
-        this.keys = keys;
         List<String> names = manifest.types().stream().map(Manifest.Type::name).toList();
         this.discarded = discarded.stream()
                 .map(written -> TypeNames.find(written, names))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
-        this.messages = StoredMessages.of(snapshot, keys, Set.of());
+        this.messages = messages;
         this.lanes = new LaneReader(routing.blocks(), time, messages, busy);
         this.loader = snapshot.loader(storage);
         registry.types().forEach(type -> types.put(type.number(), type));
@@ -168,7 +166,7 @@ public final class ImageReader {
     }
 
     private KeyMigration keyMigration(RegisteredType<?> type, LayoutMigration layout) {
-        return new KeyMigration(type.name(), keys.of(type), KeySchema.of(type.definition()), layout);
+        return new KeyMigration(type.name(), messages.keys().of(type), KeySchema.of(type.definition()), layout);
     }
 
     /** What was done with the actor types, line by line. */
@@ -206,6 +204,7 @@ public final class ImageReader {
             report.add(key.change());
         }
         for (Partition partition : partitions.of(type)) {
+            messages.answers().convert(partition.store(), type.name());
             partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
             if (partition.turn().alarms().indexLoaded()) {
                 busy.add(partition);

@@ -133,7 +133,7 @@ public final class StoredMessages {
         return answers;
     }
 
-    StoredKeys keys() {
+    public StoredKeys keys() {
         return keys;
     }
 

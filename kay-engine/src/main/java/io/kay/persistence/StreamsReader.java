@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +36,11 @@ public final class StreamsReader {
     private final Map<String, String> answersBefore = new HashMap<>();
     private final StoredFrames stored;
 
-    private StreamsReader(DomainGate gate, SnapshotReader snapshot, StoredKeys keys) {
+    private StreamsReader(DomainGate gate, SnapshotReader snapshot, StoredMessages messages) {
         this.gate = gate;
         this.snapshot = snapshot;
         this.hasRuns = snapshot.manifest().version() > 1;
-        this.stored = new StoredFrames(StoredMessages.of(snapshot, keys, Set.of()), answersBefore, gate.blocks());
+        this.stored = new StoredFrames(messages, answersBefore, gate.blocks());
     }
 
     /**
@@ -49,17 +48,18 @@ public final class StreamsReader {
      *
      * @param run of the domain from now on
      * @param newest the snapshot from which it is restored, null if it begins
-     * @param keys those of that snapshot
+     * @param messages those of that snapshot
      * @throws SnapshotException if they contain messages that can no longer be read, or if the incarnation is too low
      */
     public static DomainStreams resume(DomainGate gate, long run, @Nullable SnapshotReader newest,
-            StoredKeys keys) {
+            StoredMessages messages) {
         byte[] section = newest == null ? null : newest.section(StreamsWriter.STREAMS).orElse(null);
         if (newest == null || section == null) { // a system without a cluster writes none
             return new DomainStreams(gate, run);
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(section))) {
-            return new DomainStreams(gate, run, new StreamsReader(gate, newest, keys).read(in, Runs.incarnation(run)));
+            return new DomainStreams(gate, run,
+                    new StreamsReader(gate, newest, messages).read(in, Runs.incarnation(run)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,6 +2,10 @@
 // ./mvnw test -pl kay-processor,kay-engine -am -Dtest=ListTemplateTest -Dkay.templates=write -Dsurefire.failIfNoSpecifiedTests=false
 package io.kay;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
@@ -11,7 +15,8 @@ import java.util.function.DoubleConsumer;
  * <p>Like the actor object itself, this is a window onto the state of the instance whose handler runs. Only that
  * handler may use it, and only until it returns. Otherwise every method throws {@link IllegalStateException}.
  */
-public interface DoubleList {
+@SuppressWarnings({"overloads", "FunctionalInterfaceClash"}) // see Visitor
+public interface DoubleList extends Iterable<Double> {
 
     /** {@return the number of elements} */
     int size();
@@ -103,6 +108,41 @@ public interface DoubleList {
      */
     void forEach(DoubleConsumer action);
 
+    /**
+     * As {@link #forEach(DoubleConsumer)}.
+     *
+     * @param action receives each element
+     */
+    default void forEach(Visitor action) {
+        forEach((DoubleConsumer) action);
+    }
+
+    /** Both kinds of consumer, so that a lambda for {@code forEach} is neither ambiguous nor given boxes. */
+    @FunctionalInterface
+    @SuppressWarnings("FunctionalInterfaceMethodChanged") // it only unboxes
+    interface Visitor extends DoubleConsumer, Consumer<Double> {
+
+        @Override
+        default void accept(Double element) {
+            accept(element.doubleValue());
+        }
+    }
+
     /** {@return a copy of the elements} */
     double[] toArray();
+
+    /** {@return an iterator, which also visits added elements; remove elements only through it meanwhile} */
+    @Override
+    default Iterator<Double> iterator() {
+        return new ListCursor<>(this::size, this::get, this::removeAt);
+    }
+
+    /** {@return an unmodifiable copy, which may be kept or sent} */
+    default List<Double> toList() {
+        List<Double> copy = new ArrayList<>();
+        for (Double element : this) {
+            copy.add(element);
+        }
+        return List.copyOf(copy);
+    }
 }

@@ -2,6 +2,9 @@
 // ./mvnw test -pl kay-processor,kay-engine -am -Dtest=ListTemplateTest -Dkay.templates=write -Dsurefire.failIfNoSpecifiedTests=false
 package io.kay;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -13,7 +16,7 @@ import java.util.function.Consumer;
  *
  * @param <A> the actor type or trait that the ids address
  */
-public interface IdList<A> {
+public interface IdList<A> extends Iterable<Id<A>> {
 
     /** {@return the number of elements} */
     int size();
@@ -103,5 +106,21 @@ public interface IdList<A> {
      *
      * @param action receives each element
      */
+    @Override
     void forEach(Consumer<? super Id<A>> action);
+
+    /** {@return an iterator, which also visits added elements; remove elements only through it meanwhile} */
+    @Override
+    default Iterator<Id<A>> iterator() {
+        return new ListCursor<>(this::size, this::get, this::removeAt);
+    }
+
+    /** {@return an unmodifiable copy, which may be kept or sent} */
+    default List<Id<A>> toList() {
+        List<Id<A>> copy = new ArrayList<>();
+        for (Id<A> element : this) {
+            copy.add(element);
+        }
+        return List.copyOf(copy);
+    }
 }

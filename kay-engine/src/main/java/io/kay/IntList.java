@@ -1,5 +1,9 @@
 package io.kay;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -9,7 +13,8 @@ import java.util.function.IntConsumer;
  * <p>Like the actor object itself, this is a window onto the state of the instance whose handler runs. Only that
  * handler may use it, and only until it returns. Otherwise every method throws {@link IllegalStateException}.
  */
-public interface IntList {
+@SuppressWarnings({"overloads", "FunctionalInterfaceClash"}) // see Visitor
+public interface IntList extends Iterable<Integer> {
 
     /** {@return the number of elements} */
     int size();
@@ -101,6 +106,41 @@ public interface IntList {
      */
     void forEach(IntConsumer action);
 
+    /**
+     * As {@link #forEach(IntConsumer)}.
+     *
+     * @param action receives each element
+     */
+    default void forEach(Visitor action) {
+        forEach((IntConsumer) action);
+    }
+
+    /** Both kinds of consumer, so that a lambda for {@code forEach} is neither ambiguous nor given boxes. */
+    @FunctionalInterface
+    @SuppressWarnings("FunctionalInterfaceMethodChanged") // it only unboxes
+    interface Visitor extends IntConsumer, Consumer<Integer> {
+
+        @Override
+        default void accept(Integer element) {
+            accept(element.intValue());
+        }
+    }
+
     /** {@return a copy of the elements} */
     int[] toArray();
+
+    /** {@return an iterator, which also visits added elements; remove elements only through it meanwhile} */
+    @Override
+    default Iterator<Integer> iterator() {
+        return new ListCursor<>(this::size, this::get, this::removeAt);
+    }
+
+    /** {@return an unmodifiable copy, which may be kept or sent} */
+    default List<Integer> toList() {
+        List<Integer> copy = new ArrayList<>();
+        for (Integer element : this) {
+            copy.add(element);
+        }
+        return List.copyOf(copy);
+    }
 }

@@ -2,6 +2,10 @@
 // ./mvnw test -pl kay-processor,kay-engine -am -Dtest=ListTemplateTest -Dkay.templates=write -Dsurefire.failIfNoSpecifiedTests=false
 package io.kay;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -11,7 +15,8 @@ import java.util.function.LongConsumer;
  * <p>Like the actor object itself, this is a window onto the state of the instance whose handler runs. Only that
  * handler may use it, and only until it returns. Otherwise every method throws {@link IllegalStateException}.
  */
-public interface LongList {
+@SuppressWarnings({"overloads", "FunctionalInterfaceClash"}) // see Visitor
+public interface LongList extends Iterable<Long> {
 
     /** {@return the number of elements} */
     int size();
@@ -103,6 +108,41 @@ public interface LongList {
      */
     void forEach(LongConsumer action);
 
+    /**
+     * As {@link #forEach(LongConsumer)}.
+     *
+     * @param action receives each element
+     */
+    default void forEach(Visitor action) {
+        forEach((LongConsumer) action);
+    }
+
+    /** Both kinds of consumer, so that a lambda for {@code forEach} is neither ambiguous nor given boxes. */
+    @FunctionalInterface
+    @SuppressWarnings("FunctionalInterfaceMethodChanged") // it only unboxes
+    interface Visitor extends LongConsumer, Consumer<Long> {
+
+        @Override
+        default void accept(Long element) {
+            accept(element.longValue());
+        }
+    }
+
     /** {@return a copy of the elements} */
     long[] toArray();
+
+    /** {@return an iterator, which also visits added elements; remove elements only through it meanwhile} */
+    @Override
+    default Iterator<Long> iterator() {
+        return new ListCursor<>(this::size, this::get, this::removeAt);
+    }
+
+    /** {@return an unmodifiable copy, which may be kept or sent} */
+    default List<Long> toList() {
+        List<Long> copy = new ArrayList<>();
+        for (Long element : this) {
+            copy.add(element);
+        }
+        return List.copyOf(copy);
+    }
 }

@@ -1,5 +1,8 @@
 package io.kay;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -12,7 +15,7 @@ import java.util.function.Consumer;
  *
  * @param <R> the record
  */
-public interface RecordList<R> {
+public interface RecordList<R> extends Iterable<R> {
 
     /** {@return the number of records} */
     int size();
@@ -72,5 +75,21 @@ public interface RecordList<R> {
      *
      * @param action receives each element
      */
+    @Override
     void forEach(Consumer<? super R> action);
+
+    /** {@return an iterator, which also visits added elements; remove elements only through it meanwhile} */
+    @Override
+    default Iterator<R> iterator() {
+        return new ListCursor<>(this::size, this::get, this::removeAt);
+    }
+
+    /** {@return an unmodifiable copy, which may be kept or sent} */
+    default List<R> toList() {
+        List<R> copy = new ArrayList<>();
+        for (R element : this) {
+            copy.add(element);
+        }
+        return List.copyOf(copy);
+    }
 }

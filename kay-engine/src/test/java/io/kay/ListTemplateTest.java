@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.DynamicTest;
@@ -28,6 +29,8 @@ class ListTemplateTest {
 
     private static final List<Derivation> DERIVATIONS = List.of(
             new Derivation("IntList", "LongList", List.of(
+                    with("Integer", "Long"),
+                    with("intValue", "longValue"),
                     with("IntList", "LongList"),
                     with("IntConsumer", "LongConsumer"),
                     with("@code int}", "@code long}"),
@@ -36,6 +39,8 @@ class ListTemplateTest {
                     with("int removeAt(", "long removeAt("),
                     with("int[] ", "long[] "))),
             new Derivation("IntList", "DoubleList", List.of(
+                    with("Integer", "Double"),
+                    with("intValue", "doubleValue"),
                     with("IntList", "DoubleList"),
                     with("IntConsumer", "DoubleConsumer"),
                     with("@code int}", "@code double}"),
@@ -45,8 +50,12 @@ class ListTemplateTest {
                     with("int[] ", "double[] "))),
             new Derivation("IntList", "IdList", List.of(
                     with("interface IntList", "interface IdList<A>"),
-                    with("IntConsumer action", "Consumer<? super Id<A>> action"),
-                    with("IntConsumer", "Consumer"),
+                    // Objects need only one forEach, and Java has no array of a generic type.
+                    between("    /**\n     * As {@link #forEach", "    /** {@return an iterator"),
+                    between("@SuppressWarnings", "public"),
+                    with("import java.util.function.IntConsumer;\n", ""),
+                    with("void forEach(IntConsumer", "@Override\n    void forEach(Consumer<? super Id<A>>"),
+                    with("Integer", "Id<A>"),
                     with("{@code int}s", "ids"),
                     with("modified in place.", "modified in place. Each id takes eight bytes."),
                     with("int value", "Id<A> value"),
@@ -54,14 +63,14 @@ class ListTemplateTest {
                     with("int removeAt(", "Id<A> removeAt("),
                     // Users name the type of the ids.
                     with("\n */\npublic",
-                            "\n *\n * @param <A> the actor type or trait that the ids address\n */\npublic"),
-                    // Java has no array of a generic type.
-                    with("""
-
-                                /** {@return a copy of the elements} */
-                                int[] toArray();
-                            """, ""))),
-
+                            "\n *\n * @param <A> the actor type or trait that the ids address\n */\npublic"))),
+            new Derivation("IdList", "TextList", List.of(
+                    between("// Derived", "package"),
+                    between(" *\n * @param <A>", " */"),
+                    with("IdList<A>", "TextList"),
+                    with("Id<A>", "String"),
+                    with("list of ids", "list of texts"),
+                    with("Each id takes eight bytes.", "The texts need no bound."))),
             new Derivation("state/RowIntList", "state/RowLongList", List.of(
                     with("IntList", "LongList"),
                     with("IntConsumer", "LongConsumer"),
@@ -122,7 +131,13 @@ class ListTemplateTest {
                                 }
                             """, ""))),
 
+            new Derivation("LongMap", "TextMap", List.of(
+                    with("LongMap", "TextMap"),
+                    with("<Long,", "<String,"),
+                    with("from numbers to", "from texts to"),
+                    with("long key", "String key"))),
             new Derivation("LongMap", "IdMap", List.of(
+                    with("<Long,", "<Id<A>,"),
                     with("interface LongMap<R>", "interface IdMap<A, R>"),
                     with("from numbers to", "from ids to"),
                     with("long key", "Id<A> key"),
@@ -141,27 +156,51 @@ class ListTemplateTest {
                     with("long key", "Id<A> key"),
                     with("Key(key", "Key(key.bits()"),
                     with("visit(key(i)", "visit(new Id<>(key(i))"),
-                    with("Visitor<? super R>", "Visitor<A, ? super R>"))));
+                    with("Visitor<? super R>", "Visitor<A, ? super R>"))),
+            new Derivation("state/RowLongMap", "state/RowTextMap", List.of(
+                    with("LongMap", "TextMap"),
+                    with("RowMap<R>", "RowEntryMap<String, R>"),
+                    with("numbers to values of fixed size", "texts to values"),
+                    with("long key", "String key"),
+                    with("ElementCodec", "ValueCodec"),
+                    with("offset, codec", "offset, ValueCodec.TEXT, codec"))),
+            new Derivation("state/RowLongMap", "state/RowLongTextMap", List.of(
+                    with("RowLongMap", "RowLongTextMap"),
+                    with("RowMap<R>", "RowEntryMap<Long, R>"),
+                    with("values of fixed size", "texts"),
+                    with("ElementCodec", "ValueCodec"),
+                    with("offset, codec", "offset, ValueCodec.LONG, codec"))),
+            new Derivation("state/RowIdMap", "state/RowIdTextMap", List.of(
+                    between("// Derived", "package"),
+                    with("RowIdMap", "RowIdTextMap"),
+                    with("RowMap<R>", "RowEntryMap<Long, R>"),
+                    with("values of fixed size", "texts"),
+                    with("ElementCodec", "ValueCodec"),
+                    with("offset, codec", "offset, ValueCodec.LONG, codec"))));
 
-    private record Substitution(String from, String to) {
-
-        String applyTo(String text) {
+    private static UnaryOperator<String> with(String from, String to) {
+        return text -> {
             assertThat(text).contains(from);
             return text.replace(from, to);
-        }
+        };
     }
 
-    private static Substitution with(String from, String to) {
-        return new Substitution(from, to);
+    /** Leaves out everything from one text to just before the next. */
+    private static UnaryOperator<String> between(String first, String next) {
+        return text -> {
+            assertThat(text).containsSubsequence(first, next);
+            int start = text.indexOf(first);
+            return text.substring(0, start) + text.substring(text.indexOf(next, start));
+        };
     }
 
     /** A file below {@code io/kay} and the template that it is derived from, both without {@code .java}. */
-    private record Derivation(String template, String derived, List<Substitution> substitutions) {
+    private record Derivation(String template, String derived, List<UnaryOperator<String>> substitutions) {
 
         void check() throws IOException {
             String text = Files.readString(file(template));
-            for (Substitution substitution : substitutions) {
-                text = substitution.applyTo(text);
+            for (UnaryOperator<String> substitution : substitutions) {
+                text = substitution.apply(text);
             }
             text = HEAD.formatted(template.substring(template.indexOf('/') + 1) + ".java") + text;
             if ("write".equals(System.getProperty("kay.templates"))) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 
 import io.kay.Excerpt;
 
@@ -40,9 +41,9 @@ public record FieldChange(String field, Object before, Object after) {
         });
     }
 
-    /** The keys of a record are the names of its components; the keys of a growing map are numbers or ids. */
+    /** The keys of a record are the names of its components; a growing map with text keys is a sorted map. */
     private static boolean isRecord(Object value) {
-        return value instanceof Map<?, ?> map && !map.isEmpty()
+        return value instanceof Map<?, ?> map && !map.isEmpty() && !(map instanceof SortedMap)
                 && map.keySet().stream().allMatch(String.class::isInstance);
     }
 }

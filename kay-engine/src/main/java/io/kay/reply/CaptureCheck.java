@@ -19,6 +19,8 @@ import io.kay.LongList;
 import io.kay.LongMap;
 import io.kay.RecordList;
 import io.kay.Reply;
+import io.kay.TextList;
+import io.kay.TextMap;
 import io.kay.World;
 import io.kay.annotation.ActorTrait;
 import io.kay.annotation.ActorType;
@@ -35,7 +37,7 @@ public final class CaptureCheck {
 
     private static final List<Class<?>> WINDOWS = List.of(Actor.class, World.class, Reply.class, IntList.class,
             LongList.class, DoubleList.class, IdList.class, RecordList.class, LongMap.class, IdMap.class,
-            External.class);
+            TextList.class, TextMap.class, External.class);
     /** Maximum nesting of functions that capture functions. */
     private static final int MAX_DEPTH = 4;
     private static final CaptureCheck NOTHING = new CaptureCheck(null, List.of());

@@ -10,6 +10,7 @@ import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.state.FieldKind;
 import io.kay.state.RowImage;
+import io.kay.state.SlottedPage;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 
@@ -41,9 +42,14 @@ public final class LayoutMigration {
         }
         rows = new FieldMigration("", old.fields(), now.fields(), changes, problems);
         rows.pairs().forEach((field, before) -> {
-            if (!field.element().isEmpty() && field.kind() == before.kind()) {
-                elements.put(field.name(), new FieldMigration(field.name() + ": ", before.element(), field.element(),
-                        changes, problems));
+            if (field.kind() == before.kind() && !(field.element().isEmpty() && before.element().isEmpty())) {
+                FieldMigration element =
+                        new FieldMigration(field.name() + ": ", before.element(), field.element(), changes, problems);
+                elements.put(field.name(), element);
+                if (field.holdsPlainValues() != before.holdsPlainValues() && element.pairs().isEmpty()) {
+                    problems.add(field.name() + (field.holdsPlainValues() ? " held records and now holds plain values"
+                            : " held plain values and now holds records without a @Formerly(\"this\") component"));
+                }
             }
         });
     }
@@ -134,8 +140,11 @@ public final class LayoutMigration {
         StateField before = rows.pairs().get(field);
         byte[] content = before == null ? new byte[0] : contents.getOrDefault(before.name(), new byte[0]);
         FieldMigration element = elements.get(field.name());
-        if (before == null || element == null || content.length == 0) {
+        if (before == null || element == null || content.length == 0 || field.holdsTexts()) {
             return content;
+        }
+        if (field.kind().isSlotted()) {
+            return page(field, element, content);
         }
         int key = field.kind() == FieldKind.RECORD_LIST ? 0 : Long.BYTES;
         int count = content.length / before.elementBytes();
@@ -147,5 +156,16 @@ public final class LayoutMigration {
             element.convert(content, from + key, converted, to + key);
         }
         return converted;
+    }
+
+    private static byte[] page(StateField field, FieldMigration element, byte[] content) {
+        int bytes = field.element().stream().mapToInt(part -> part.offset() + part.size()).max().orElse(0);
+        List<SlottedPage.Entry> converted = new ArrayList<>();
+        for (SlottedPage.Entry entry : SlottedPage.read(content)) {
+            byte[] value = new byte[bytes];
+            element.convert(entry.value(), 0, value, 0);
+            converted.add(new SlottedPage.Entry(entry.key(), value));
+        }
+        return SlottedPage.write(converted);
     }
 }

@@ -4,11 +4,11 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 
 /**
- * Writes records of one class as elements of a growing value and reads them back. Generated, stateless.
+ * Writes values of one class as elements of a growing value and reads them back. Generated, stateless.
  *
- * @param <R> the record
+ * @param <R> a record, or a plain value of fixed size
  */
-public abstract class ElementCodec<R> {
+public abstract class ElementCodec<R> implements ValueCodec<R> {
 
     private final int bytes;
     private final List<StateField> fields;
@@ -39,4 +39,17 @@ public abstract class ElementCodec<R> {
 
     /** Writes an element. */
     public abstract void write(R value, MemorySegment chunk, long offset);
+
+    /** Call it before anything is changed: a record that contains a null must not be stored half. */
+    @Override
+    public final byte[] encode(R value) {
+        byte[] element = new byte[bytes];
+        write(value, MemorySegment.ofArray(element), 0);
+        return element;
+    }
+
+    @Override
+    public final R decode(byte[] element) {
+        return read(MemorySegment.ofArray(element), 0);
+    }
 }

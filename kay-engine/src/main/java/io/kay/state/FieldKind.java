@@ -30,6 +30,12 @@ public enum FieldKind {
     LONG_MAP(8),
     /** Records sorted by the bits of the {@code Id} stored before each. */
     ID_MAP(8),
+    /** Texts in a {@link SlottedPage}. */
+    TEXT_LIST(8),
+    /** Values in a {@link SlottedPage}, sorted by a text; the field describes them. */
+    TEXT_MAP(8),
+    /** Texts in a {@link SlottedPage}, sorted by a {@code long} or by the bits of an {@code Id}. */
+    LONG_TEXT_MAP(8), ID_TEXT_MAP(8),
     /** An unbounded {@code String}. */
     STRING(8),
     /** A {@code BigDecimal}, as its text; zero if that is empty. */
@@ -53,5 +59,10 @@ public enum FieldKind {
     /** Whether values are stored in a tail. */
     public boolean hasTail() {
         return compareTo(INT_LIST) >= 0 && this != EXTERNAL;
+    }
+
+    /** Whether the tail is a {@link SlottedPage}. */
+    public boolean isSlotted() {
+        return this == TEXT_LIST || this == TEXT_MAP || this == LONG_TEXT_MAP || this == ID_TEXT_MAP;
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import io.kay.Id;
 import io.kay.IdMap;
 
-/** A small map from ids to records in the state of an instance. */
+/** A small map from ids to values of fixed size in the state of an instance. */
 public final class RowIdMap<A, R> extends RowMap<R> implements IdMap<A, R> {
 
     public RowIdMap(Tails tails, MemorySegment chunk, long row, int offset, ElementCodec<R> codec) {

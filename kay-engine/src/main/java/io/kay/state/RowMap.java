@@ -63,8 +63,7 @@ abstract class RowMap<R> extends RowValue {
 
     final void putKey(long key, R value) {
         int index = search(key);
-        byte[] record = new byte[codec.bytes()];
-        codec.write(value, MemorySegment.ofArray(record), 0); // first, because a null in it throws
+        byte[] record = codec.encode(value);
         long at = index < 0 ? open(-index - 1) : change(index);
         MemorySegment tail = tail();
         tail.set(RowAccess.LONG, at, key);

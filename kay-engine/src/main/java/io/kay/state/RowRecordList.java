@@ -29,7 +29,7 @@ public final class RowRecordList<R> extends RowValue implements RecordList<R> {
     @Override
     public void set(int index, R value) {
         at(index);
-        byte[] element = encoded(value);
+        byte[] element = codec.encode(value);
         long at = change(index);
         MemorySegment.copy(element, 0, tail(), RowAccess.BYTE, at, element.length);
     }
@@ -41,16 +41,9 @@ public final class RowRecordList<R> extends RowValue implements RecordList<R> {
 
     @Override
     public void insert(int index, R value) {
-        byte[] element = encoded(value);
+        byte[] element = codec.encode(value);
         long at = open(index);
         MemorySegment.copy(element, 0, tail(), RowAccess.BYTE, at, element.length);
-    }
-
-    /** Encodes the record before anything is changed: a record that contains a null must not be stored half. */
-    private byte[] encoded(R value) {
-        byte[] element = new byte[codec.bytes()];
-        codec.write(value, MemorySegment.ofArray(element), 0);
-        return element;
     }
 
     @Override

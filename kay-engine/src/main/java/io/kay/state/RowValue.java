@@ -30,13 +30,14 @@ abstract class RowValue {
         }
     }
 
-    public final int size() {
+    public int size() {
         check();
         return tails.size(chunk, row, offset);
     }
 
     public final void clear() {
-        int size = size();
+        check();
+        int size = tails.size(chunk, row, offset);
         if (size > 0) {
             tails.splice(chunk, row, offset, elementBytes(), 0, size, 0);
         }

@@ -17,6 +17,9 @@ import java.util.List;
 public record StateField(String name, FieldKind kind, int offset, int size, List<String> constants, int elementBytes,
         List<StateField> element, List<String> formerly) {
 
+    /** The name of the only field of an element that is no record. No component can have it. */
+    public static final String PLAIN = "this";
+
     public StateField {
         formerly = List.copyOf(formerly);
         constants = List.copyOf(constants);
@@ -46,12 +49,27 @@ public record StateField(String name, FieldKind kind, int offset, int size, List
                 List.of());
     }
 
-    /** A list of records, or a map to records. */
+    /** A list of records, or a map to values of fixed size. */
     public static StateField records(String name, FieldKind kind, int offset, int recordBytes,
             List<StateField> element) {
         int key = kind == FieldKind.RECORD_LIST ? 0 : Long.BYTES;
-        return new StateField(name, kind, offset, kind.size(), List.of(), key + recordBytes, element,
-                List.of());
+        return new StateField(name, kind, offset, kind.size(), List.of(), kind.isSlotted() ? 1 : key + recordBytes,
+                element, List.of());
+    }
+
+    /** A list of texts, or a map to texts. */
+    public static StateField texts(String name, FieldKind kind, int offset) {
+        return records(name, kind, offset, 0, List.of(of(PLAIN, FieldKind.STRING, 0)));
+    }
+
+    /** Whether its elements are plain values, as opposed to records. */
+    public boolean holdsPlainValues() {
+        return element.size() == 1 && element.get(0).name.equals(PLAIN);
+    }
+
+    /** Whether its elements are texts without a bound. */
+    public boolean holdsTexts() {
+        return holdsPlainValues() && element.get(0).kind == FieldKind.STRING;
     }
 
     /** Whether the engine keeps the value for itself. It is saved and migrated like others, but not shown. */

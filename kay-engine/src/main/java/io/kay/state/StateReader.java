@@ -1,6 +1,5 @@
 package io.kay.state;
 
-import io.kay.Answer;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,15 +9,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
+import io.kay.Answer;
 import io.kay.Excerpt;
 import io.kay.Id;
 
 /** Reads a row without the code generated for its type, for inspecting instances from outside. */
 public final class StateReader {
+
+    private static final int SHOWN_OF_PAGE = 32 << 10;
 
     private StateReader() {}
 
@@ -63,6 +66,7 @@ public final class StateReader {
     static int shownBytes(StateField field) {
         return switch (field.kind()) {
             case STRING, DECIMAL -> 1 + Character.BYTES * Excerpt.MAX_LENGTH;
+            case TEXT_LIST, TEXT_MAP, LONG_TEXT_MAP, ID_TEXT_MAP -> SHOWN_OF_PAGE;
             case BYTES -> Excerpt.MAX_LENGTH;
             default -> Excerpt.MAX_ELEMENTS * field.elementBytes();
         };
@@ -74,6 +78,13 @@ public final class StateReader {
         }
         if (field.kind() == FieldKind.DECIMAL) {
             return text(content) instanceof String whole ? RowAccess.decimal(whole) : text(content);
+        }
+        if (field.kind().isSlotted()) {
+            List<SlottedPage.Entry> whole = SlottedPage.read(content.first());
+            int shown = Math.min(whole.size(), Excerpt.MAX_ELEMENTS);
+            int size = SlottedPage.count(content.first());
+            Object first = entries(field, whole.subList(0, shown));
+            return shown < size ? new Excerpt(first, shown, size) : first;
         }
         int shown = content.first().length / field.elementBytes();
         int size = content.size() / field.elementBytes();
@@ -173,7 +184,8 @@ public final class StateReader {
             case LONG_LIST -> elements(field, bytes, at -> content.get(RowAccess.LONG, at));
             case DOUBLE_LIST -> elements(field, bytes, at -> content.get(RowAccess.DOUBLE, at));
             case ID_LIST -> elements(field, bytes, at -> new Id<>(content.get(RowAccess.LONG, at)));
-            case RECORD_LIST -> elements(field, bytes, at -> record(field, content, at));
+            case RECORD_LIST -> elements(field, bytes, at -> element(field, content, at));
+            case TEXT_LIST, TEXT_MAP, LONG_TEXT_MAP, ID_TEXT_MAP -> entries(field, SlottedPage.read(bytes));
             case LONG_MAP, ID_MAP -> map(field, content);
             default -> throw new IllegalArgumentException(field.name() + " does not grow");
         };
@@ -192,14 +204,33 @@ public final class StateReader {
         for (long at = 0; at < content.byteSize(); at += field.elementBytes()) {
             long key = content.get(RowAccess.LONG, at);
             entries.put(field.kind() == FieldKind.ID_MAP ? new Id<>(key) : key,
-                    record(field, content, at + Long.BYTES));
+                    element(field, content, at + Long.BYTES));
         }
         return entries;
     }
 
-    private static SequencedMap<String, Object> record(StateField field, MemorySegment content, long at) {
-        return read(field.element(), content, at, inner -> {
+    /** A map with text keys is a sorted map, which tells it from a record. */
+    private static Object entries(StateField field, List<SlottedPage.Entry> entries) {
+        if (field.kind() == FieldKind.TEXT_LIST) {
+            return entries.stream().map(entry -> Tails.decode(entry.value())).toList();
+        }
+        Map<Object, Object> map = field.kind() == FieldKind.TEXT_MAP ? new TreeMap<>() : new LinkedHashMap<>();
+        for (SlottedPage.Entry entry : entries) {
+            Object key = switch (field.kind()) {
+                case TEXT_MAP -> Tails.decode(entry.key());
+                case ID_TEXT_MAP -> new Id<>(ValueCodec.LONG.decode(entry.key()));
+                default -> ValueCodec.LONG.decode(entry.key());
+            };
+            map.put(key, field.holdsTexts() ? Tails.decode(entry.value())
+                    : element(field, MemorySegment.ofArray(entry.value()), 0));
+        }
+        return map;
+    }
+
+    private static Object element(StateField field, MemorySegment content, long at) {
+        Map<String, Object> values = read(field.element(), content, at, inner -> {
             throw new IllegalArgumentException(inner.name() + " cannot grow inside " + field.name());
         });
+        return values.getOrDefault(StateField.PLAIN, values);
     }
 }

@@ -71,7 +71,7 @@ final class TailUndo {
                 int where = entries.get(RowAccess.INT, end - ENTRY_HEADER);
                 int bytes = entries.get(RowAccess.INT, end - Integer.BYTES);
                 end -= ENTRY_HEADER + bytes;
-                if (where + bytes <= usedNow) {
+                if (where < usedNow) {
                     other.beforeSet(ref, usedNow, where, bytes);
                 }
             }
@@ -143,11 +143,12 @@ final class TailUndo {
     }
 
     /** Bytes at an offset are about to be overwritten. */
-    void beforeSet(int ref, int usedNow, int at, int length) {
+    void beforeSet(int ref, int usedNow, int at, int bytes) {
         begin(usedNow);
         if (at >= savedFrom) {
             return;
         }
+        int length = Math.min(bytes, savedFrom - at); // the rest is saved, and may have changed since
         int entry = length + ENTRY_HEADER;
         if (logEnd + entry > used) {
             beforeShift(ref, usedNow, 0); // cheaper from here on

@@ -167,7 +167,7 @@ public abstract class Tails {
         return content + from;
     }
 
-    private void requirePossible(int offset, long bytes) {
+    final void requirePossible(int offset, long bytes) {
         if (bytes > MAX_BYTES) {
             throw new IllegalStateException(layout.at(offset).name() + " would take " + bytes + " bytes; at most "
                     + MAX_BYTES + " are possible");

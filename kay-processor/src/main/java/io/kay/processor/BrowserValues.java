@@ -51,6 +51,8 @@ final class BrowserValues {
                 check(mapping.value(), path + ".value");
             }
             case Shape.Option option -> check(option.element(), path);
+            case Shape.Composite address when address.isKeyAddress() -> diagnostics.error(message, path
+                    + ": with a KeyAddress, a page could name any instance; send the key, and check it in the handler");
             case Shape.Composite composite when seen.add(composite) -> {
                 checkNoCaller(composite, path);
                 check(composite);

@@ -77,7 +77,7 @@ final class CursorCode {
             }
             arguments.add(next);
         }
-        return CodeBlock.of("new $T($L)", composite.type(), CodeBlock.join(arguments, ",$W"));
+        return CompositeCode.create(composite, arguments);
     }
 
     private static boolean needsStatements(Shape shape) {
@@ -278,7 +278,7 @@ final class CursorCode {
     // block.putInt(value.pieces());
     void putComponents(Shape.Composite composite, String record) {
         for (Shape.Component component : composite.components()) {
-            put(component.shape(), CodeBlock.of("$L.$L()", record, component.name()), composite.path(component),
+            put(component.shape(), CompositeCode.component(composite, record, component), composite.path(component),
                     component.name());
         }
     }
@@ -293,7 +293,7 @@ final class CursorCode {
         }
         code.addStatement("int bound = $L", constant);
         for (Shape.Component component : composite.components()) {
-            bound(component.shape(), CodeBlock.of("$L.$L()", record, component.name()), composite.path(component),
+            bound(component.shape(), CompositeCode.component(composite, record, component), composite.path(component),
                     component.name());
         }
     }

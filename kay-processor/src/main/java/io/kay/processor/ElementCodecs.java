@@ -24,41 +24,44 @@ final class ElementCodecs {
     private final ClassName definition;
     private final NameAllocator names = new NameAllocator();
     private final Map<TypeName, ClassName> classes = new LinkedHashMap<>();
-    private final Map<TypeName, Shape.Composite> records = new LinkedHashMap<>();
+    private final Map<TypeName, Shape> elements = new LinkedHashMap<>();
 
     ElementCodecs(ClassName definition) {
         this.definition = definition;
     }
 
-    /** The codec of a record. */
+    /** The codec of a record or a plain value. */
     // ItemElement.INSTANCE
-    CodeBlock instance(Shape.Composite record) {
-        ClassName codec = classes.computeIfAbsent(record.type(), type -> {
-            records.put(type, record);
-            return definition.nestedClass(names.newName(record.simpleName() + "Element"));
+    CodeBlock instance(Shape element) {
+        if (element instanceof Shape.Text) {
+            return CodeBlock.of("$T.TEXT", Names.ELEMENT_CODEC.peerClass("ValueCodec"));
+        }
+        ClassName codec = classes.computeIfAbsent(element.type(), type -> {
+            elements.put(type, element);
+            return definition.nestedClass(names.newName(simpleName(element) + "Element"));
         });
         return CodeBlock.of("$T.INSTANCE", codec);
     }
 
     /** All codecs that were asked for. */
     List<TypeSpec> typeSpecs() {
-        return records.values().stream().map(this::write).toList();
+        return elements.values().stream().map(this::write).toList();
     }
 
     // private static final class ItemElement extends ElementCodec<Basket.Item> {
     //     static final ItemElement INSTANCE = new ItemElement();
     //     …
     // }
-    private TypeSpec write(Shape.Composite record) {
-        ClassName name = Objects.requireNonNull(classes.get(record.type()));
-        RowLayout layout = RowLayout.of(record);
-        RowCode rowCode = new RowCode(layout, record.simpleName(), this);
-        MethodSpec read = read(record, rowCode);
-        MethodSpec write = write(record, rowCode);
+    private TypeSpec write(Shape element) {
+        ClassName name = Objects.requireNonNull(classes.get(element.type()));
+        RowLayout layout = RowLayout.of(element);
+        RowCode rowCode = new RowCode(layout, simpleName(element), this);
+        MethodSpec read = read(element, rowCode);
+        MethodSpec write = write(element, rowCode);
         return TypeSpec.classBuilder(name)
-                .addJavadoc("Reads and writes a {@link $T} as an element.\n", raw(record.type()))
+                .addJavadoc("Reads and writes a {@link $T} as an element.\n", raw(element.type()))
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .superclass(ParameterizedTypeName.get(Names.ELEMENT_CODEC, record.type()))
+                .superclass(ParameterizedTypeName.get(Names.ELEMENT_CODEC, element.type()))
                 .addField(FieldSpec.builder(name, "INSTANCE", Modifier.STATIC, Modifier.FINAL)
                         .initializer("new $T()", name)
                         .build())
@@ -85,11 +88,11 @@ final class ElementCodecs {
     // public Basket.Item read(MemorySegment chunk, long row) {
     //     return new Basket.Item(RowAccess.getText(chunk, row + 4), chunk.get(RowAccess.INT, row + 0));
     // }
-    private static MethodSpec read(Shape.Composite record, RowCode rowCode) {
-        return overriding("read").returns(record.type())
+    private static MethodSpec read(Shape element, RowCode rowCode) {
+        return overriding("read").returns(element.type())
                 .addParameter(Names.MEMORY_SEGMENT, "chunk")
                 .addParameter(long.class, "row")
-                .addStatement("return $L", rowCode.get(record, ""))
+                .addStatement("return $L", rowCode.get(element, ""))
                 .build();
     }
 
@@ -99,18 +102,23 @@ final class ElementCodecs {
     //     …
     //     chunk.set(RowAccess.INT, row + 0, pieces);
     // }
-    private static MethodSpec write(Shape.Composite record, RowCode rowCode) {
+    private static MethodSpec write(Shape element, RowCode rowCode) {
         NameAllocator locals = new NameAllocator();
         List.of("value", "chunk", "row").forEach(locals::newName);
         CodeBlock.Builder checks = CodeBlock.builder();
         CodeBlock.Builder writes = CodeBlock.builder();
-        rowCode.set(record, CodeBlock.of("value"), "", locals, checks, writes);
-        return overriding("write").addParameter(record.type(), "value")
+        rowCode.set(element, CodeBlock.of("value"), "", locals, checks, writes);
+        return overriding("write").addParameter(element.type(), "value")
                 .addParameter(Names.MEMORY_SEGMENT, "chunk")
                 .addParameter(long.class, "row")
                 .addCode(checks.build())
                 .addCode(writes.build())
                 .build();
+    }
+
+    /** A name that {@link TypeQualifier} has qualified contains dots. */
+    private static String simpleName(Shape element) {
+        return PageTypes.simpleName(raw(element.type()).toString());
     }
 
     private static TypeName raw(TypeName type) {

@@ -55,7 +55,7 @@ final class FixedOffsetCode {
             NameAllocator names) {
         int next = delta;
         for (Shape.Component component : composite.components()) {
-            CodeBlock value = CodeBlock.of("$L.$L()", record, component.name());
+            CodeBlock value = CompositeCode.component(composite, record, component);
             put(code, component.shape(), value, composite.path(component), next, names);
             next += component.shape().fixedSize();
         }
@@ -80,7 +80,7 @@ final class FixedOffsetCode {
                     arguments.add(get(component.shape(), next));
                     next += component.shape().fixedSize();
                 }
-                yield CodeBlock.of("new $T($L)", composite.type(), CodeBlock.join(arguments, ",$W"));
+                yield CompositeCode.create(composite, arguments);
             }
             case Shape.Decimal _,Shape.Text _,Shape.Sequence _,Shape.Mapping _,Shape.Option _,Shape.Growing _ ->
                 throw new IllegalArgumentException(shape + " has no fixed size");

@@ -9,7 +9,10 @@ import com.palantir.javapoet.ClassName;
 enum GrowingKind {
 
     INT_LIST("IntList", 8), LONG_LIST("LongList", 8), DOUBLE_LIST("DoubleList", 8), ID_LIST("IdList", 8),
-    RECORD_LIST("RecordList", 8), LONG_MAP("LongMap", 8), ID_MAP("IdMap", 8),
+    RECORD_LIST("RecordList", 8), LONG_MAP("LongMap", 8), ID_MAP("IdMap", 8), TEXT_LIST("TextList", 8),
+    TEXT_MAP("TextMap", 8),
+    /** What a {@code LongMap} or an {@code IdMap} of texts is stored as. */
+    LONG_TEXT_MAP("LongTextMap", 8), ID_TEXT_MAP("IdTextMap", 8),
     /** A {@code byte[]}, which is replaced and not changed in place. */
     BYTES("", 8), EXTERNAL("External", 4);
 
@@ -41,9 +44,18 @@ enum GrowingKind {
         return !simpleName.isEmpty();
     }
 
-    /** Whether its elements are records. */
-    boolean hasRecords() {
-        return this == RECORD_LIST || this == LONG_MAP || this == ID_MAP;
+    /** Whether its last type argument says what it holds. */
+    boolean hasElements() {
+        return this == RECORD_LIST || this == LONG_MAP || this == ID_MAP || this == TEXT_MAP;
+    }
+
+    /** The kind of such a map if its values are texts. */
+    GrowingKind ofTexts() {
+        return switch (this) {
+            case LONG_MAP -> LONG_TEXT_MAP;
+            case ID_MAP -> ID_TEXT_MAP;
+            default -> this;
+        };
     }
 
     /** Bytes it takes in the row. */

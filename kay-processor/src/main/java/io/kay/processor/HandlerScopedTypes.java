@@ -17,7 +17,7 @@ final class HandlerScopedTypes {
 
     private static final List<ClassName> KNOWN = Stream
             .of("World", "Reply", "IntList", "LongList", "DoubleList", "IdList", "RecordList", "LongMap", "IdMap",
-                    "External", "Alarm")
+                    "TextList", "TextMap", "External", "Alarm")
             .map(name -> ClassName.get("io.kay", name))
             .toList();
 

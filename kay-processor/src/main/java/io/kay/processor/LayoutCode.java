@@ -26,23 +26,27 @@ final class LayoutCode {
             case Shape.Value value -> of(field, value.value().kind());
             case Shape.Decimal _ -> of(field, "DECIMAL");
             case Shape.Text _ when field.grows() -> of(field, "STRING");
-            case Shape.Growing growing when growing.kind().hasRecords() -> records(field, growing, elements);
+            case Shape.Growing growing when growing.kind() == GrowingKind.TEXT_LIST
+                    || growing.element().orElse(null) instanceof Shape.Text ->
+                CodeBlock.of("$T.texts($S, $T.$L, $L)", Names.STATE_FIELD, field.name(), Names.FIELD_KIND,
+                        growing.kind().name(), field.offset());
+            case Shape.Growing growing when growing.element().isPresent() -> records(field, growing, elements);
             case Shape.Growing growing -> of(field, growing.kind().name());
-            case Shape.Text _ -> CodeBlock.of("$T.text($S, $L, $L)", Names.STATE_FIELD, field.path(), field.offset(),
+            case Shape.Text _ -> CodeBlock.of("$T.text($S, $L, $L)", Names.STATE_FIELD, field.name(), field.offset(),
                     field.maxLength());
             case Shape.Enumeration enumeration -> CodeBlock.of("$T.enumeration($S, $L, $L)", Names.STATE_FIELD,
-                    field.path(), field.offset(), listOf(enumeration.constants()
+                    field.name(), field.offset(), listOf(enumeration.constants()
                             .stream()
                             .map(constant -> CodeBlock.of("$S", constant))
                             .toList(), ", "));
             case Shape.Composite _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ ->
-                throw new IllegalArgumentException(field.path());
+                throw new IllegalArgumentException(field.name());
         };
     }
 
     // StateField.of("price", FieldKind.LONG, 8)
     private static CodeBlock of(RowLayout.Field field, String kind) {
-        return CodeBlock.of("$T.of($S, $T.$L, $L)", Names.STATE_FIELD, field.path(), Names.FIELD_KIND, kind,
+        return CodeBlock.of("$T.of($S, $T.$L, $L)", Names.STATE_FIELD, field.name(), Names.FIELD_KIND, kind,
                 field.offset());
     }
 
@@ -50,7 +54,7 @@ final class LayoutCode {
     //         ItemElement.INSTANCE.fields())
     private static CodeBlock records(RowLayout.Field field, Shape.Growing growing, ElementCodecs elements) {
         CodeBlock codec = elements.instance(growing.element().orElseThrow());
-        return CodeBlock.of("$T.records($S, $T.$L, $L, $L.bytes(), $L.fields())", Names.STATE_FIELD, field.path(),
+        return CodeBlock.of("$T.records($S, $T.$L, $L, $L.bytes(), $L.fields())", Names.STATE_FIELD, field.name(),
                 Names.FIELD_KIND, growing.kind().name(), field.offset(), codec, codec);
     }
 

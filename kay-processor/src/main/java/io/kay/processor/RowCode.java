@@ -41,9 +41,9 @@ final class RowCode {
         if (shape instanceof Shape.Composite composite) {
             List<CodeBlock> arguments = new ArrayList<>();
             for (Shape.Component component : composite.components()) {
-                arguments.add(get(component.shape(), RowLayout.path(path, component)));
+                arguments.add(get(component.shape(), RowLayout.path(path, composite, component)));
             }
-            return CodeBlock.of("new $T($L)", composite.type(), CodeBlock.join(arguments, ",$W"));
+            return CompositeCode.create(composite, arguments);
         }
         RowLayout.Field field = field(path);
         int offset = field.offset();
@@ -97,9 +97,10 @@ final class RowCode {
         }
         if (shape instanceof Shape.Composite composite) {
             for (Shape.Component component : composite.components()) {
-                String partPath = RowLayout.path(path, component);
+                String partPath = RowLayout.path(path, composite, component);
                 String local = names.newName(component.name());
-                checks.addStatement("$T $L = $L.$L()", component.shape().type(), local, value, component.name());
+                checks.addStatement("$T $L = $L", component.shape().type(), local,
+                        CompositeCode.component(composite, value, component));
                 set(component.shape(), CodeBlock.of("$L", local), partPath, names, checks, writes);
                 if (component.shape() instanceof Shape.Text && component.maxLength() > 0) {
                     checks.addStatement("$T.requireFit($L, $L, $S)", Names.ROW_ACCESS, local, component.maxLength(),

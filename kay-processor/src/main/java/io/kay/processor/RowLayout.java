@@ -31,6 +31,11 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
             return new Field("#" + name, List.of(), shape, 0, 0);
         }
 
+        /** Its name in a layout. A plain element has no path; see {@code StateField.PLAIN}. */
+        String name() {
+            return path.isEmpty() ? "this" : path;
+        }
+
         boolean isAlarm() {
             return shape.equals(Property.ALARM);
         }
@@ -100,7 +105,7 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
     }
 
     /** The offsets of components in an element of a list or map; paths start at the record. */
-    static RowLayout of(Shape.Composite element) {
+    static RowLayout of(Shape element) {
         List<Field> declared = new ArrayList<>();
         flatten("", List.of(), element, 0, declared);
         return packed(List.of(), declared, 0, 1, false);
@@ -128,15 +133,19 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
     }
 
     /** The path of a component. */
-    static String path(String parent, Shape.Component component) {
+    static String path(String parent, Shape.Composite composite, Shape.Component component) {
+        if (composite.isKeyAddress()) {
+            return parent;
+        }
         return parent.isEmpty() ? component.name() : parent + "." + component.name();
     }
 
     private static void flatten(String path, List<String> formerly, Shape shape, int maxLength, List<Field> fields) {
         if (shape instanceof Shape.Composite composite) {
             for (Shape.Component component : composite.components()) {
-                flatten(path(path, component), formerPaths(path, formerly, component), component.shape(),
-                        component.maxLength(), fields);
+                flatten(path(path, composite, component),
+                        composite.isKeyAddress() ? formerly : formerPaths(path, formerly, component),
+                        component.shape(), component.maxLength(), fields);
             }
         } else {
             fields.add(new Field(path, formerly, shape, maxLength, 0));

@@ -44,6 +44,8 @@ final class Schemas {
             case Shape.Mapping mapping -> "[" + describe(mapping.key()) + ": " + describe(mapping.value()) + "]";
             case Shape.Option option -> describe(option.element()) + "?";
             case Shape.Growing growing -> growing.kind().name();
+            case Shape.Composite address when address.isKeyAddress() ->
+                describe(address.components().getFirst().shape());
             case Shape.Composite composite -> describe(composite);
         };
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 
 /** The parts of a value, as bytes. */
@@ -169,9 +170,9 @@ sealed interface Shape {
     /**
      * State that lies outside the row.
      *
-     * @param element the record that its elements are, if they are records
+     * @param element its elements or values, unless the kind says what they are
      */
-    record Growing(TypeName type, GrowingKind kind, Optional<Composite> element) implements Shape {
+    record Growing(TypeName type, GrowingKind kind, Optional<Shape> element) implements Shape {
         @Override
         public int fixedSize() {
             return kind.rowBytes();
@@ -203,6 +204,11 @@ sealed interface Shape {
         /** The type of a record that is not generic. */
         ClassName className() {
             return (ClassName) type;
+        }
+
+        /** Whether it is a {@code KeyAddress}. Its one component is the key, and it is stored exactly as that. */
+        boolean isKeyAddress() {
+            return type instanceof ParameterizedTypeName generic && generic.rawType().equals(CompositeCode.KEY_ADDRESS);
         }
 
         /** The class name without package and outer classes. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
@@ -42,7 +43,7 @@ final class ShapeReader {
 
         STATE("a type that state can have; use a primitive, an enum, Id, String, byte[], BigDecimal, Instant,"
                 + " Duration, LocalDate, UUID, a record of these, or a growing type: IntList, LongList, DoubleList,"
-                + " IdList, RecordList, LongMap, IdMap, External"),
+                + " IdList, TextList, RecordList, LongMap, IdMap, TextMap, External"),
         ELEMENT("a type that an element of a list or map can have; use a primitive, an enum, Id, String with"
                 + " @MaxLength, Instant, Duration, LocalDate, UUID, or a record of these"),
         KEY("a type that a key can have; use String, long, int, UUID, an enum or a record of these"),
@@ -166,6 +167,9 @@ final class ShapeReader {
         if (mirrors.is(type, Names.ID)) {
             return Optional.of(new Shape.Address(name));
         }
+        if (mirrors.is(type, CompositeCode.KEY_ADDRESS)) {
+            return usage == Usage.KEY ? unsupported(type, where, path) : readKeyAddress(type, name, where, path);
+        }
         if (mirrors.is(type, Names.LIST) && type.getTypeArguments().size() == 1 && !usage.isState()) {
             return readSequence(name, type.getTypeArguments().getFirst(), false, where, path);
         }
@@ -190,6 +194,50 @@ final class ShapeReader {
                 : readRecord(type, element, name, where, path);
     }
 
+    private Optional<Shape> readKeyAddress(DeclaredType type, TypeName name, Element where, String path) {
+        TypeMirror argument = type.getTypeArguments().isEmpty() ? type : type.getTypeArguments().getFirst();
+        if (argument.getKind() == TypeKind.ERROR) {
+            return unsupported(argument, where, path);
+        }
+        if (argument.getKind() != TypeKind.DECLARED || !mirrors.has(mirrors.element(argument), Names.ACTOR_TYPE)) {
+            diagnostics.error(where, path + ": " + mirrors.display(type) + " does not say whose key it has; name one"
+                    + " actor type, as in KeyAddress<Wallet>");
+            return Optional.empty();
+        }
+        Members members = new Members(mirrors, mirrors.element(argument));
+        ExecutableElement getter = members.abstractMethods()
+                .stream()
+                .filter(method -> Members.isGetter(method) && members.keys().contains(method.getSimpleName().toString()))
+                .findFirst()
+                .orElse(null);
+        if (getter == null) {
+            diagnostics.error(where, path + ": " + mirrors.display(argument) + " has no key; use Id<"
+                    + mirrors.display(argument) + ">, or annotate one of its getters with @Key");
+            return Optional.empty();
+        }
+        if (!checks.visible(members.type(), from, where, path)) {
+            return Optional.empty();
+        }
+        return readKey(getter, members.signature(getter).getReturnType(), where, path + ".key").map(key -> {
+            Shape.Composite address = new Shape.Composite(name, "KeyAddress");
+            address.components().add(key);
+            return address;
+        });
+    }
+
+    private Optional<Shape.Component> readKey(ExecutableElement getter, TypeMirror type, Element where, String path) {
+        // First as a key, which cannot lead back to an address.
+        Optional<Shape> key = new ShapeReader(mirrors, diagnostics, from, qualifier, Usage.KEY).read(type, where, path)
+                .flatMap(_ -> read(type, where, path));
+        int maxLength = usage.isState() ? maxLengths.ofGetter(getter, type, where, path) : 0;
+        if (usage == Usage.ELEMENT && maxLength == 0 && key.orElse(null) instanceof Shape.Text) {
+            diagnostics.error(where, path + ": a String in an element of a list or map needs a bound; annotate "
+                    + Members.path(getter) + " with @MaxLength, or keep the keys in a TextList or TextMap");
+            return Optional.empty();
+        }
+        return key.map(shape -> new Shape.Component("key", List.of(), shape, maxLength));
+    }
+
     private Optional<Shape> readDecimal(TypeName name, Element where, String path) {
         if (usage == Usage.ELEMENT) {
             diagnostics.error(where, path + ": an element of a list or map cannot have a BigDecimal; use a long that"
@@ -208,6 +256,9 @@ final class ShapeReader {
                             + " List");
             return Optional.empty();
         }
+        if (usage == Usage.ELEMENT && enclosing.isEmpty()) {
+            return unsupported(type, where, path);
+        }
         if (!enclosing.isEmpty()) {
             diagnostics.error(where, path + ": " + displayed + " cannot be part of a record; declare it as a"
                     + " property of the actor type");
@@ -217,22 +268,24 @@ final class ShapeReader {
             diagnostics.error(where, path + ": " + displayed + " needs type arguments; name the types it holds");
             return Optional.empty();
         }
-        if (!kind.hasRecords()) {
+        if (!kind.hasElements()) {
             return Optional.of(new Shape.Growing(name, kind, Optional.empty()));
         }
         TypeMirror record = type.getTypeArguments().getLast();
-        if (record.getKind() != TypeKind.DECLARED
-                || mirrors.element((DeclaredType) record).getKind() != ElementKind.RECORD) {
+        if (kind == GrowingKind.RECORD_LIST && (record.getKind() != TypeKind.DECLARED
+                || mirrors.element((DeclaredType) record).getKind() != ElementKind.RECORD)) {
             if (record.getKind() == TypeKind.ERROR) {
                 diagnostics.alreadyReported();
             } else {
                 diagnostics.error(where, path + ": " + displayed + " must hold records, not " + mirrors.display(record)
-                        + "; declare a record for it");
+                        + (mirrors.is(record, ClassName.get(String.class)) ? "; use TextList"
+                                : "; declare a record for it"));
             }
             return Optional.empty();
         }
         return new ShapeReader(mirrors, diagnostics, from, qualifier, Usage.ELEMENT).read(record, where, path)
-                .map(shape -> new Shape.Growing(name, kind, Optional.of((Shape.Composite) shape)));
+                .map(shape -> new Shape.Growing(name, shape instanceof Shape.Text ? kind.ofTexts() : kind,
+                        Optional.of(shape)));
     }
 
     private Optional<Shape> readEnum(TypeElement element, Element where, String path) {

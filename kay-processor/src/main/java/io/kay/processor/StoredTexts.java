@@ -120,7 +120,10 @@ final class StoredTexts {
 
     private void stored(List<String> path, Shape field, int maxLength) {
         if (field instanceof Shape.Composite composite) {
-            composite.components().forEach(each -> stored(append(path, each.name()), each.shape(), each.maxLength()));
+            composite.components()
+                    .stream()
+                    .filter(_ -> !composite.isKeyAddress()) // its accessor returns an Object
+                    .forEach(each -> stored(append(path, each.name()), each.shape(), each.maxLength()));
         } else if (maxLength > 0) {
             found.add(new Text(path, maxLength));
         }

@@ -158,7 +158,7 @@ class CompilationTest {
                         + " declare state: abstract int wheels() and abstract void wheels(int value)",
                 "2: Vehicle.thread: Thread is not a type that state can have;"
                         + " use a primitive, an enum, Id, String, byte[], BigDecimal, Instant, Duration, LocalDate, UUID,"
-                        + " a record of these, or a growing type: IntList, LongList, DoubleList, IdList, RecordList, LongMap, IdMap, External",
+                        + " a record of these, or a growing type: IntList, LongList, DoubleList, IdList, TextList, RecordList, LongMap, IdMap, TextMap, External",
                 "2: Vehicle.text: String is not a message of Car;"
                         + " the first parameter must be a record that implements Message<Car>");
     }

@@ -27,7 +27,7 @@ class PropertyReaderTest extends RefusalTest {
                 abstract void since(java.time.ZonedDateTime value);
                 """, "Car.since: ZonedDateTime is not a type that state can have;"
                 + " use a primitive, an enum, Id, String, byte[], BigDecimal, Instant, Duration, LocalDate, UUID, a record of these,"
-                + " or a growing type: IntList, LongList, DoubleList, IdList, RecordList, LongMap, IdMap, External");
+                + " or a growing type: IntList, LongList, DoubleList, IdList, TextList, RecordList, LongMap, IdMap, TextMap, External");
     }
 
     @Test
@@ -46,7 +46,7 @@ class PropertyReaderTest extends RefusalTest {
                 abstract void wheels(int[] value);
                 """, "Car.wheels: int[] is not a type that state can have;"
                 + " use a primitive, an enum, Id, String, byte[], BigDecimal, Instant, Duration, LocalDate, UUID, a record of these,"
-                + " or a growing type: IntList, LongList, DoubleList, IdList, RecordList, LongMap, IdMap, External");
+                + " or a growing type: IntList, LongList, DoubleList, IdList, TextList, RecordList, LongMap, IdMap, TextMap, External");
     }
 
     @Test
@@ -56,7 +56,7 @@ class PropertyReaderTest extends RefusalTest {
                 abstract void listed(Listed value);
                 """, "Car.listed.names: List<String> is not a type that state can have;"
                 + " use a primitive, an enum, Id, String, byte[], BigDecimal, Instant, Duration, LocalDate, UUID, a record of these,"
-                + " or a growing type: IntList, LongList, DoubleList, IdList, RecordList, LongMap, IdMap, External");
+                + " or a growing type: IntList, LongList, DoubleList, IdList, TextList, RecordList, LongMap, IdMap, TextMap, External");
     }
 
     @Test
@@ -112,7 +112,7 @@ class PropertyReaderTest extends RefusalTest {
     void aListOfWhatIsNoRecordIsRefused() {
         assertStateRefused("""
                 abstract RecordList<String> names(); // here
-                """, "Car.names: RecordList<String> must hold records, not String; declare a record for it");
+                """, "Car.names: RecordList<String> must hold records, not String; use TextList");
     }
 
     @Test
@@ -282,7 +282,7 @@ class PropertyReaderTest extends RefusalTest {
                 + " declare state: abstract int count() and abstract void count(int value)",
                 "Car.thread: Thread is not a type that state can have;"
                         + " use a primitive, an enum, Id, String, byte[], BigDecimal, Instant, Duration, LocalDate, UUID,"
-                        + " a record of these, or a growing type: IntList, LongList, DoubleList, IdList, RecordList, LongMap, IdMap, External",
+                        + " a record of these, or a growing type: IntList, LongList, DoubleList, IdList, TextList, RecordList, LongMap, IdMap, TextMap, External",
                 "Car.speed: a getter without a setter; declare: abstract void speed(double value)",
                 "Car: no handler for message Car.Park; declare one: @Receive void park(Car.Park message)",
                 "Car.tick: the handler of message Car.Tick must return void or Fate, not int");

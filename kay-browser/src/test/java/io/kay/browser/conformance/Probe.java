@@ -23,6 +23,8 @@ import io.kay.Question;
 import io.kay.RecordList;
 import io.kay.RefusedException;
 import io.kay.Spawning;
+import io.kay.TextList;
+import io.kay.TextMap;
 import io.kay.Timer;
 import io.kay.World;
 import io.kay.annotation.ActorType;
@@ -84,6 +86,10 @@ abstract class Probe implements Actor<Probe>, Hearer {
     protected abstract RecordList<Point> points();
 
     protected abstract LongMap<Spot> spots();
+
+    protected abstract TextList words();
+
+    protected abstract TextMap<Integer> counts();
 
     protected abstract External<Timer> timer();
 
@@ -351,6 +357,8 @@ abstract class Probe implements Actor<Probe>, Hearer {
     void fill(Fill fill) {
         for (int i = 0; i < fill.count(); i++) {
             ints().add(i);
+            words().insert(i / 2, "w" + i);
+            counts().merge("€" + i % 13, i, Integer::sum);
             longs().insert(0, i * 1_000_000_007L);
             doubles().add(i / 3.0);
             points().add(new Point(i, -i, "p" + i % 100));
@@ -370,6 +378,7 @@ abstract class Probe implements Actor<Probe>, Hearer {
                 case 2 -> ints().removeAt(at);
                 default -> spots().remove(at);
             }
+            counts().remove("€" + at);
             if (points().size() > 1) {
                 points().set(at % points().size(), new Point(dice, at, "s"));
                 points().removeAt(0);
@@ -447,6 +456,12 @@ abstract class Probe implements Actor<Probe>, Hearer {
         doubles().forEach(value -> text.append(" d").append(Double.doubleToLongBits(value)));
         points().forEach(value -> text.append(' ').append(value));
         spots().forEach((key, value) -> text.append(' ').append(key).append('=').append(value));
+        for (String word : words()) {
+            text.append(' ').append(word);
+        }
+        for (var count : counts()) {
+            text.append(' ').append(count.getKey()).append('=').append(count.getValue());
+        }
         return text.append(" friends").append(friends().size()).append(timer().isPresent()).toString();
     }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
@@ -155,12 +156,18 @@ final class StateSanitizer {
     private @Nullable Object sanitize(String key, @Nullable Object value, boolean showValues) {
         return switch (excerpt(value)) {
             case Excerpt beginning -> beginning(key, beginning, showValues);
+            case SortedMap<?, ?> entries when hidesKeys(key, entries, showValues) -> SanitizableData.SANITIZED_VALUE;
             case Map<?, ?> nested -> sanitize(key, nested, showValues);
             case List<?> elements -> elements.stream().map(element -> sanitize(key, element, showValues)).toList();
             case Id<?> id -> sanitized(key, id.toString(), showValues);
             case Record components -> sanitizeRecord(key, MessageComponents.of(components), showValues);
             case null, default -> sanitized(key, value, showValues);
         };
+    }
+
+    /** Unlike the names in a record, the keys of a map in state are the application's data. */
+    private boolean hidesKeys(String key, Map<?, ?> entries, boolean showValues) {
+        return entries.keySet().stream().anyMatch(name -> !name.equals(sanitized(key, name, showValues)));
     }
 
     /** If a function throws, the value is masked, as it may be confidential. */

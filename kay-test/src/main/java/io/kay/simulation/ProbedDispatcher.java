@@ -1,7 +1,5 @@
 package io.kay.simulation;
 
-import io.kay.Answer;
-import io.kay.Fate;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.function.Consumer;
@@ -9,11 +7,15 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Answer;
+import io.kay.Fate;
 import io.kay.Id;
 import io.kay.World;
+import io.kay.dispatch.AlarmDefinition;
 import io.kay.dispatch.Dispatcher;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
+import io.kay.state.AlarmClock;
 import io.kay.state.Rows;
 import io.kay.state.StateReader;
 import io.kay.turn.TurnState;
@@ -24,6 +26,7 @@ final class ProbedDispatcher extends Dispatcher {
     private final SimulationProbe probe;
     private final Dispatcher generated;
     private final List<MessageCodec<?>> handled;
+    private final List<AlarmDefinition> alarms;
     private final int step;
     private Id<?> self = Id.none();
 
@@ -31,6 +34,7 @@ final class ProbedDispatcher extends Dispatcher {
         this.probe = probe;
         this.generated = generated;
         this.handled = turn.type().definition().handled();
+        this.alarms = turn.type().definition().alarms();
         this.step = turn.store().layout().step();
     }
 
@@ -104,6 +108,21 @@ final class ProbedDispatcher extends Dispatcher {
     @Override
     public Fate answerLater(int handler, Object question, Answer<?> answer, World world) {
         return handle(question, world, probed -> generated.answerLater(handler, question, answer, probed));
+    }
+
+    @Override
+    public void alarmClock(AlarmClock clock) {
+        generated.alarmClock(clock);
+    }
+
+    @Override
+    public void setAlarm(int alarm, long due) {
+        generated.setAlarm(alarm, due);
+    }
+
+    @Override
+    public Fate alarm(int alarm, World world) {
+        return handle("alarm " + alarms.get(alarm).name(), world, probed -> generated.alarm(alarm, probed));
     }
 
     @Override

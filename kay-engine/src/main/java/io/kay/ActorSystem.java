@@ -118,7 +118,8 @@ public interface ActorSystem extends AutoCloseable {
     <A> void send(KeyAddress<A> to, Message<? super A> message);
 
     /**
-     * Sends a message to the instance that has the key of a spawning. If none has it, one is spawned first. If its
+     * Sends a message to the instance that has the key of a spawning. If none has it, one is spawned first, in the
+     * same step; see {@link #ask(KeyedSpawning, Question, Duration)}. If its
      * handler refuses the birth, the reason is logged and the message is a dead letter; {@link #findOrSpawn} brings the
      * reason to the caller.
      *
@@ -263,6 +264,54 @@ public interface ActorSystem extends AutoCloseable {
      */
     @CheckReturnValue("use send if you need no answer")
     <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout);
+
+    /**
+     * {@link #ask(KeyedSpawning, Question, Duration)} with the default timeout.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param birth the first message of the instance, if it has to be spawned
+     * @param question what to ask
+     * @return the answer
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
+        throw new UnsupportedOperationException("This implementation cannot ask with a birth; use findOrSpawn");
+    }
+
+    /**
+     * Asks the instance that has the key of a spawning. If none has it, one is spawned first. That is one step, so no
+     * death comes between, and a refused birth fails the ask with its {@link RefusedException}. It is two steps if
+     * only one of the records is essential. Otherwise as {@link #ask(Id, Question, Duration)}.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param birth the first message of the instance, if it has to be spawned
+     * @param question what to ask
+     * @param timeout zero or less has already expired; more than 146 years means forever
+     * @return the answer
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
+        throw new UnsupportedOperationException("This implementation cannot ask with a birth; use findOrSpawn");
+    }
+
+    /**
+     * Folds the answer of whichever instance has a key, or no answer if none has it.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param <X> type of the result
+     * @param to the key of an instance
+     * @param question what to ask
+     * @param collector folds the answer
+     * @return the result of the collector
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default <A, R, X> CompletableFuture<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector) {
+        throw new UnsupportedOperationException("This implementation cannot collect by key; use ask");
+    }
 
     /**
      * Asks every instance that the id addresses, and folds the answers inside each partition first. If a panic has

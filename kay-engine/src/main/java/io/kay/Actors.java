@@ -98,4 +98,15 @@ public interface Actors<A> {
      * @return the instance, empty if it is not alive
      */
     CompletableFuture<Optional<Instance<A>>> inspect(Id<A> id);
+
+    /**
+     * Finds the instance with a key, and then inspects it.
+     *
+     * @param key the key of an instance
+     * @return the instance, empty if none has the key
+     */
+    default CompletableFuture<Optional<Instance<A>>> inspect(KeyAddress<A> key) {
+        return find(key.key()).thenCompose(
+                found -> found.isPresent() ? inspect(found.get()) : CompletableFuture.completedFuture(Optional.empty()));
+    }
 }

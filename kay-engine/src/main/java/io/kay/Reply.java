@@ -48,4 +48,41 @@ public interface Reply<R> {
     default <A> Reply<R> orElseSend(Id<A> to, Message<? super A> message) {
         return orElseSend(to, _ -> message);
     }
+
+    /**
+     * As {@link #thenSend(Id, Function)}, to whichever instance has a key when the message is handled.
+     *
+     * @param <A> an actor type
+     * @param to the key of an instance
+     * @param message makes the message from the value
+     * @return this
+     */
+    default <A> Reply<R> thenSend(KeyAddress<A> to, Function<? super R, ? extends Message<? super A>> message) {
+        throw new UnsupportedOperationException("This implementation cannot send by key; use an id");
+    }
+
+    /**
+     * As {@link #orElseSend(Id, Function)}, to whichever instance has a key when the message is handled.
+     *
+     * @param <A> an actor type
+     * @param to the key of an instance
+     * @param message makes the message from the reason
+     * @return this
+     */
+    default <A> Reply<R> orElseSend(KeyAddress<A> to,
+            Function<? super Throwable, ? extends Message<? super A>> message) {
+        throw new UnsupportedOperationException("This implementation cannot send by key; use an id");
+    }
+
+    /**
+     * As {@link #orElseSend(Id, Message)}, to whichever instance has a key when the message is handled.
+     *
+     * @param <A> an actor type
+     * @param to the key of an instance
+     * @param message what to send
+     * @return this
+     */
+    default <A> Reply<R> orElseSend(KeyAddress<A> to, Message<? super A> message) {
+        return orElseSend(to, _ -> message);
+    }
 }

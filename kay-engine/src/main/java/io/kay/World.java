@@ -147,6 +147,69 @@ public interface World {
     <A, R> Reply<R> ask(KeyAddress<A> to, Question<? super A, R> question);
 
     /**
+     * As {@link #ask(KeyAddress, Question)}, with a timeout of its own.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param to the key of an instance
+     * @param question what to ask
+     * @param timeout zero or less has already expired; more than 146 years means forever
+     * @return the answer
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default <A, R> Reply<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
+        throw new UnsupportedOperationException("This implementation cannot ask by key with a timeout; use an id");
+    }
+
+    /**
+     * {@link #ask(KeyedSpawning, Question, Duration)} with the default timeout.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param birth the first message of the instance, if it has to be spawned
+     * @param question what to ask
+     * @return the answer
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
+        throw new UnsupportedOperationException("This implementation cannot ask with a birth; use findOrSpawn");
+    }
+
+    /**
+     * Asks the instance that has the key of a spawning. If none has it, one is spawned first. That is one step, so no
+     * death comes between, and a refused birth fails the ask with its {@link RefusedException}. It is two steps if
+     * only one of the records is essential. Otherwise as {@link #ask(Id, Question, Duration)}.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param birth the first message of the instance, if it has to be spawned
+     * @param question what to ask
+     * @param timeout zero or less has already expired; more than 146 years means forever
+     * @return the answer
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
+        throw new UnsupportedOperationException("This implementation cannot ask with a birth; use findOrSpawn");
+    }
+
+    /**
+     * Folds the answer of whichever instance has a key, or no answer if none has it.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param <X> type of the result
+     * @param to the key of an instance
+     * @param question what to ask
+     * @param collector folds the answer
+     * @return the result of the collector
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default <A, R, X> Reply<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector) {
+        throw new UnsupportedOperationException("This implementation cannot collect by key; use ask");
+    }
+
+    /**
      * Asks every instance that the id addresses, and folds the answers inside each partition first. The collector's
      * functions run on several threads, but only one at a time uses a given container. If a panic has paused some
      * instances, the reply fails with an {@link IncompleteException}, which holds the result without them.

@@ -132,7 +132,28 @@ final class HandlerWorld implements World {
         throw noKeys();
     }
 
-    private static UnsupportedOperationException noKeys() {
+    @Override
+    public <A, R> Reply<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
+        throw noKeys();
+    }
+
+    @Override
+    public <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
+        throw noKeys();
+    }
+
+    @Override
+    public <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
+        throw noKeys();
+    }
+
+    @Override
+    public <A, R, X> Reply<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector) {
+        throw noKeys();
+    }
+
+    static UnsupportedOperationException noKeys() {
         return new UnsupportedOperationException(
                 "Only a server finds instances by key; ask one of its actors for the id");
     }

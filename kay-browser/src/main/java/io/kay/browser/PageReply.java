@@ -5,6 +5,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.KeyAddress;
 import io.kay.Message;
 import io.kay.Reply;
 
@@ -59,6 +60,17 @@ final class PageReply<R> implements Reply<R>, PageReplies.Asker {
         failureRecipient = to.bits();
         onFailure = _ -> frozen;
         return this;
+    }
+
+    @Override
+    public <A> Reply<R> thenSend(KeyAddress<A> to, Function<? super R, ? extends Message<? super A>> message) {
+        throw HandlerWorld.noKeys();
+    }
+
+    @Override
+    public <A> Reply<R> orElseSend(KeyAddress<A> to,
+            Function<? super Throwable, ? extends Message<? super A>> message) {
+        throw HandlerWorld.noKeys();
     }
 
     private void requireHere() {

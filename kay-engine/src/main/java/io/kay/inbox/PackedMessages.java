@@ -51,7 +51,8 @@ public final class PackedMessages {
         messages++;
     }
 
-    private Block room(int bytes) {
+    /** The last block, with room for some bytes. */
+    public Block room(int bytes) {
         Block last = blocks.peekLast();
         if (last == null || last.free() < bytes) {
             last = acquire(pool, bytes, last == null);

@@ -193,6 +193,63 @@ public final class ReactiveActorSystem {
     }
 
     /**
+     * {@link ActorSystem#ask(KeyAddress, Question, Duration)}.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param to the key of an instance
+     * @param question what to ask
+     * @param timeout zero or less has already expired; more than 146 years means forever
+     * @return the answer
+     */
+    public <A, R> Mono<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
+        return mayWait(Mono.fromFuture(() -> system.ask(to, question, timeout)));
+    }
+
+    /**
+     * {@link ActorSystem#ask(KeyedSpawning, Question)}.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param birth the first message of the instance, if it has to be spawned
+     * @param question what to ask
+     * @return the answer
+     */
+    public <A, R> Mono<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
+        return mayWait(Mono.fromFuture(() -> system.ask(birth, question)));
+    }
+
+    /**
+     * {@link ActorSystem#ask(KeyedSpawning, Question, Duration)}.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param birth the first message of the instance, if it has to be spawned
+     * @param question what to ask
+     * @param timeout zero or less has already expired; more than 146 years means forever
+     * @return the answer
+     */
+    public <A, R> Mono<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
+        return mayWait(Mono.fromFuture(() -> system.ask(birth, question, timeout)));
+    }
+
+    /**
+     * {@link ActorSystem#collect(KeyAddress, Question, Collector)}.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param <X> type of the result
+     * @param to the key of an instance
+     * @param question what to ask
+     * @param collector folds the answer
+     * @return the result of the collector
+     */
+    public <A, R, X> Mono<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector) {
+        return mayWait(Mono.fromFuture(() -> system.collect(to, question, collector)));
+    }
+
+    /**
      * {@link ActorSystem#collect}.
      *
      * @param <A> an actor type or a trait
@@ -224,6 +281,19 @@ public final class ReactiveActorSystem {
     }
 
     /**
+     * Asks whichever instance has a key, on demand.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param to the key of an instance
+     * @param question what to ask
+     * @return its answer; none if no instance has the key
+     */
+    public <A, R> Flux<R> askEach(KeyAddress<A> to, Question<? super A, R> question) {
+        return onDemand(ask(to, question)).onErrorComplete(NoSuchInstanceException.class).flux();
+    }
+
+    /**
      * Asks an instance again and again, for example to push its state to a page. The next question follows one period
      * after the last answer, so there is never more than one. Without demand from the subscriber nothing is asked, and it
      * then gets a fresh answer.
@@ -239,11 +309,33 @@ public final class ReactiveActorSystem {
      * @return the answers
      */
     public <A, R> Flux<R> askEvery(Id<A> to, Question<? super A, R> question, Duration period) {
+        return repeated(ask(to, question), period);
+    }
+
+    /**
+     * As {@link #askEvery(Id, Question, Duration)}. Each question goes to whichever instance has a key then, and the
+     * stream fails if none has it.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param to the key of an instance
+     * @param question what to ask
+     * @param period more than zero; more than 146 years means forever
+     * @return the answers
+     */
+    public <A, R> Flux<R> askEvery(KeyAddress<A> to, Question<? super A, R> question, Duration period) {
+        return repeated(ask(to, question), period);
+    }
+
+    private static <R> Flux<R> repeated(Mono<R> ask, Duration period) {
         Duration pause = Duration.ofNanos(Durations.nanos(Durations.requirePositive("period", period)));
-        return Mono.just(to)
-                .hide() // else Reactor asks at the subscription instead of on demand
-                .flatMap(asked -> ask(asked, question))
-                .repeatWhen(answered -> answered.delayElements(pause));
+        return onDemand(ask).repeatWhen(answered -> answered.delayElements(pause));
+    }
+
+    private static <R> Mono<R> onDemand(Mono<R> ask) {
+        return Mono.just(ask)
+                .hide() // else Reactor asks at the subscription
+                .flatMap(demanded -> demanded);
     }
 
     /**
@@ -257,6 +349,20 @@ public final class ReactiveActorSystem {
      * @return the answers that differ from the one before
      */
     public <A, R> Flux<R> watchAnswers(Id<A> to, Question<? super A, R> question, Duration period) {
+        return askEvery(to, question, period).distinctUntilChanged();
+    }
+
+    /**
+     * As {@link #askEvery(KeyAddress, Question, Duration)}, but leaves out an answer that equals the one before it.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param to the key of an instance
+     * @param question what to ask
+     * @param period more than zero; more than 146 years means forever
+     * @return the answers that differ from the one before
+     */
+    public <A, R> Flux<R> watchAnswers(KeyAddress<A> to, Question<? super A, R> question, Duration period) {
         return askEvery(to, question, period).distinctUntilChanged();
     }
 

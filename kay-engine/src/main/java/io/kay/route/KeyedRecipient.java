@@ -27,6 +27,11 @@ public final class KeyedRecipient {
         return message.essential() ? new KeyedRecipient(to | AFTER_BIRTH, suffix) : this;
     }
 
+    /** The recipient of the follower in a {@link BirthPair}. */
+    public KeyedRecipient afterBirth() {
+        return new KeyedRecipient(to | AFTER_BIRTH, suffix);
+    }
+
     /** A recipient by key without the mark of {@link #afterBirth}. */
     public static long unmarked(long recipient) {
         return recipient & ~AFTER_BIRTH;

@@ -1,5 +1,11 @@
 package io.kay.route;
 
+import java.lang.foreign.MemorySegment;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.inbox.BlockPool;
 import io.kay.inbox.BlockShelf;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -7,9 +13,6 @@ import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.state.RowAccess;
 import io.kay.store.SlotRange;
-import java.lang.foreign.MemorySegment;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The unpublished messages of one producer: an open block for each lane it sends to. A message is first written behind
@@ -155,6 +158,13 @@ public final class Outbox {
             range.giveBack();
             throw notSent;
         }
+    }
+
+    /** Spawns an instance unless one has its key. Returns the recipient of the follower, which the caller sends next. */
+    public long spawnBefore(EncodedMessage birth, KeyedRecipient key, EncodedMessage follower) {
+        reservePair(registry.lane(key.to(), follower.type()), BirthPair.bytes(birth, follower));
+        spawn(birth, Envelope.SPAWN, UNUSED);
+        return key.afterBirth().to();
     }
 
     /** Answers a question of a partition, or of another domain. */
@@ -328,6 +338,14 @@ public final class Outbox {
             }
         }
         return true;
+    }
+
+    /** Makes room for a {@link BirthPair} in one block, unless no block is that large. */
+    public void reservePair(int lane, int bytes) {
+        if (lane != many && bytes <= BlockPool.MAX_MESSAGE_BYTES) {
+            room(lane, bytes);
+            probe.pairFollows();
+        }
     }
 
     private Block room(int lane, int bytes) {

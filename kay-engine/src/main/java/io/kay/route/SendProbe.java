@@ -8,4 +8,7 @@ public class SendProbe {
 
     /** Something was appended to the open block of a lane. */
     public void appended(int lane) {}
+
+    /** The next two messages stay in one block. */
+    public void pairFollows() {}
 }

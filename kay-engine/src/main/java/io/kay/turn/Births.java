@@ -14,6 +14,7 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.panic.Panics;
+import io.kay.route.BirthPair;
 import io.kay.route.DeadLetters;
 import io.kay.route.KeySuffix;
 import io.kay.state.RowImage;
@@ -162,9 +163,19 @@ final class Births {
         if (Envelope.isAwaitedSpawn(Envelope.kind(block, offset))) {
             answers.refused(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset),
                     refusal);
+        } else if (isAskedWith(block, offset)) {
+            int question = offset + Envelope.length(block, offset);
+            answers.refused(type(block, question), Envelope.asker(block, question), Envelope.number(block, question),
+                    refusal);
         } else {
             refusals.birth(refusal);
         }
+    }
+
+    /** Whether a question was sent with the birth at an offset. A refusal of the birth answers it. */
+    static boolean isAskedWith(Block block, int offset) {
+        return BirthPair.isAt(block, offset)
+                && Envelope.kind(block, offset + Envelope.length(block, offset)) == Envelope.QUESTION;
     }
 
     /** Ends an instance whose birth has begun. Messages that waited for it find that it is dead. */

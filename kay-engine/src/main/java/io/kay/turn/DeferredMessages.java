@@ -12,6 +12,7 @@ import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 
 /**
@@ -35,6 +36,7 @@ public final class DeferredMessages {
 
     /** Keeps a copy of a message from a block. */
     void add(long recipient, Block block, int offset) {
+        waiting(recipient).room(BirthPair.span(block, offset));
         waiting(recipient).add(block, offset, time.nanoTime());
         user.inbox.handled(-1, -Envelope.length(block, offset));
     }

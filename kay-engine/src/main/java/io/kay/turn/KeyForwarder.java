@@ -4,6 +4,7 @@ import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.reply.PendingAsks;
+import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyHomes;
 import io.kay.route.KeySuffix;
@@ -39,6 +40,11 @@ final class KeyForwarder {
         EncodedMessage message = EncodedMessage.at(registry.messages().of(Envelope.tag(block, offset)), block, offset);
         Outbox outbox = turn.runner().outbox();
         byte kind = Envelope.kind(block, offset);
+        if (BirthPair.isFollower(kind, Envelope.recipient(block, offset))) {
+            to = BirthPair.in(next, Envelope.recipient(block, offset));
+        } else if (BirthPair.isAt(block, offset)) {
+            outbox.reservePair(registry.lane(to, message.type()), BirthPair.span(block, offset));
+        }
         if (kind == Envelope.MESSAGE) {
             outbox.send(to, message);
         } else {

@@ -7,12 +7,13 @@ import io.kay.NoSuchInstanceException;
 import io.kay.guard.UserCode;
 
 /** Folds the answer of a single instance as {@link CollectOperation} folds many. */
-final class SingleCollect {
+public final class SingleCollect {
 
     private SingleCollect() {}
 
     /** Collects the one answer, or none if the instance is dead. */
-    static <R, C, X> CompletableFuture<X> one(CompletableFuture<R> answer, Collector<? super R, C, X> collector) {
+    public static <R, C, X> CompletableFuture<X> one(CompletableFuture<R> answer,
+            Collector<? super R, C, X> collector) {
         CompletableFuture<X> folded = new CompletableFuture<>();
         UserCode.whenDone(answer, (value, failure) -> {
             if (failure == null || failure instanceof NoSuchInstanceException) {

@@ -1,10 +1,11 @@
 package io.kay.simulation;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import io.kay.route.Routing;
 import io.kay.route.SendProbe;
 import io.kay.turn.TurnPublisher;
-import java.util.ArrayList;
-import java.util.List;
 
 /** The outbox of a simulated worker. Published lane by lane, and partly before the turn ends if requested. */
 final class SteppedOutbox extends SendProbe {
@@ -14,6 +15,7 @@ final class SteppedOutbox extends SendProbe {
 
     private final SendProbe sends;
     final TurnPublisher publisher;
+    private boolean withinPair;
 
     SteppedOutbox(Routing routing, SteppedExecution execution) {
         this.publisher = new TurnPublisher(routing, this);
@@ -27,11 +29,18 @@ final class SteppedOutbox extends SendProbe {
     }
 
     @Override
+    public void pairFollows() {
+        withinPair = true;
+    }
+
+    @Override
     public void appended(int lane) {
         if (!lanes.contains(lane)) {
             lanes.add(lane);
         }
-        if (execution.leavesEarly()) {
+        if (withinPair) {
+            withinPair = false;
+        } else if (execution.leavesEarly()) {
             publisher.publishEarly(lane);
         }
     }

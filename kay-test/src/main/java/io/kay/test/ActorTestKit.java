@@ -208,6 +208,47 @@ public final class ActorTestKit implements AutoCloseable {
         return await(question, engine.collect(to, question, collector));
     }
 
+    /**
+     * Folds the answer of whichever instance has a key, or no answer if none has it, and runs until then.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param <X> type of the result
+     * @param to the key of an instance
+     * @param question what to ask
+     * @param collector folds the answer
+     * @return the result of the collector
+     */
+    public <A, R, X> X collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector) {
+        return await(question, engine.collect(to, question, collector));
+    }
+
+    /**
+     * Asks the instance that has the key of a spawning, and runs until it has answered. If none has the key, one is
+     * spawned first. Throws the failure of the ask.
+     *
+     * @param <A> an actor type
+     * @param <R> type of the answer
+     * @param birth the first message of the instance, if it has to be spawned
+     * @param question what to ask
+     * @return the answer
+     */
+    public <A, R> R ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
+        return await(question, engine.ask(birth, question));
+    }
+
+    /**
+     * Sends a message to the instance that has the key of a spawning. If none has it, one is spawned first.
+     *
+     * @param <A> an actor type
+     * @param birth the first message of the instance, if it has to be spawned
+     * @param message what to send
+     */
+    public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
+        engine.send(birth, message);
+    }
+
     private <X> X await(Object question, CompletableFuture<X> future) {
         if (!run.until(future::isDone)) {
             throw run.failure("no instance answers " + question, null);
@@ -283,6 +324,17 @@ public final class ActorTestKit implements AutoCloseable {
     }
 
     // Inspecting
+
+    /**
+     * Runs until the instance with a key is found, as {@link #find} does. Fails the test if there is none.
+     *
+     * @param key the key of an instance
+     * @return its state by accessor name
+     */
+    public Map<String, Object> state(KeyAddress<?> key) {
+        return state(find(key).orElseThrow(
+                () -> run.failure("No " + key.type().getSimpleName() + " has the key; spawn one first", null)));
+    }
 
     /**
      * {@return the state of an instance by accessor name, as in {@link Instance#state()}} Runs no step.

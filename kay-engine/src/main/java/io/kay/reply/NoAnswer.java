@@ -41,7 +41,11 @@ public final class NoAnswer {
                 yield new KeyTakenException(outcomeOfBirth.text(), outcomeOfBirth.id());
             }
             case Envelope.REFUSED -> InstanceOutcome.read(block, offset).refusal();
-            case Envelope.UNKNOWN -> unknown(question, Id.domain(askedOf));
+            case Envelope.UNKNOWN -> {
+                UnknownMessageException unknown = unknown(question, Id.domain(askedOf));
+                boolean handled = offset + Envelope.length(block, offset) > outcome + 1; // an unreadable answer follows
+                yield handled ? KayException.inDoubt(unknown) : unknown;
+            }
             case Envelope.INTERRUPTED -> new DomainLostException("Domain " + Id.domain(askedOf)
                     + " has stopped and resumed before all its instances had answered " + question + "; ask again");
             default -> new NoSuchInstanceException("The instance asked for " + question + " is dead");

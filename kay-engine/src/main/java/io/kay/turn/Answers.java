@@ -90,7 +90,7 @@ final class Answers {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions().fail(number, KayException.inDoubt(new UnknownMessageException(unreadable(asked))));
         } else {
-            noAnswer(asked, asker, number, Envelope.UNKNOWN, NO_DESCRIPTION);
+            noAnswer(asked, asker, number, Envelope.UNKNOWN, new byte[1]); // a payload says that it was handled
         }
     }
 

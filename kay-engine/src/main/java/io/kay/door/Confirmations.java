@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Confirmations {
 
+    private static final int[] NO_LANES = {};
+
     private final Registry registry;
     private final IngressLog log;
     private final Scheduler workers;
@@ -46,14 +48,14 @@ final class Confirmations {
 
         /** The journal's ticket for the last message, 0 for none. It stands for all before it, too. */
         private long ticket;
-        /** The lanes to other domains that messages took, with one of these messages. */
-        private final Map<Integer, MessageType> away = new HashMap<>();
+        /** The lanes to other domains that messages took, and whether these were essential. */
+        private final Map<Integer, Boolean> away = new HashMap<>();
 
         void await() {
             if (ticket != 0) {
                 log.await(ticket);
             }
-            for (Map.Entry<Integer, MessageType> lane : away.entrySet()) {
+            for (Map.Entry<Integer, Boolean> lane : away.entrySet()) {
                 awaitDomain(lane.getKey(), lane.getValue());
             }
         }
@@ -86,14 +88,23 @@ final class Confirmations {
 
     /** Waits until the journal has a message, unless its ticket is 0, and all other domains that it was sent to. */
     void await(long ticket, long to, MessageType type) {
+        await(ticket, others == null ? NO_LANES : registry.lanesAway(to, type), type.essential());
+    }
+
+    /** The same for a command, which took a lane to another domain unless that is negative. */
+    void awaitCommand(long ticket, int lane) {
+        await(ticket, lane < 0 ? NO_LANES : new int[] {lane}, false);
+    }
+
+    private void await(long ticket, int[] lanes, boolean essential) {
         boolean later = together.isBound();
         Unconfirmed sent = later ? together.get() : new Unconfirmed();
         if (ticket != 0) {
             sent.ticket = ticket;
         }
         if (others != null && !workers.isCurrent()) {
-            for (int lane : registry.lanesAway(to, type)) {
-                sent.away.put(lane, type);
+            for (int lane : lanes) {
+                sent.away.put(lane, essential);
             }
         }
         if (!later) {
@@ -102,13 +113,13 @@ final class Confirmations {
     }
 
     /** Waits until a domain has confirmed all essential messages, or all others, that were sent to it so far. */
-    private void awaitDomain(int lane, MessageType type) {
+    private void awaitDomain(int lane, boolean essential) {
         int domain = registry.domainOf(lane);
         DomainStreams streams = others;
         if (streams == null || OtherDomains.isGuest(domain)) {
             return; // a guest confirms nothing
         }
-        if (!streams.awaitConfirmed(domain, type.essential() ? Channel.ESSENTIAL : Channel.USER,
+        if (!streams.awaitConfirmed(domain, essential ? Channel.ESSENTIAL : Channel.USER,
                 Durations.nanos(patience))) {
             throw KayException.inDoubt(new JournalException("The message was sent, but domain " + domain
                     + " has not yet confirmed that it has it (waited up to " + patience

@@ -26,6 +26,8 @@ public final class Entry implements AutoCloseable {
     private @Nullable Input appended;
     private long recipient;
     private long ticket;
+    /** The lane to the domain that is to confirm a command, or -1. */
+    private int commandLane = -1;
 
     Entry(IngressOutbox locked, IngressLog log, Confirmations confirmations, Policy policy) {
         this.locked = locked;
@@ -67,6 +69,22 @@ public final class Entry implements AutoCloseable {
         } finally {
             log.unlockKeys();
         }
+    }
+
+    /** Whether a journal contains what the caller does. */
+    public boolean isJournaled() {
+        return policy.journaled() && log.isOnForCaller();
+    }
+
+    /** Journals a command that fills a block. No inbox gets it: the caller applies it before closing this entry. */
+    public void record(Block command) {
+        ticket = log.append(command, 0, command.capacity());
+    }
+
+    /** Sends a command that fills a block to another domain, on its lane for user messages. */
+    public void pass(Block command, int lane) {
+        outbox.pass(command, 0, command.capacity(), 1, lane);
+        commandLane = lane;
     }
 
     /** Gives a birth its id, unless it has one or another domain chooses it. Returns the lane that the input took. */
@@ -132,6 +150,8 @@ public final class Entry implements AutoCloseable {
         }
         if (appended != null && policy.waits() && policy.journaled() && log.isOn()) {
             confirmations.await(ticket, recipient, appended.type());
+        } else if (policy.waits() && (ticket != 0 || commandLane >= 0) && isJournaled()) {
+            confirmations.awaitCommand(ticket, commandLane);
         }
     }
 }

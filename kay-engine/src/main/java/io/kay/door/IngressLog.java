@@ -39,7 +39,7 @@ public final class IngressLog {
     }
 
     /** What handlers send is not journaled: it follows from the messages that they handle. */
-    boolean isOnForCaller() {
+    public boolean isOnForCaller() {
         return isOn() && !workers.isRepeated();
     }
 

@@ -1,5 +1,16 @@
 package io.kay.engine;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Snapshot;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
@@ -52,7 +63,6 @@ import io.kay.route.Routing;
 import io.kay.route.TypeNumbers;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkStorage;
-import io.kay.timer.TimerImage;
 import io.kay.timer.Timers;
 import io.kay.turn.PanicResolver;
 import io.kay.turn.Partition;
@@ -66,15 +76,6 @@ import io.kay.world.BlockingTasks;
 import io.kay.world.DomainQuestions;
 import io.kay.world.Questions;
 import io.kay.world.TurnWorld;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of one system, built in the order in which they need each other, and restored from what is on disk. Each part
@@ -124,12 +125,11 @@ final class Assembly {
      *
      * @param replay sends again what the journal contains
      * @param newest the snapshot from which it was restored, null if there was none
-     * @param timers restored timers, which start together with the system
      * @param busy restored partitions with work to do
      * @param report what was done with the snapshot, one line per item
      */
     record Stored(Snapshots snapshots, IngressJournal journal, JournalReplay replay, @Nullable SnapshotReader newest,
-            Optional<Snapshot> restored, List<TimerImage> timers, Collection<Partition> busy, List<String> report) {}
+            Optional<Snapshot> restored, Collection<Partition> busy, List<String> report) {}
 
     Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
             @Nullable Persistence persistence) {
@@ -162,7 +162,7 @@ final class Assembly {
         DomainIdentity identity = settings.identity();
         long run = identity == null ? 0 : Runs.of(identity);
         ingress = new Ingress(routing, lifeCycle, execution, workers, backpressure, run);
-        timers = new Timers(routing, ingress, panics, lifeCycle, callbacks, execution, execution.clock(name));
+        timers = new Timers(ingress, panics, lifeCycle, storage, execution.clock(name));
         results = new Results(lifeCycle, execution, workers, outputs, diagnoses);
         // No question gets the number of one that this domain asked before a restart; 0 means that nobody asked.
         long firstAsk = ((identity == null ? 0 : identity.start())
@@ -181,7 +181,7 @@ final class Assembly {
         questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, settings.askTimeout());
         AnswerPages pages = new AnswerPages(questions, elsewhere, ingress);
         asks = new Asks(ingress, questions, expiry, pages);
-        gate = identity == null ? null : new DomainGate(ingress, questions, pages, pendingAsks, expiry);
+        gate = identity == null ? null : new DomainGate(ingress, questions, pages, pendingAsks, expiry, timers);
         SnapshotReader newest = persistence == null ? null : persistence.newest();
         StoredMessages messages =
                 orReturnMemory(() -> StoredMessages.of(newest, StoredKeys.of(registry, newest, settings.chunkBytes()),
@@ -219,7 +219,7 @@ final class Assembly {
 
     private void hire() {
         TurnWorld.Services world =
-                new TurnWorld.Services(registry, questions, expiry, timers, offloaded, ingress, execution);
+                new TurnWorld.Services(registry, questions, expiry, offloaded, ingress, execution);
         Worker.Services services = new Worker.Services(settings.name(), workers, routing, partitions, pendingAsks,
                 panics, callbacks, outputs, world, execution, settings.turnMessages(), settings.threads());
         for (int i = 0; i < settings.workers(); i++) {
@@ -263,7 +263,7 @@ final class Assembly {
             Snapshots snapshots = snapshots(persistence, journal, ids, forwarding);
             complete = true;
             return new Stored(snapshots, journal, replay, newest, persistence.restored(),
-                    reader == null ? List.of() : reader.timers(), reader == null ? List.of() : reader.busy(),
+                    reader == null ? List.of() : reader.busy(),
                     List.copyOf(report));
         } finally {
             if (!complete) {

@@ -1,5 +1,19 @@
 package io.kay.engine;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collector;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.Actors;
@@ -10,6 +24,7 @@ import io.kay.KayException;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
+import io.kay.NamedTimer;
 import io.kay.Panic;
 import io.kay.PanickedException;
 import io.kay.Question;
@@ -37,20 +52,8 @@ import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.MessageFinder;
 import io.kay.route.RegisteredType;
-import io.kay.timer.Timers.Missed;
+import io.kay.timer.Repeat;
 import io.kay.worker.Worker;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collection;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collector;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An actor system in this process, built by {@link ActorSystemBuilder}. It accepts messages immediately, and handles
@@ -72,6 +75,7 @@ public class Engine implements ActorSystem {
         this.finder = parts.registry.finder();
         this.ingress = parts.ingress;
         this.limits = new MessageLimits(parts.registry, ingress, parts.settings.maxMessageBytes());
+        parts.timers.outside().checkBy(limits::checked);
         this.shutdown = new Shutdown(parts, this::awaitStarted);
         this.actors = parts.registry.types().stream().<Actors<?>>map(this::actorsOf).toList();
         if (restored().isEmpty()) {
@@ -127,12 +131,11 @@ public class Engine implements ActorSystem {
         }
         if (parts.lifeCycle.run(parts.execution.now())) {
             parts.execution.started(domain(), name());
-            parts.timers.ticks().start();
+            parts.timers.start();
             if (parts.guests != null) {
                 parts.guests.forgetEarlier();
             }
             if (stored != null) {
-                stored.timers().forEach(parts.timers::resume);
                 stored.snapshots().start(stored.newest());
             }
             var _ = parts.execution.prepare(); // concurrently with the first messages
@@ -306,17 +309,42 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A> Timer sendAfter(Duration delay, Id<A> to, Message<? super A> message) {
-        return parts.timers.once(delay, to.bits(), limits.checked(message), Runnable::run);
+        return parts.timers.outside().set(null, Repeat.ONCE, delay, to, message);
+    }
+
+    @Override
+    public <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
+        return parts.timers.outside().set(null, Repeat.ONCE, delay, to, message);
     }
 
     @Override
     public <A> Timer sendEvery(Duration period, Id<A> to, Message<? super A> message) {
-        return parts.timers.repeated(period, Missed.LEFT_OUT, to.bits(), limits.checked(message), Runnable::run);
+        return parts.timers.outside().set(null, Repeat.SKIPPING, period, to, message);
+    }
+
+    @Override
+    public <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        return parts.timers.outside().set(null, Repeat.SKIPPING, period, to, message);
     }
 
     @Override
     public <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message) {
-        return parts.timers.repeated(period, Missed.CAUGHT_UP, to.bits(), limits.checked(message), Runnable::run);
+        return parts.timers.outside().set(null, Repeat.CATCHING_UP, period, to, message);
+    }
+
+    @Override
+    public <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        return parts.timers.outside().set(null, Repeat.CATCHING_UP, period, to, message);
+    }
+
+    @Override
+    public NamedTimer timer(String name) {
+        return parts.timers.outside().timer(name);
+    }
+
+    @Override
+    public List<NamedTimer> timers() {
+        return parts.timers.list();
     }
 
     // Inspection

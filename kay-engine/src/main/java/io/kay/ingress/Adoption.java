@@ -1,5 +1,9 @@
 package io.kay.ingress;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+import io.kay.Id;
 import io.kay.link.MalformedFrameException;
 import io.kay.link.PeerMessages;
 import io.kay.message.Block;
@@ -9,8 +13,7 @@ import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageTypes;
 import io.kay.message.PageRequest;
-import java.util.ArrayDeque;
-import java.util.Queue;
+import io.kay.timer.TimerCommand;
 
 /**
  * Checks the messages of another domain and gives them the tags of this build. A block that passes can be read without
@@ -70,6 +73,7 @@ final class Adoption {
     private static boolean travels(byte kind) {
         return switch (kind) {
             case Envelope.MESSAGE, Envelope.QUESTION, Envelope.ANSWER, Envelope.COLLECT, Envelope.PAGE -> true;
+            case Envelope.SET_NAMED_TIMER, Envelope.CANCEL_NAMED_TIMER -> true;
             default -> Envelope.isSpawn(kind) || kind == Envelope.FIND;
         };
     }
@@ -86,6 +90,13 @@ final class Adoption {
         if (length < payload || length > left) {
             throw new MalformedFrameException("A message of " + length + " bytes in " + left);
         }
+        if (TimerCommand.isNamed(kind) && !TimerCommand.isWellFormed(block, offset)) {
+            throw new MalformedFrameException("A named timer has an impossible name or time");
+        }
+        if (kind == Envelope.CANCEL_NAMED_TIMER) {
+            Envelope.adopt(block, offset, (short) 0, Id.none().bits());
+            return;
+        }
         short sent = Envelope.tag(block, offset);
         short known = theirs.tag(sent);
         boolean foreignKey = keys.isForeign(block, offset, offset + payload, theirs);
@@ -95,7 +106,8 @@ final class Adoption {
         Envelope.adopt(block, offset, tag, Envelope.recipient(block, offset));
         if (tag != PeerMessages.UNKNOWN) {
             checkPayload(block, offset, offset + payload, offset + length);
-        } else if (kind == Envelope.MESSAGE || kind == Envelope.SPAWN) { // nobody reads its payload
+        } else if (kind == Envelope.MESSAGE || kind == Envelope.SPAWN
+                || kind == Envelope.SET_NAMED_TIMER) { // nobody reads its payload
             unknown.add(foreignKey ? theirs.name(sent) + " with another @Key" : theirs.name(sent));
         }
     }
@@ -113,6 +125,8 @@ final class Adoption {
         if (KeyArrivals.isByKey(block, offset, kind)) {
             to = keys.adopt(block, offset, from, messages.of(tag));
             byKey = true;
+        } else if (KeyArrivals.isTimerByKey(block, offset)) {
+            to = keys.checkTimerKey(block, offset, from);
         }
         if (kind == Envelope.FIND) {
             checkEnd(from, to);

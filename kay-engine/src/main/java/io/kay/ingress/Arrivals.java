@@ -1,5 +1,10 @@
 package io.kay.ingress;
 
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
 import io.kay.Id;
 import io.kay.door.Ingress;
 import io.kay.door.IngressLog;
@@ -24,12 +29,9 @@ import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.SendProbe;
 import io.kay.route.Stamp;
+import io.kay.timer.Timers;
 import io.kay.turn.TurnPublisher;
 import io.kay.world.Questions;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 
 /** Puts the messages of another domain into the inboxes of this one, in their order. One thread at a time. */
 final class Arrivals {
@@ -44,6 +46,7 @@ final class Arrivals {
     private final Questions questions;
     private final AnswerPages pages;
     private final PendingAsks asks;
+    private final Timers timers;
     private final IngressLog log;
     private final Forwarding forwarding;
     private final SeenStamps seen;
@@ -91,7 +94,8 @@ final class Arrivals {
     }
 
     Arrivals(StreamId stream, Ingress ingress, Forwarding forwarding, Questions questions, AnswerPages pages,
-            PendingAsks asks) {
+            PendingAsks asks, Timers timers) {
+        this.timers = timers;
         this.from = stream.from();
         this.forwarding = forwarding;
         this.seen = forwarding.seen(stream);
@@ -174,9 +178,20 @@ final class Arrivals {
         switch (Envelope.kind(block, offset)) {
             case Envelope.SPAWN -> birth(block, offset, tag);
             case Envelope.ANSWER -> answer(block, offset, tag);
+            case Envelope.SET_NAMED_TIMER, Envelope.CANCEL_NAMED_TIMER -> timer(block, offset, tag);
             default -> question(block, offset, tag);
         }
         return offset + Envelope.length(block, offset);
+    }
+
+    private void timer(Block block, int offset, short tag) {
+        if (tag == PeerMessages.UNKNOWN) {
+            routing.unrouted().unknown(Envelope.recipient(block, offset), adoption.nextUnknown());
+        } else {
+            run.end(block);
+            publisher.flush(); // the timer must not overtake the messages before it
+            timers.arrived(block, offset);
+        }
     }
 
     private void append(ArrivalRecord arrival) {

@@ -1,5 +1,15 @@
 package io.kay.ingress;
 
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.IntConsumer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.DomainLostException;
 import io.kay.JournalException;
 import io.kay.door.Ingress;
@@ -18,15 +28,8 @@ import io.kay.reply.AskExpiry;
 import io.kay.reply.PendingAsks;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
+import io.kay.timer.Timers;
 import io.kay.world.Questions;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Where messages to other domains leave a system, and where those of other domains arrive. Any thread. */
 public final class DomainGate implements DomainEndpoint {
@@ -43,6 +46,7 @@ public final class DomainGate implements DomainEndpoint {
     private final AnswerPages pages;
     private final PendingAsks asks;
     private final AskExpiry expiry;
+    private final Timers timers;
     private final Forwarding forwarding;
     /** Whether the journal refused what arrived last, and since when. Any thread; a late value costs one more try. */
     private volatile boolean refusing;
@@ -55,7 +59,9 @@ public final class DomainGate implements DomainEndpoint {
     private volatile Runnable leave = () -> {
     };
 
-    public DomainGate(Ingress ingress, Questions questions, AnswerPages pages, PendingAsks asks, AskExpiry expiry) {
+    public DomainGate(Ingress ingress, Questions questions, AnswerPages pages, PendingAsks asks, AskExpiry expiry,
+            Timers timers) {
+        this.timers = timers;
         this.registry = ingress.routing().registry();
         this.blocks = ingress.routing().blocks();
         this.ingress = ingress;
@@ -146,7 +152,7 @@ public final class DomainGate implements DomainEndpoint {
     public boolean deliver(Arrival arrival, PeerMessages theirs) {
         Arrivals ofStream = arrivals.get(arrival.stream());
         if (ofStream == null) {
-            ofStream = new Arrivals(arrival.stream(), ingress, forwarding, questions, pages, asks);
+            ofStream = new Arrivals(arrival.stream(), ingress, forwarding, questions, pages, asks, timers);
             arrivals.put(arrival.stream(), ofStream);
         }
         try {
@@ -198,6 +204,7 @@ public final class DomainGate implements DomainEndpoint {
      */
     public void shareKeys(List<List<Integer>> domains) {
         forwarding.successors().share(domains);
+        timers.outside().handOver();
     }
 
     /**

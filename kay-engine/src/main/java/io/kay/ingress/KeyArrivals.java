@@ -1,5 +1,9 @@
 package io.kay.ingress;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 import io.kay.Id;
 import io.kay.door.Entry;
 import io.kay.door.Ingress;
@@ -15,9 +19,6 @@ import io.kay.route.KeySchema;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 
 /** Checks the keys in messages of another domain, and gives ids to the instances that it spawns here. One thread at a time. */
 final class KeyArrivals {
@@ -48,10 +49,11 @@ final class KeyArrivals {
      * @param from where the payload begins
      */
     boolean isForeign(Block block, int offset, int from, PeerMessages theirs) {
-        if (theirs.otherKeys().isEmpty() || !isByKey(block, offset, Envelope.kind(block, offset))) {
+        if (theirs.otherKeys().isEmpty()
+                || !(isByKey(block, offset, Envelope.kind(block, offset)) || isTimerByKey(block, offset))) {
             return false;
         }
-        RegisteredType<?> named = registry.typeOf(Envelope.recipient(block, offset));
+        RegisteredType<?> named = registry.typeAnywhere(Envelope.recipient(block, offset));
         String schema = named == null ? null : theirs.otherKeys().get(KeySchema.entryName(named.name()));
         if (named == null || schema == null) {
             return false;
@@ -90,6 +92,25 @@ final class KeyArrivals {
             }
         }
         return key;
+    }
+
+    /** Whether a message sets a timer to a key, which may belong to any domain. */
+    static boolean isTimerByKey(Block block, int offset) {
+        return Envelope.kind(block, offset) == Envelope.SET_NAMED_TIMER
+                && KeySuffix.isNamedBy(Envelope.recipient(block, offset));
+    }
+
+    /** Checks the key of such a timer, and returns where its payload ends. */
+    int checkTimerKey(Block block, int offset, int from) {
+        int end = offset + Envelope.length(block, offset);
+        RegisteredType<?> named = registry.typeAnywhere(Envelope.recipient(block, offset));
+        if (named != null) {
+            return named.checkKey(block.bytes(), from, end);
+        }
+        if (!KeySuffix.isAt(block.bytes(), from, end)) {
+            throw new MalformedFrameException("A timer by key has no key");
+        }
+        return (int) KeySuffix.start(block.bytes(), end);
     }
 
     private boolean isAllowed(Block block, int offset, MessageType type, RegisteredType<?> named) {

@@ -1,5 +1,16 @@
 package io.kay.inspect;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.InspectionException;
@@ -38,15 +49,6 @@ import io.kay.worker.Activity;
 import io.kay.worker.SlowCalls;
 import io.kay.worker.Worker;
 import io.kay.worker.Workers;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The parts of an engine that {@code io.kay.inspect} may see. Any thread. */
 public final class Inspection {
@@ -379,5 +381,9 @@ public final class Inspection {
                 .filter(known -> known.definition().equals(type))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(type.name() + " belongs to another system"));
+    }
+
+    Timers timers() {
+        return timers;
     }
 }

@@ -57,6 +57,16 @@ public final class Inspector {
         this(engine.inspector().inspection);
     }
 
+    /** {@return the number of timers that are set} */
+    public long timerCount() {
+        return inspection.timers().count(false);
+    }
+
+    /** {@return the memory that timers take outside the heap, in bytes} */
+    public long timerBytes() {
+        return inspection.timers().bytes();
+    }
+
     /** What it reads. */
     Inspection inspection() {
         return inspection;

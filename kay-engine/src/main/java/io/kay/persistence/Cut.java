@@ -1,5 +1,16 @@
 package io.kay.persistence;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
 import io.kay.door.Ingress;
@@ -21,15 +32,6 @@ import io.kay.turn.PartitionImage;
 import io.kay.turn.Partitions;
 import io.kay.worker.Worker;
 import io.kay.worker.Workers;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The moment at which a snapshot shows a system: all workers are at a safepoint, and no external thread writes. One
@@ -144,7 +146,7 @@ public final class Cut {
 
     private EngineImage image(List<PartitionImage> images, List<Outbox> outboxes, List<PanicCase> open,
             @Nullable DomainImage domain) {
-        return new EngineImage(images, ids(images, outboxes), timers.all(), timers.ticks().time().uptime(),
+        return new EngineImage(images, ids(images, outboxes), timers.ticks().time().uptime(),
                 open.stream().map(Cut::image).toList(), domain);
     }
 

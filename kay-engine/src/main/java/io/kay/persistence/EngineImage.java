@@ -13,7 +13,6 @@ import io.kay.panic.PanicEvidence;
 import io.kay.state.StateBefore;
 import io.kay.store.ChunkPart;
 import io.kay.store.StoreImage;
-import io.kay.timer.TimerImage;
 import io.kay.turn.PartitionImage;
 
 /**
@@ -21,12 +20,11 @@ import io.kay.turn.PartitionImage;
  *
  * @param partitions all partitions
  * @param ids by actor type number: its first slot never used, and the ids to be reused
- * @param timers the running timers
  * @param uptime how long the system has run, in nanoseconds
  * @param panics the unresolved panics
  * @param domain what a domain of a cluster has in addition, null without a cluster
  */
-record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, List<TimerImage> timers, long uptime,
+record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, long uptime,
         List<PanicImage> panics, @Nullable DomainImage domain) {
 
     /**

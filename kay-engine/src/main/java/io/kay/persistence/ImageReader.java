@@ -41,8 +41,6 @@ import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkLoader;
 import io.kay.store.ChunkStorage;
 import io.kay.store.InstanceStore;
-import io.kay.timer.TimerImage;
-import io.kay.timer.Timers;
 import io.kay.turn.BroadcastPassImage;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
@@ -71,7 +69,6 @@ public final class ImageReader {
     private final Set<Integer> gone = new HashSet<>();
     /** Rows whose birth threw and is discarded. */
     private final Set<Long> unborn = new LinkedHashSet<>();
-    private final List<TimerImage> timers = new ArrayList<>();
     /** Partitions with work to do. */
     private final Set<Partition> busy = new LinkedHashSet<>(); // in order, so that simulations can be repeated
     private final List<String> report = new ArrayList<>();
@@ -105,11 +102,6 @@ public final class ImageReader {
         void read(DataInputStream in) throws IOException;
     }
 
-    /** Timers to be started with the system. */
-    public List<TimerImage> timers() {
-        return timers;
-    }
-
     /** Partitions to be scheduled with the system. */
     public Set<Partition> busy() {
         return busy;
@@ -136,7 +128,7 @@ public final class ImageReader {
         }
         section("replies", this::replies);
         section(ImageWriter.LOST_REPLIES, this::lostReplies);
-        section("timers", this::timers);
+        new TimersReader(partitions.timers(), snapshot, messages, gone).read();
         report.forEach(line -> LOG.info("Snapshot {}: {}", manifest.name(), line));
     }
 
@@ -341,20 +333,5 @@ public final class ImageReader {
     /** Whether the type of a recipient was not given up. */
     private boolean isKnown(long to) {
         return !gone.contains(Id.type(to));
-    }
-
-    private void timers(DataInputStream in) throws IOException {
-        while (in.available() > 0) {
-            long left = in.readLong();
-            long period = in.readLong();
-            byte[] letter = letter(in);
-            long to = recipient(letter);
-            StoredMessages.Letter stored =
-                    isKnown(to) ? messages.readAddressed(EncodedMessage.open(letter), 0, "a timer") : null;
-            if (stored != null) {
-                timers.add(new TimerImage(left, Math.abs(period),
-                        period < 0 ? Timers.Missed.CAUGHT_UP : Timers.Missed.LEFT_OUT, to, stored.message()));
-            }
-        }
     }
 }

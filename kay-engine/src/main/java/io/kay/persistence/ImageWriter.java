@@ -28,13 +28,11 @@ import io.kay.route.Registry;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotWriter;
 import io.kay.state.StateBefore;
-import io.kay.timer.TimerImage;
-import io.kay.timer.Timers;
 import io.kay.turn.BroadcastPassImage;
 import io.kay.turn.PartitionImage;
 
 /**
- * Writes an image except for its chunks: messages, passes, timers, panics and ids. {@link ImageReader} reads them. One
+ * Writes an image except for its chunks: messages, passes, panics and ids. {@link ImageReader} reads them. One
  * thread.
  */
 public final class ImageWriter {
@@ -97,7 +95,6 @@ public final class ImageWriter {
         sections.journal().write(writer);
         sections.ids().write(writer);
         section("replies", out -> replies(out, isLast));
-        section("timers", this::timers);
         section(Manifest.CLOCK, out -> out.writeLong(image.uptime()));
         section("panics", this::panics);
         image.ids().forEach(this::ids);
@@ -212,14 +209,6 @@ public final class ImageWriter {
                     made.failure());
         }
         return made.value();
-    }
-
-    private void timers(DataOutputStream out) throws IOException {
-        for (TimerImage timer : image.timers()) {
-            out.writeLong(timer.left());
-            out.writeLong(timer.missed() == Timers.Missed.CAUGHT_UP ? -timer.period() : timer.period());
-            letter(out, Envelope.MESSAGE, timer.to(), timer.message());
-        }
     }
 
     private void panics(DataOutputStream out) throws IOException {

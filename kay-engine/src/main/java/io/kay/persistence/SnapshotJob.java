@@ -220,13 +220,13 @@ public final class SnapshotJob implements ChunkSink {
 
     private void ask(Partition partition) {
         partition.mailbox()
-                .executeSoon(() -> events.add(new Asked(partition, partition.store().saveNext())), this::fail);
+                .executeSoon(() -> events.add(new Asked(partition, partition.saveNext())), this::fail);
     }
 
     /** As {@link #copyAll}, but one chunk, on this thread. Returns whether there was one. Only while nothing runs. */
     public boolean copyNext() {
         for (Partition partition : partitions.all()) {
-            if (partition.store().saveNext()) {
+            if (partition.saveNext()) {
                 writeCopies();
                 return true;
             }

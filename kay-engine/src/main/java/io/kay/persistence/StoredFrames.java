@@ -69,6 +69,9 @@ final class StoredFrames {
 
     /** An answer to an asker of no domain, which every receiver ignores, takes the place of a discarded message. */
     private Part message(Block stored, int at, String place) {
+        if (Envelope.kind(stored, at) == Envelope.CANCEL_NAMED_TIMER) {
+            return new Part(ANY_TAG, stored, at);
+        }
         StoredMessages.Letter letter = messages.read(stored, at, place);
         return letter == null ? unknown(0, Envelope.ASKED_FROM_OUTSIDE)
                 : new Part(letter.type().tag(), letter.block(), letter.offset());

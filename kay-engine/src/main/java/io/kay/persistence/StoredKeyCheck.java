@@ -15,6 +15,7 @@ import io.kay.route.KeySchema;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
 import io.kay.state.KeyFormat;
+import io.kay.timer.TimerCommand;
 
 /** Refuses stored messages whose keys would name other instances than when they were sent. One thread. */
 final class StoredKeyCheck {
@@ -47,7 +48,8 @@ final class StoredKeyCheck {
     void check(Block block, int offset, MessageType message) {
         byte kind = Envelope.kind(block, offset);
         long to = Envelope.recipient(block, offset);
-        RegisteredType<?> type = Envelope.isFromUser(kind) ? keys.registry().typeAnywhere(to) : null;
+        RegisteredType<?> type =
+                Envelope.isFromUser(kind) || TimerCommand.is(kind) ? keys.registry().typeAnywhere(to) : null;
         boolean birth = Envelope.isSpawn(kind);
         if (type == null || (birth ? type.keyFormat() == null : !KeySuffix.isNamedBy(to))) {
             return;

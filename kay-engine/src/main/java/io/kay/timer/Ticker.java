@@ -1,5 +1,9 @@
 package io.kay.timer;
 
+import static io.kay.timer.SystemTime.MILLISECOND;
+import static io.kay.timer.SystemTime.NEVER;
+import static io.kay.timer.SystemTime.SECOND;
+
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -11,10 +15,6 @@ import io.kay.ActorSystemStoppedException;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.Clock;
 import io.kay.route.Mailbox;
-
-import static io.kay.timer.SystemTime.MILLISECOND;
-import static io.kay.timer.SystemTime.NEVER;
-import static io.kay.timer.SystemTime.SECOND;
 
 /**
  * Decides when one partition gets a {@link Tick}: when its next timer or alarm is due. While that tick waits behind a
@@ -74,9 +74,9 @@ public final class Ticker {
         arm();
     }
 
-    /** The newest tick. */
-    synchronized Tick last() {
-        return last;
+    /** Whether a time is due by a tick that has been sent and not yet handled. */
+    synchronized boolean isCovered(long due, boolean byWallClock) {
+        return (waiting > 0 || waitingPaused) && due <= (byWallClock ? last.now() : last.uptime());
     }
 
     synchronized void issued(Tick tick) {
@@ -154,7 +154,7 @@ public final class Ticker {
         }
     }
 
-    private void wake() {
+    void wake() {
         boolean paused = mailbox.isPaused();
         boolean due;
         synchronized (this) {

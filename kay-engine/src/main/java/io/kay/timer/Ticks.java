@@ -5,9 +5,9 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.Clock;
-import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.route.Mailbox;
 import io.kay.route.Routing;
@@ -17,6 +17,7 @@ public final class Ticks {
 
     private final SystemTime time;
     private final BlockPool blocks;
+    private final Ingress ingress;
     /** By lane. */
     private final List<Ticker> tickers = new ArrayList<>();
     /** Set before the system is built. */
@@ -34,8 +35,10 @@ public final class Ticks {
         boolean tick(Mailbox to, boolean paused);
     }
 
-    Ticks(Routing routing, TimeSource source, Clock clock) {
-        this.time = new SystemTime(source);
+    Ticks(Ingress ingress, Clock clock) {
+        Routing routing = ingress.routing();
+        this.ingress = ingress;
+        this.time = new SystemTime(ingress.time());
         this.blocks = routing.blocks();
         for (Mailbox mailbox : routing.registry().mailboxes()) {
             tickers.add(new Ticker(mailbox, this, time, clock));
@@ -59,10 +62,10 @@ public final class Ticks {
         return recorder != null;
     }
 
-    /** Starts the uptime and the clock's ticks, once the journal is replayed. */
-    public void start() {
+    /** Starts the uptime and the clock's ticks. What is overdue comes before all that is sent after this call. */
+    void start() {
         time.start();
-        tickers.forEach(Ticker::arm);
+        tickers.forEach(Ticker::wake);
     }
 
     /** Sends a tick of the clock. Returns false if it must be retried. */
@@ -70,6 +73,7 @@ public final class Ticks {
         if (recorder != null) {
             return recorder.tick(to, paused);
         }
+        ingress.publish(to);
         put(to, new Tick(time.now(), time.uptime(), paused));
         return true;
     }

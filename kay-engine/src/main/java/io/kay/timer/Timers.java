@@ -1,256 +1,178 @@
 package io.kay.timer;
 
-import io.kay.ActorSystemStoppedException;
-import io.kay.Timer;
-import io.kay.door.Entry;
-import io.kay.door.Ingress;
-import io.kay.door.Policy;
-import io.kay.guard.Durations;
-import io.kay.guard.Text;
-import io.kay.guard.UserCode;
-import io.kay.lifecycle.Callbacks;
-import io.kay.lifecycle.Clock;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.lifecycle.TimeSource;
-import io.kay.message.MessageType;
-import io.kay.panic.Panics;
-import io.kay.route.EncodedMessage;
-import io.kay.route.Routing;
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
+
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends messages later. Any thread. */
+import io.kay.Id;
+import io.kay.NamedTimer;
+import io.kay.door.Ingress;
+import io.kay.guard.Durations;
+import io.kay.lifecycle.Clock;
+import io.kay.lifecycle.LifeCycle;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.panic.Panics;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
+import io.kay.route.Mailbox;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.route.Routing;
+import io.kay.store.ChunkStorage;
+
+/** The timers of one system, and its clock. Any thread. */
 public final class Timers {
 
     private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
 
-    /** Delay before a retry: after a lack of memory, or for {@link Missed#CAUGHT_UP} after a full inbox. */
-    private static final long RETRY_NANOS = 1_000_000;
-
-    private final Routing routing;
-    private final Ingress sender;
-    private final Panics panics;
-    private final LifeCycle lifeCycle;
-    private final Callbacks callbacks;
-    private final TimeSource time;
+    final Routing routing;
+    final Registry registry;
+    final Ingress ingress;
+    final Panics panics;
+    final LifeCycle lifeCycle;
+    final NamedTimers names;
+    /** By lane. */
+    final List<PartitionTimers> partitions = new ArrayList<>();
+    /** Set before the system is built. */
+    @Nullable TimerProbe probe;
+    private final ChunkStorage storage;
     private final Clock clock;
     private final Ticks ticks;
-    private final AtomicLong numbers = new AtomicLong();
-    private final ConcurrentMap<Long, Armed> armed = new ConcurrentHashMap<>();
+    private final OutsideTimers outside;
 
-    public Timers(Routing routing, Ingress sender, Panics panics, LifeCycle lifeCycle, Callbacks callbacks,
-            TimeSource time, Clock clock) {
-        this.routing = routing;
-        this.sender = sender;
+    public Timers(Ingress ingress, Panics panics, LifeCycle lifeCycle, ChunkStorage storage, Clock clock) {
+        this.routing = ingress.routing();
+        this.registry = routing.registry();
+        this.ingress = ingress;
         this.panics = panics;
         this.lifeCycle = lifeCycle;
-        this.callbacks = callbacks;
-        this.time = time;
+        this.storage = storage;
         this.clock = clock;
-        this.ticks = new Ticks(routing, time, clock);
+        this.ticks = new Ticks(ingress, clock);
+        this.names = new NamedTimers(this);
+        this.outside = new OutsideTimers(this);
+        for (Mailbox mailbox : registry.mailboxes()) {
+            partitions.add(new PartitionTimers(this, mailbox, storage));
+        }
     }
 
     public Ticks ticks() {
         return ticks;
     }
 
-    /** What happens to firings at which a repeated timer could not send. */
-    public enum Missed {
-        /** They are skipped: one message is sent at once, the next at the next firing in the future. */
-        LEFT_OUT,
-        /** A message is sent for each of them, as soon as possible. */
-        CAUGHT_UP
+    public OutsideTimers outside() {
+        return outside;
     }
 
-    /** A timer. Its clock may not have started yet, if the turn that created it still runs. */
-    public final class Armed implements Timer {
-
-        private final long number = numbers.incrementAndGet();
-        private final long to;
-        private final EncodedMessage message;
-        /** In nanoseconds; 0 if it fires once. */
-        private final long period;
-        private final Missed missed;
-        private final FutureTask<Void> cancellation = new FutureTask<>(() -> null);
-        private volatile Future<?> running = cancellation; // written by starter and clock, read by a canceller
-        /**
-         * When it fires next, by the time source. Set by the starter, then by the clock under the lock of an outbox; read
-         * under a cut.
-         */
-        private final AtomicLong due;
-
-        Armed(long to, EncodedMessage message, long delay, long period, Missed missed) {
-            this.to = to;
-            this.message = message;
-            this.period = period;
-            this.missed = missed;
-            this.due = new AtomicLong(time.nanoTime() + delay);
-        }
-
-        /** The message it sends, the same object each time. */
-        public EncodedMessage message() {
-            return message;
-        }
-
-        void start(long delay) {
-            due.set(time.nanoTime() + delay);
-            schedule(delay);
-        }
-
-        private void schedule(long delay) {
-            if (cancellation.isCancelled()) {
-                return;
-            }
-            try {
-                running = clock.after(Math.max(0, delay), period == 0 ? this::fire : this::fireAgain);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("The system is stopping: timers no longer send", e);
-            }
-            if (cancellation.isCancelled()) {
-                running.cancel(false);
-            }
-        }
-
-        /** Under the outbox's lock, the timer has fired if and only if its message is in the outbox. */
-        private void fire() {
-            boolean done = send(() -> {
-                try (Entry entry = sender.admit(Policy.ENGINE)) {
-                    entry.outbox().send(to, message);
-                    armed.remove(number);
-                }
-            });
-            if (!done) {
-                schedule(RETRY_NANOS);
-            }
-        }
-
-        /** As {@link #fire}, but sends nothing to a paused recipient or a full inbox. */
-        private void fireAgain() {
-            long next = next(time.nanoTime());
-            boolean done = sender.hasRoom(to, message.type())
-                    && (panics.reason(to) != null || send(() -> {
-                        try (Entry entry = sender.admit(Policy.ENGINE)) {
-                            entry.outbox().sendTimed(to, message, number);
-                            due.set(next);
-                        }
-                    }));
-            if (!done && missed == Missed.CAUGHT_UP) {
-                schedule(RETRY_NANOS);
-                return;
-            }
-            due.set(next);
-            schedule(next - time.nanoTime());
-        }
-
-        private long next(long now) {
-            long next = due.get() + period;
-            long late = now - next;
-            return late < 0 || missed == Missed.CAUGHT_UP ? next : next + (late / period + 1) * period;
-        }
-
-        TimerImage image(long now) {
-            long left = due.get() - now;
-            return new TimerImage(missed == Missed.CAUGHT_UP ? left : Math.max(0, left), period, missed, to, message);
-        }
-
-        @Override
-        public void cancel() {
-            armed.remove(number);
-            cancellation.cancel(false);
-            running.cancel(false);
-        }
+    public Routing routing() {
+        return routing;
     }
 
-    /**
-     * Sends a message once, encoded as it is now.
-     *
-     * @param starter starts the delay: at once, or when the turn that sends has ended
-     */
-    public Timer once(Duration delay, long to, Object message, Executor starter) {
-        long nanos = Durations.nanos(Durations.requireNotNegative("delay", delay));
-        return arm(to, message, nanos, 0, Missed.LEFT_OUT, starter);
+    public void observeBy(TimerProbe observer) {
+        probe = observer;
     }
 
-    /**
-     * Sends a message repeatedly, encoded as it is now; sends nothing while the recipient is paused.
-     *
-     * @param starter as for {@link #once}
-     */
-    public Timer repeated(Duration period, Missed missed, long to, Object message, Executor starter) {
-        long nanos = Durations.nanos(Durations.requirePositive("period", period));
-        return arm(to, message, nanos, nanos, missed, starter);
+    /** The timers of a partition; empty ones for an {@linkplain Mailbox#unused unused} mailbox. */
+    public PartitionTimers of(Mailbox mailbox) {
+        PartitionTimers known = partitions.get(mailbox.lane());
+        return known.mailbox.equals(mailbox) ? known : new PartitionTimers(this, mailbox, storage);
     }
 
-    private Timer arm(long to, Object message, long delay, long period, Missed missed, Executor starter) {
-        MessageType type = routing.registry().messages().of(message);
-        EncodedMessage encoded;
-        try {
-            encoded = lifeCycle.whileRunning(() -> EncodedMessage.of(routing.blocks(), type, message));
-        } catch (ActorSystemStoppedException e) {
-            LOG.debug("The system has stopped: timers no longer send", e);
-            return () -> {
-            };
+    /** The timers of a partition of an actor type; null if there is no such partition. */
+    public @Nullable PartitionTimers of(int type, int partition) {
+        RegisteredType<?> found = type > Id.MAX_TYPE ? null : registry.typeOf(Id.bits(Id.HERE, type, 0, 0));
+        return found == null || partition >= found.mailboxes().size() ? null : of(found.mailboxes().get(partition));
+    }
+
+    /** The partition that keeps a timer: that of its recipient, else the preferred one, else one of a recipient. */
+    PartitionTimers homeOf(long to, @Nullable PartitionTimers preferred) {
+        Mailbox recipient = Id.slot(to) == Id.ALL_SLOTS ? null : registry.mailboxOf(to);
+        if (recipient != null) {
+            return partitions.get(recipient.lane());
         }
-        if (!routing.registry().reaches(to, type)) {
-            routing.unrouted().unrouted(to, type, () -> message);
-            return () -> {
-            };
+        if (preferred != null) {
+            return preferred;
         }
-        Armed timer = new Armed(to, encoded, delay, period, missed);
-        armed.put(timer.number, timer);
-        starter.execute(() -> timer.start(delay));
-        return timer;
+        if (partitions.isEmpty()) {
+            throw new IllegalStateException("Domain " + registry.domain() + " has no actor type, so it cannot keep"
+                    + " named or stored timers; register one");
+        }
+        RegisteredType<?>[] types = registry.types(to);
+        return types.length == 0 ? partitions.getFirst() : of(types[0].mailboxes().getFirst());
     }
 
-    /** All running timers. Under a cut. */
-    public List<TimerImage> all() {
-        long now = time.nanoTime();
-        return armed.values().stream().map(timer -> timer.image(now)).toList();
+    EncodedMessage message(TimerSpec spec) {
+        return EncodedMessage.checked(registry.messages().of(spec.tag()), spec.payload());
     }
 
-    /** Resumes a timer from before a restart. */
-    public void resume(TimerImage image) {
-        EncodedMessage message = image.message();
-        if (!routing.registry().reaches(image.to(), message.type())) { // the actor type has lost its handler
-            callbacks.run(() -> routing.unrouted()
-                    .unrouted(image.to(), message.type(), () -> message.shown(routing.blocks())));
+    /** A key may belong to another domain than when the timer was set. */
+    long recipientNow(TimerSpec spec) {
+        RegisteredType<?> type = registry.typeAnywhere(spec.to());
+        if (type == null || !KeySuffix.isNamedBy(spec.to()) || !registry.homes().isShared()
+                || !KeySuffix.isAt(MemorySegment.ofArray(spec.payload()), 0, spec.payload().length)) {
+            return spec.to();
+        }
+        long hash = message(spec).keyHash();
+        return type.keyedIn(registry.homes().first(hash), hash);
+    }
+
+    /** Sets a timer of a snapshot again, if possible in the partition that had it. */
+    public void restore(StoredTimer timer, @Nullable PartitionTimers former) {
+        homeOf(timer.spec().to(), former).restore(timer);
+    }
+
+    /** Applies a {@link TimerCommand} of the journal, which has a tag of this build. */
+    public void replay(Block block, int offset) {
+        TimerCommand command = TimerCommand.read(block, offset);
+        if (TimerCommand.isNamed(command.kind())) {
+            applyNamed(command);
             return;
         }
-        Armed timer = new Armed(image.to(), image.message(), image.left(), image.period(), image.missed());
-        armed.put(timer.number, timer);
-        timer.start(image.left());
+        PartitionTimers home = homeOf(command.spec().to(), of(command.type(), command.partition()));
+        if (command.kind() == Envelope.SET_TIMER) {
+            home.restore(new StoredTimer(command.spec(), command.number(), command.due(), 0, 0, false));
+        } else {
+            home.replayCancel(command.number(), command.spec());
+        }
     }
 
-    /** Runs the sending. Returns false if it must be retried. */
-    private static boolean send(Runnable sending) {
+    /** Applies a checked {@link TimerCommand} of another domain. */
+    public void arrived(Block block, int offset) {
+        TimerCommand command = TimerCommand.read(block, offset);
         try {
-            sending.run();
-        } catch (OutOfMemoryError e) { // the clock keeps running, and the message is retried
-            LOG.warn("The message of a timer is delayed: there is no memory for it", e);
-            return false;
-        } catch (ActorSystemStoppedException e) {
-            LOG.debug("A timer fired while the system was stopping", e);
-        } catch (Throwable thrown) { // if the clock got it, it would never fire this timer again
-            UserCode.log(() -> LOG.error("A timer could not send its message", Text.loggable(thrown)));
+            applyNamed(command);
+        } catch (OutOfMemoryError | IllegalStateException e) { // the rest of its frame must be delivered
+            LOG.error("Domain {} could not set a named timer for another one; set it again", registry.domain(), e);
         }
-        return true;
     }
 
-    /** Cancels a repeated timer whose recipient is dead. */
-    public void cancel(long number) {
-        Armed timer = armed.get(number);
-        if (timer != null) {
-            timer.cancel();
+    private void applyNamed(TimerCommand command) {
+        TimerHandle added = names.apply(command, null, ticks.isRecorded());
+        if (added != null) {
+            added.home().start(added);
         }
+    }
+
+    /** As {@link io.kay.ActorSystem#timers}. */
+    public List<NamedTimer> list() {
+        return lifeCycle.whileRunning(() -> new TimerList(this));
+    }
+
+    /** Number of timers, with or without those that have ended but for a last message. */
+    public long count(boolean withEnding) {
+        return partitions.stream().mapToLong(partition -> partition.count(withEnding)).sum();
+    }
+
+    /** Memory that timers take outside the heap. */
+    public long bytes() {
+        return partitions.stream().mapToLong(PartitionTimers::bytes).sum();
     }
 
     /** Runs an action once after a delay, on the clock. */
@@ -262,7 +184,13 @@ public final class Timers {
         }
     }
 
-    /** Stops sending. The set of timers stays readable. */
+    /** Lets timers and alarms fire, once the journal is replayed. */
+    public void start() {
+        outside.release();
+        ticks.start();
+    }
+
+    /** Sends no more ticks. The timers stay for the last snapshot. */
     public void stop() {
         clock.stop();
     }

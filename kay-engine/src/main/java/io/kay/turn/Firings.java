@@ -1,5 +1,7 @@
 package io.kay.turn;
 
+import io.kay.timer.DueTimers;
+import io.kay.timer.PartitionTimers;
 import io.kay.timer.SystemTime;
 import io.kay.timer.Tick;
 import io.kay.timer.Ticker;
@@ -11,10 +13,12 @@ final class Firings {
     private final TurnState turn;
     private final AlarmPass alarms;
     private final Ticker ticker;
+    private final DueTimers due;
     /** What the ticker knows. */
     private long alarmDue = SystemTime.NEVER;
 
-    Firings(TurnState turn, AlarmPass alarms, Timers timers) {
+    Firings(TurnState turn, AlarmPass alarms, Timers timers, PartitionTimers own) {
+        this.due = new DueTimers(own, turn.user());
         this.turn = turn;
         this.alarms = alarms;
         this.ticker = timers.ticks().of(turn.mailbox());
@@ -23,9 +27,13 @@ final class Firings {
     /** Does a short part of a tick's work. Returns whether the tick is done; otherwise it must stay unread. */
     boolean fire(Tick tick) {
         turn.time().advance(tick.now(), tick.uptime());
+        if (!due.fire(tick, turn.runner().outbox())) {
+            return false;
+        }
         if (!tick.paused() && !alarms.fire(tick.now() / 1000)) {
             return false;
         }
+        due.done();
         announceAlarms();
         ticker.handled(tick);
         return true;
@@ -33,6 +41,7 @@ final class Firings {
 
     /** Gives up a tick in which the engine itself threw. A later one does the rest. */
     void abandon(Tick tick) {
+        due.done();
         ticker.backOff();
         ticker.handled(tick);
     }

@@ -1,6 +1,5 @@
 package io.kay.turn;
 
-
 import io.kay.Fate;
 import io.kay.Id;
 import io.kay.PanickedException;
@@ -25,8 +24,8 @@ import io.kay.route.Operation;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 import io.kay.store.InstanceStore;
+import io.kay.timer.PartitionTimers;
 import io.kay.timer.Tick;
-import io.kay.timer.Timers;
 
 /** Walks blocks of messages and has each message handled by its recipient. Used by the owner of one partition. */
 final class MessageLoop {
@@ -45,7 +44,7 @@ final class MessageLoop {
     private final Routing routing;
     private final MessageTypes messages;
     private final DeadLetters deadLetters;
-    private final Timers timers;
+    private final PartitionTimers timers;
     private final Panics panics;
     private final MessageBatch batch;
     private final GuestFailures guests;
@@ -80,13 +79,13 @@ final class MessageLoop {
         this.requests = passes.requests();
         this.messages = routing.registry().messages();
         this.deadLetters = services.deadLetters();
-        this.timers = services.timers();
+        this.timers = services.timers().of(turn.mailbox());
         this.panics = services.panics();
         this.named = new NamedRecipients(store);
         this.batch = new MessageBatch(type, store, named);
         this.guests = new GuestFailures(type, services.time());
         this.forwarder = new KeyForwarder(turn, routing.registry());
-        this.refusals = new RefusalLog(turn, timers);
+        this.refusals = new RefusalLog(turn, services.timers());
         this.births = new Births(turn, waitlist, answers, forwarder, refusals, services);
     }
 

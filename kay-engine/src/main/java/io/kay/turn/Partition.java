@@ -28,7 +28,10 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 import io.kay.store.ChunkSink;
 import io.kay.store.InstanceStore;
+import io.kay.timer.HandlerTimers;
+import io.kay.timer.OrphanSweep;
 import io.kay.timer.PartitionTime;
+import io.kay.timer.PartitionTimers;
 import io.kay.timer.Timers;
 
 /**
@@ -59,6 +62,9 @@ public final class Partition implements Asker {
     private final AlarmPass alarmPass;
     private final MessageLoop loop;
     private final Firings firings;
+    private final PartitionTimers ownTimers;
+    private final HandlerTimers handlerTimers;
+    private final OrphanSweep orphans;
     /** Limits the messages per turn, so that the worker's other partitions do not wait long. */
     private final CallBudget budget = new CallBudget(FIRST_TURN_MESSAGES, Integer.MAX_VALUE / 2, TURN_NANOS);
     /** Whether the turn left memory to free, or rows to index. */
@@ -86,7 +92,10 @@ public final class Partition implements Asker {
         this.alarmPass = new AlarmPass(turn, panics);
         this.requests = new Requests(turn, new HandleAnswers(turn, services));
         this.passes = new Passes(turn, panics, requests, blocks, time, execution);
-        this.firings = new Firings(turn, alarmPass, timers);
+        this.ownTimers = timers.of(mailbox);
+        this.handlerTimers = new HandlerTimers(ownTimers, turn.time(), new TimerTurn(turn));
+        this.orphans = new OrphanSweep(ownTimers, store);
+        this.firings = new Firings(turn, alarmPass, timers, ownTimers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);
     }
 
@@ -136,6 +145,11 @@ public final class Partition implements Asker {
         return requests;
     }
 
+    /** Sets the timers of its handlers. */
+    public HandlerTimers timers() {
+        return handlerTimers;
+    }
+
     // Turns
 
     /** The first part of a turn. Messages it sends stay in the runner's outbox. */
@@ -162,6 +176,8 @@ public final class Partition implements Asker {
         turn.dispatcher().leave();
         waitlist.endTurn();
         untidy = store.tidy();
+        untidy |= orphans.step();
+        untidy |= ownTimers.compact();
         untidy |= turn.alarms().indexLoaded();
         firings.announceAlarms();
         if (store.hasAbandoned()) {
@@ -184,6 +200,7 @@ public final class Partition implements Asker {
 
     /** The last part of a turn, after its messages are flushed: releases ownership of the partition. */
     public void leave(Runner runner) {
+        handlerTimers.start();
         if (runner.runsNext(mailbox)) {
             return; // stays scheduled: it sent something to itself
         }
@@ -207,6 +224,7 @@ public final class Partition implements Asker {
      * runs again only when it is scheduled, at the latest by a resume.
      */
     public void leaveAfterFailure(Runner runner) {
+        handlerTimers.start();
         if (runner.runsNext(mailbox)) {
             return;
         }
@@ -358,8 +376,9 @@ public final class Partition implements Asker {
             passes.retain(underWay, ofUsers);
             turn.user().retain(ofUsers);
             turn.essential().retain(ofEssential);
+            String name = type().number() + "-" + mailbox.index();
             PartitionImage image = new PartitionImage(mailbox,
-                    store.image(type().number() + "-" + mailbox.index(), sink), store.freed(), ofUsers, ofEssential,
+                    store.image(name, sink).with(ownTimers.image(name, sink)), store.freed(), ofUsers, ofEssential,
                     underWay.stream().map(BroadcastPass::image).toList(), replies.unanswered());
             taken = true;
             return image;
@@ -369,6 +388,11 @@ public final class Partition implements Asker {
                 ofEssential.forEach(retained -> routing.blocks().release(retained.block()));
             }
         }
+    }
+
+    /** Gives the current snapshot one more chunk of the image. Returns whether there was one. */
+    public boolean saveNext() {
+        return store.saveNext() || ownTimers.saveNext();
     }
 
     // After all workers have ended

@@ -21,6 +21,9 @@ public interface Runner {
 
     Outbox outbox();
 
+    /** Publishes what the turn has sent so far. */
+    void publishSent();
+
     /** The world of the handlers. */
     World world();
 

@@ -1,5 +1,15 @@
 package io.kay.worker;
 
+import java.util.Objects;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+
+import org.jctools.queues.varhandle.MpmcVarHandleArrayQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.PanicScope;
 import io.kay.World;
 import io.kay.dispatch.Safepoint;
@@ -22,14 +32,6 @@ import io.kay.turn.Partitions;
 import io.kay.turn.Runner;
 import io.kay.turn.TurnPublisher;
 import io.kay.world.TurnWorld;
-import java.util.Objects;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
-import org.jctools.queues.varhandle.MpmcVarHandleArrayQueue;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One thread that runs turns. {@link NextPartition} chooses them; some are stolen from other workers, so a slow handler
@@ -174,6 +176,11 @@ public class Worker implements Runnable, Runner {
     @Override
     public Outbox outbox() {
         return publisher.outbox();
+    }
+
+    @Override
+    public void publishSent() {
+        publisher.flush();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.kay.world;
 
-import io.kay.Answer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -12,10 +11,12 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
+import io.kay.NamedTimer;
 import io.kay.Question;
 import io.kay.Reply;
 import io.kay.Spawning;
@@ -36,8 +37,7 @@ import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
 import io.kay.route.Outbox;
 import io.kay.route.Registry;
-import io.kay.timer.Timers;
-import io.kay.timer.Timers.Missed;
+import io.kay.timer.Repeat;
 import io.kay.turn.Partition;
 import io.kay.turn.Runner;
 
@@ -55,7 +55,7 @@ public final class TurnWorld implements World {
      * @param offloaded runs what handlers offload
      * @param sender brings the results of offloaded work
      */
-    public record Services(Registry registry, Questions questions, AskExpiry expiry, Timers timers,
+    public record Services(Registry registry, Questions questions, AskExpiry expiry,
             BlockingTasks offloaded,
             Ingress sender, TimeSource time) {}
 
@@ -247,20 +247,37 @@ public final class TurnWorld implements World {
 
     @Override
     public <A> Timer sendAfter(Duration delay, Id<A> to, Message<? super A> message) {
-        here();
-        return services.timers.once(delay, to.bits(), message, worker.completions()::afterTurn);
+        return here().timers().set(null, Repeat.ONCE, delay, to, message);
+    }
+
+    @Override
+    public <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
+        return here().timers().set(null, Repeat.ONCE, delay, to, message);
     }
 
     @Override
     public <A> Timer sendEvery(Duration period, Id<A> to, Message<? super A> message) {
-        here();
-        return services.timers.repeated(period, Missed.LEFT_OUT, to.bits(), message, worker.completions()::afterTurn);
+        return here().timers().set(null, Repeat.SKIPPING, period, to, message);
+    }
+
+    @Override
+    public <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        return here().timers().set(null, Repeat.SKIPPING, period, to, message);
     }
 
     @Override
     public <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message) {
-        here();
-        return services.timers.repeated(period, Missed.CAUGHT_UP, to.bits(), message, worker.completions()::afterTurn);
+        return here().timers().set(null, Repeat.CATCHING_UP, period, to, message);
+    }
+
+    @Override
+    public <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        return here().timers().set(null, Repeat.CATCHING_UP, period, to, message);
+    }
+
+    @Override
+    public NamedTimer timer(String name) {
+        return here().timers().timer(name);
     }
 
     @Override

@@ -15,7 +15,7 @@ public final class CutProbe {
 
     /** Messages that timers have still to send; what they have sent is queued. */
     public static int timers(Engine engine) {
-        return engine.parts().ingress.whileNobodyWrites(() -> engine.parts().timers.all().size());
+        return (int) engine.parts().timers.count(true);
     }
 
     /** The only partition of an actor type. */

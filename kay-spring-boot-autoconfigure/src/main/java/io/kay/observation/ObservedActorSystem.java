@@ -23,6 +23,7 @@ import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
+import io.kay.NamedTimer;
 import io.kay.Panic;
 import io.kay.Question;
 import io.kay.ResumeAction;
@@ -206,13 +207,38 @@ public final class ObservedActorSystem implements ActorSystem {
     }
 
     @Override
+    public <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
+        return system.sendAfter(delay, to, message);
+    }
+
+    @Override
     public <A> Timer sendEvery(Duration period, Id<A> to, Message<? super A> message) {
+        return system.sendEvery(period, to, message);
+    }
+
+    @Override
+    public <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
         return system.sendEvery(period, to, message);
     }
 
     @Override
     public <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message) {
         return system.sendAtFixedRate(period, to, message);
+    }
+
+    @Override
+    public <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        return system.sendAtFixedRate(period, to, message);
+    }
+
+    @Override
+    public NamedTimer timer(String name) {
+        return system.timer(name);
+    }
+
+    @Override
+    public List<NamedTimer> timers() {
+        return system.timers();
     }
 
     @Override

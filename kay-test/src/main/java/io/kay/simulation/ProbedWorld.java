@@ -1,24 +1,25 @@
 package io.kay.simulation;
 
-import io.kay.Answer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collector;
 
+import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
+import io.kay.NamedTimer;
 import io.kay.Question;
 import io.kay.Reply;
 import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.World;
 import io.kay.reply.PendingReply;
-import io.kay.timer.Timers;
 
-/** The world of one handler call. Remembers the instance for which timers and replies send later. */
+/** The world of one handler call. Remembers the instance for which replies send later. */
 final class ProbedWorld implements World {
 
     private final World world;
@@ -99,24 +100,42 @@ final class ProbedWorld implements World {
 
     @Override
     public <A> Timer sendAfter(Duration delay, Id<A> to, Message<? super A> message) {
-        return timed(world.sendAfter(delay, to, message));
+        return world.sendAfter(delay, to, message);
+    }
+
+    @Override
+    public <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
+        return world.sendAfter(delay, to, message);
     }
 
     @Override
     public <A> Timer sendEvery(Duration period, Id<A> to, Message<? super A> message) {
-        return timed(world.sendEvery(period, to, message));
+        return world.sendEvery(period, to, message);
     }
 
-    private Timer timed(Timer timer) {
-        if (timer instanceof Timers.Armed armed) { // otherwise its message has no recipient
-            probe.timed(armed.message(), self);
-        }
-        return timer;
+    @Override
+    public <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        return world.sendEvery(period, to, message);
     }
 
     @Override
     public <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message) {
-        return timed(world.sendAtFixedRate(period, to, message));
+        return world.sendAtFixedRate(period, to, message);
+    }
+
+    @Override
+    public <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        return world.sendAtFixedRate(period, to, message);
+    }
+
+    @Override
+    public NamedTimer timer(String name) {
+        return world.timer(name);
+    }
+
+    @Override
+    public Instant now() {
+        return world.now();
     }
 
     @Override

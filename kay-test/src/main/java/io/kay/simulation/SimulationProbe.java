@@ -1,5 +1,10 @@
 package io.kay.simulation;
 
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
 import io.kay.Id;
 import io.kay.message.LateAnswer;
 import io.kay.route.EncodedMessage;
@@ -8,15 +13,14 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 import io.kay.route.SendProbe;
 import io.kay.state.KeyFormat;
-import java.util.IdentityHashMap;
-import java.util.function.LongSupplier;
+import io.kay.timer.TimerProbe;
 
 /** Sees each message of a simulation when it is sent and before it is handled, with its sender. One thread. */
 final class SimulationProbe {
 
     private final Trace trace;
     private final SimulationFaults faults = new SimulationFaults();
-    /** The instances that started timers, by the identity of the timer's message. */
+    /** The instance that set the timer that fired last, by the identity of its message. */
     private final IdentityHashMap<EncodedMessage, Id<?>> timed = new IdentityHashMap<>();
     private Id<?> sender = Id.none();
 
@@ -37,9 +41,24 @@ final class SimulationProbe {
         sender = id;
     }
 
-    /** Records that an instance started a timer. */
-    void timed(EncodedMessage message, Id<?> by) {
-        timed.put(message, by);
+    /** Records the messages of one system's timers as sent by those who have set them. */
+    TimerProbe ofTimers(Routing routing) {
+        Map<String, Id<?>> setters = new HashMap<>();
+        return new TimerProbe() {
+            @Override
+            public void set(String timer) {
+                setters.put(timer, sender);
+            }
+
+            @Override
+            public void fires(String timer, long to, EncodedMessage message, boolean direct) {
+                timed.clear();
+                timed.put(message, setters.getOrDefault(timer, Id.none()));
+                if (direct) {
+                    sentEncoded(to, message, routing);
+                }
+            }
+        };
     }
 
     /** Called just before a message's handler. Throws if a fault is planned. */

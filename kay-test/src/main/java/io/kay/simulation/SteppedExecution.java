@@ -1,5 +1,20 @@
 package io.kay.simulation;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.DeadLetter;
 import io.kay.dispatch.Dispatcher;
 import io.kay.engine.Execution;
@@ -14,19 +29,6 @@ import io.kay.timer.Timers;
 import io.kay.turn.Partitions;
 import io.kay.turn.TurnState;
 import io.kay.worker.Worker;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import java.util.WeakHashMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Offers the work of one system as single steps, each run on the thread that requests it. One thread. */
 final class SteppedExecution implements Execution, StepSource {
@@ -304,6 +306,7 @@ final class SteppedExecution implements Execution, StepSource {
     @Override
     public void built(Partitions all) {
         partitions = all;
+        all.timers().observeBy(probe().ofTimers(all.timers().routing()));
         schedule.add(this);
     }
 

@@ -1,0 +1,96 @@
+package io.kay.persistence;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.route.EncodedMessage;
+import io.kay.snapshot.Manifest;
+import io.kay.snapshot.SnapshotReader;
+import io.kay.store.ChunkStorage;
+import io.kay.store.TimerTableImage;
+import io.kay.timer.PartitionTimers;
+import io.kay.timer.Repeat;
+import io.kay.timer.StoredTimer;
+import io.kay.timer.TimerSpec;
+import io.kay.timer.Timers;
+
+/**
+ * Sets the timers of a snapshot again, one by one, as their messages may need a conversion. One thread, before any
+ * other thread uses the system.
+ */
+final class TimersReader {
+
+    private final Timers timers;
+    private final SnapshotReader snapshot;
+    private final StoredMessages messages;
+    private final Set<Integer> gone;
+
+    /** A reader that drops the timers to the actor types with some numbers. */
+    TimersReader(Timers timers, SnapshotReader snapshot, StoredMessages messages, Set<Integer> gone) {
+        this.timers = timers;
+        this.snapshot = snapshot;
+        this.messages = messages;
+        this.gone = gone;
+    }
+
+    void read() {
+        snapshot.section(Manifest.CLOCK)
+                .ifPresent(bytes -> timers.ticks().time().reached(ByteBuffer.wrap(bytes).getLong()));
+        snapshot.section("timers").ifPresent(bytes -> readSection(ByteBuffer.wrap(bytes)));
+        // Timers that lose their partition come last, so that all others keep their numbers.
+        snapshot.manifest()
+                .stores()
+                .stream()
+                .sorted(Comparator.comparing(store -> gone.contains(store.type())))
+                .forEach(store -> store.image().timers().forEach(table -> read(store, table)));
+    }
+
+    private void read(Manifest.Store store, TimerTableImage table) {
+        PartitionTimers former = timers.of(store.type(), store.partition());
+        try (ChunkStorage files = new ChunkStorage()) {
+            Iterator<StoredTimer> stored = StoredTimer.in(table, files, snapshot.loader(files));
+            while (stored.hasNext()) {
+                restore(stored.next(), former);
+            }
+        }
+        if (former != null) {
+            former.continueAfter(table);
+        }
+    }
+
+    /** Formats 1 and 2 have the time left, the period, negative at a fixed rate, and the message. The uptime is 0. */
+    private void readSection(ByteBuffer section) {
+        while (section.hasRemaining()) {
+            long left = section.getLong();
+            long period = section.getLong();
+            byte[] letter = new byte[section.getInt()];
+            section.get(letter);
+            Block block = EncodedMessage.open(letter);
+            Repeat repeat = period == 0 ? Repeat.ONCE : period < 0 ? Repeat.CATCHING_UP : Repeat.SKIPPING;
+            TimerSpec spec = new TimerSpec(null, repeat, Math.abs(period), Envelope.recipient(block, 0),
+                    Envelope.tag(block, 0), Arrays.copyOfRange(letter, Envelope.size(Envelope.MESSAGE), letter.length));
+            restore(new StoredTimer(spec, 0, Math.max(0, left), Math.max(0, -left), 0, false), null);
+        }
+    }
+
+    private void restore(StoredTimer timer, @Nullable PartitionTimers former) {
+        TimerSpec spec = timer.spec();
+        // A timer that is no longer listed cannot be cancelled, so it must not prevent an upgrade.
+        if (gone.contains(Id.type(spec.to())) || (timer.ending() && !messages.storedClass(spec.tag()).isUnchanged())) {
+            return;
+        }
+        StoredMessages.Letter letter = messages.readAddressed(EncodedMessage.open(spec.letter()), 0,
+                spec.name() == null ? "a timer" : "the timer \"" + spec.name() + "\"");
+        if (letter != null) {
+            timers.restore(timer.with(letter.message()), former);
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.kay.timer;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Timer;
+import io.kay.message.Block;
+import io.kay.route.EncodedMessage;
+import io.kay.route.Outbox;
+
+/**
+ * Sets the timers of one partition's handlers. They start when the turn's messages are published, so that they overtake
+ * none of them. Owner only.
+ */
+public final class HandlerTimers extends TimerSetter {
+
+    /** One broadcast may set millions of timers, whose handles would fill the heap. */
+    private static final int MAX_UNSTARTED = 1024;
+
+    private final PartitionTimers own;
+    private final PartitionTime time;
+    private final Turn turn;
+    private final List<TimerHandle> unstarted = new ArrayList<>();
+    /** The uptime from which their delays count until they start. */
+    private long since;
+
+    /** What timers need of the partition's turns. */
+    public interface Turn {
+
+        /** Whether the calling thread runs a handler of the partition. Any thread. */
+        boolean isInHandler();
+
+        Outbox outbox();
+
+        /** Publishes what the turn has sent so far. */
+        void publish();
+
+        /** The wall clock of the running handler. */
+        long now();
+    }
+
+    public HandlerTimers(PartitionTimers own, PartitionTime time, Turn turn) {
+        super(own.system);
+        this.own = own;
+        this.time = time;
+        this.turn = turn;
+    }
+
+    @Override
+    EncodedMessage encode(Object message, byte[] key) {
+        if (!turn.isInHandler()) {
+            throw new IllegalStateException("A timer from a World can be set only in the handler that received it, on"
+                    + " its thread; elsewhere use ActorSystem.timer");
+        }
+        return EncodedMessage.keyed(turn.outbox().shelf(), turn.outbox().find(message), message, key);
+    }
+
+    @Override
+    Timer set(TimerSpec spec) {
+        if (unstarted.size() == MAX_UNSTARTED) {
+            turn.publish();
+            start();
+        }
+        boolean recorded = system.ticks().isRecorded();
+        if (unstarted.isEmpty() || recorded) {
+            since = time.uptime();
+        }
+        TimerHandle timer = spec.name() != null
+                ? command(TimerCommand.set(spec, SystemTime.plus(turn.now(), spec.interval())))
+                : system.homeOf(spec.to(), own).add(spec, SystemTime.plus(since, spec.interval()), null);
+        if (timer == null) {
+            return NOT_SET;
+        }
+        unstarted.add(timer);
+        if (recorded && timer.home().equals(own)) { // a tick later in this turn must see it, as it will in a replay
+            synchronized (own) {
+                own.schedule(timer, 0);
+            }
+        }
+        return timer;
+    }
+
+    @Override
+    void cancel(String name) {
+        if (turn.isInHandler()) {
+            var _ = command(TimerCommand.cancel(name));
+        } else {
+            system.outside().cancel(name);
+        }
+    }
+
+    private @Nullable TimerHandle command(TimerCommand command) {
+        int lane = system.names.route(command);
+        if (lane == system.registry.lanes()) {
+            return system.names.apply(command, null, false);
+        }
+        Block encoded = command.encode();
+        turn.outbox().pass(encoded, 0, encoded.capacity(), 1, lane);
+        return null;
+    }
+
+    /** Starts the timers that were set. All that their handlers have sent is published. */
+    public void start() {
+        if (!unstarted.isEmpty()) {
+            startAll();
+        }
+    }
+
+    private void startAll() {
+        long delay = system.ticks().isRecorded() ? 0 : time.uptime() - since;
+        for (int i = 0; i < unstarted.size();) {
+            PartitionTimers home = unstarted.get(i).home();
+            synchronized (home) {
+                for (; i < unstarted.size() && unstarted.get(i).home().equals(home); i++) {
+                    home.schedule(unstarted.get(i), delay);
+                }
+                home.announce();
+            }
+        }
+        unstarted.clear();
+    }
+}

@@ -1,0 +1,105 @@
+package io.kay.timer;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.door.Entry;
+import io.kay.message.Envelope;
+import io.kay.route.OtherDomains;
+import io.kay.route.Registry;
+
+/**
+ * Keeps each name to one timer. A named timer lies in the partition of its recipient like any other, so a name is
+ * sought in all partitions that have had names. In a cluster its home is the domain to which a key with its hash goes
+ * first. That stays the same when machines join. Any thread.
+ */
+final class NamedTimers {
+
+    private final Timers system;
+    private final Registry registry;
+    /** Names that were cancelled before this domain knew their homes. Under the lock of this object. */
+    private final Set<String> cancelledEarly = new LinkedHashSet<>();
+
+    NamedTimers(Timers system) {
+        this.system = system;
+        this.registry = system.registry;
+    }
+
+    /** The domain that has the timer with a name; this one until it knows the others. */
+    int home(String name) {
+        if (TimerNames.isGenerated(name)) {
+            TimerNames.Generated generated = TimerNames.Generated.parse(name);
+            return generated == null || generated.domain() >= Id.HERE || OtherDomains.isGuest(generated.domain())
+                    ? registry.domain()
+                    : generated.domain();
+        }
+        return registry.homes().isShared() ? registry.homes().first(TimerNames.hash(name)) : registry.domain();
+    }
+
+    /** The lane to the home of a command's name; {@link Registry#lanes} if the command is to be applied here. */
+    synchronized int route(TimerCommand command) {
+        int home = home(command.name());
+        int lane = home == registry.domain() ? registry.lanes() : registry.userLaneAway(Id.bits(home, 0, 0, 1));
+        if (command.kind() == Envelope.CANCEL_NAMED_TIMER && !registry.isAlone() && !registry.homes().isShared()) {
+            cancelledEarly.add(command.name());
+        } else {
+            cancelledEarly.remove(command.name());
+        }
+        return lane;
+    }
+
+    synchronized List<String> cancelledEarly() {
+        return List.copyOf(cancelledEarly);
+    }
+
+    /** The timer with a chosen or generated name in this domain. One with a generated name may have ended. */
+    synchronized @Nullable TimerHandle find(String name) {
+        if (TimerNames.isGenerated(name)) {
+            TimerNames.Generated at = TimerNames.Generated.parse(name);
+            PartitionTimers home = at == null ? null : system.of(at.type(), at.partition());
+            return at == null || home == null || at.domain() != registry.domain()
+                    || PartitionTimers.tableOf(at.number()) == PartitionTimers.NAMED ? null
+                            : new TimerHandle(home, at.number(), 0);
+        }
+        int hash = (int) TimerNames.hash(name);
+        for (PartitionTimers partition : system.partitions) {
+            TimerHandle found = partition.find(name, hash);
+            if (found != null) {
+                return found;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Applies a command in this domain. If it throws, the former timer stays.
+     *
+     * @param journal records the change; null if that is not needed
+     * @param journaled whether the command has its place in the journal
+     * @return the new timer, which must be started; null if there is none
+     */
+    synchronized @Nullable TimerHandle apply(TimerCommand command, @Nullable Entry journal, boolean journaled) {
+        TimerHandle former = find(command.name());
+        TimerHandle added = null;
+        if (command.kind() == Envelope.SET_NAMED_TIMER) {
+            TimerSpec before = former == null ? null : former.home().spec(former);
+            if (before != null && before.isSameAs(command.spec())) {
+                return null;
+            }
+            added = system.homeOf(command.spec().to(), null).add(command.spec(), command.due(), journal);
+        } else if (former != null && journal != null && TimerNames.isGenerated(command.name())) {
+            former.home().cancel(former, journal);
+            return null;
+        } else if (former != null && journal != null) {
+            journal.record(command.encode());
+        }
+        if (former != null) {
+            former.home().cancel(former, journaled);
+        }
+        return added;
+    }
+}

@@ -1,0 +1,182 @@
+package io.kay.timer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.ActorSystemStoppedException;
+import io.kay.JournalException;
+import io.kay.KayException;
+import io.kay.Timer;
+import io.kay.door.Entry;
+import io.kay.door.Policy;
+import io.kay.lifecycle.LifeCycle;
+import io.kay.message.MessageType;
+import io.kay.route.EncodedMessage;
+
+/**
+ * Sets and cancels the timers of external threads. Each change passes the door, so it is either in a snapshot or in the
+ * journal after it, and is confirmed like a message. Any thread.
+ */
+public final class OutsideTimers extends TimerSetter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
+    /** Changes count until the end, as the last snapshot keeps them. */
+    private static final Policy CHANGE = new Policy(true, true, true, LifeCycle.Phase.STOPPED);
+    private static final Policy UNAWAITED = new Policy(false, true, true, LifeCycle.Phase.STOPPING);
+
+    /** Set before the system is built. */
+    private UnaryOperator<Object> sizeCheck = UnaryOperator.identity();
+    /** Changes that wait until the journal is replayed, as its records are older. Under its own lock. */
+    private final List<Runnable> held = new ArrayList<>();
+    /** Volatile: set under that lock once they are applied, read without it. */
+    private volatile boolean released;
+    /** Whether named timers have been sent to their homes. Under the lock of this object. */
+    private boolean handedOver;
+
+    OutsideTimers(Timers system) {
+        super(system);
+    }
+
+    /** Has each message checked against the limit for messages from outside. */
+    public void checkBy(UnaryOperator<Object> check) {
+        sizeCheck = check;
+    }
+
+    @Override
+    EncodedMessage encode(Object message, byte[] key) {
+        MessageType type = system.registry.messages().of(message);
+        return system.ingress.encoded(type, sizeCheck.apply(message)).before(key);
+    }
+
+    @Override
+    Timer set(TimerSpec spec) {
+        if (spec.name() != null) {
+            command(TimerCommand.set(spec, SystemTime.plus(system.ticks().time().now(), spec.interval())));
+            return NOT_SET;
+        }
+        if (system.partitions.isEmpty()) {
+            return ClockTimer.start(system, spec);
+        }
+        if (!released) {
+            CompletableFuture<Timer> later = new CompletableFuture<>();
+            if (hold(() -> later.complete(add(spec)))) {
+                return () -> {
+                    var _ = later.thenAccept(Timer::cancel);
+                };
+            }
+        }
+        return add(spec);
+    }
+
+    private Timer add(TimerSpec spec) {
+        PartitionTimers home = system.homeOf(spec.to(), null);
+        try (Entry entry = system.ingress.admit(CHANGE)) {
+            synchronized (home) {
+                TimerHandle timer = home.add(spec, SystemTime.plus(system.ticks().time().uptime(), spec.interval()),
+                        entry.isJournaled() ? entry : null);
+                home.start(timer);
+                return timer;
+            }
+        }
+    }
+
+    void cancel(TimerHandle timer) {
+        try (Entry entry = system.ingress.admit(CHANGE)) {
+            if (entry.isJournaled()) {
+                timer.home().cancel(timer, entry);
+            } else {
+                timer.home().cancel(timer, false);
+            }
+        } catch (ActorSystemStoppedException e) {
+            LOG.debug("The system has stopped: timers no longer send", e);
+        }
+    }
+
+    @Override
+    void cancel(String name) {
+        command(TimerCommand.cancel(name));
+    }
+
+    private void command(TimerCommand command) {
+        if (released || !hold(() -> submit(command, UNAWAITED))) {
+            submit(command, CHANGE);
+        }
+    }
+
+    private void submit(TimerCommand command, Policy policy) {
+        try (Entry entry = system.ingress.admit(policy)) {
+            int lane;
+            synchronized (system.names) { // a handover sees the timer, or this sees its home
+                lane = system.names.route(command);
+                // A timer that has not been handed over yet is out of date.
+                TimerHandle added = system.names.apply(
+                        lane == system.registry.lanes() ? command : TimerCommand.cancel(command.name()),
+                        entry.isJournaled() ? entry : null, entry.isJournaled());
+                if (added != null) {
+                    added.home().start(added);
+                }
+            }
+            if (lane != system.registry.lanes()) {
+                entry.pass(command.encode(), lane);
+            }
+        }
+    }
+
+    private boolean hold(Runnable change) {
+        if (!system.ingress.log().isOnForCaller()) {
+            return false;
+        }
+        system.lifeCycle.requireBefore(LifeCycle.Phase.STOPPED);
+        synchronized (held) {
+            return !released && held.add(change);
+        }
+    }
+
+    /** Applies the changes that have waited for the replay. */
+    void release() {
+        synchronized (held) {
+            for (Runnable change : held) {
+                try {
+                    change.run();
+                } catch (KayException | OutOfMemoryError e) { // its caller is gone, and the start must go on
+                    LOG.error("A timer that was set or cancelled before the start may be unchanged; repeat that", e);
+                }
+            }
+            held.clear();
+            released = true;
+        }
+        handOver();
+    }
+
+    /** Sends named timers to their homes that were set before this domain knew the others. Once, when it knows them. */
+    public synchronized void handOver() {
+        if (handedOver || !released || !system.registry.homes().isShared()) {
+            return;
+        }
+        try {
+            for (String name : system.names.cancelledEarly()) {
+                submit(TimerCommand.cancel(name), UNAWAITED);
+            }
+            for (PartitionTimers partition : system.partitions) {
+                system.lifeCycle.whileRunning(partition::names).forEach(this::handOver);
+            }
+            handedOver = true;
+        } catch (JournalException | ActorSystemStoppedException | OutOfMemoryError e) {
+            LOG.debug("Named timers are sent to their homes at the next change of the cluster", e);
+        }
+    }
+
+    private void handOver(String name) {
+        if (system.names.home(name) != system.registry.domain()) {
+            system.lifeCycle
+                    .whileRunning(() -> Optional.ofNullable(system.names.find(name)).map(at -> at.home().read(at)))
+                    .ifPresent(timer -> submit(TimerCommand.set(timer.spec(), timer.due()), UNAWAITED));
+        }
+    }
+}

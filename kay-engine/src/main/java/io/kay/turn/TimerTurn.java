@@ -1,0 +1,35 @@
+package io.kay.turn;
+
+import io.kay.Id;
+import io.kay.route.Outbox;
+import io.kay.timer.HandlerTimers;
+
+/** The turns of a partition, for the timers that its handlers set. */
+final class TimerTurn implements HandlerTimers.Turn {
+
+    private final TurnState turn;
+
+    TimerTurn(TurnState turn) {
+        this.turn = turn;
+    }
+
+    @Override
+    public boolean isInHandler() {
+        return turn.runner().isCurrentThread() && turn.dispatcher().id() != Id.none().bits();
+    }
+
+    @Override
+    public Outbox outbox() {
+        return turn.runner().outbox();
+    }
+
+    @Override
+    public void publish() {
+        turn.runner().publishSent();
+    }
+
+    @Override
+    public long now() {
+        return turn.now();
+    }
+}

@@ -14,6 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
+import io.kay.KeyAddress;
 import io.kay.SnapshotException;
 import io.kay.guard.UserCode;
 import io.kay.inbox.BlockPool;
@@ -24,6 +25,7 @@ import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
 import io.kay.reply.PendingReply;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeyedRecipient;
 import io.kay.route.Registry;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotWriter;
@@ -201,8 +203,14 @@ public final class ImageWriter {
         UserCode.Outcome<byte[]> made = UserCode.call(() -> {
             Object message = reply.message(new AskTimeoutException(
                     reply.what() + " was requested before the system was restarted from a snapshot"));
-            return EncodedMessage.of(sections.blocks(), sections.registry().messages().of(message), message)
-                    .letter(Envelope.MESSAGE, reply.recipient()); // a dead letter later if the recipient has no handler
+            EncodedMessage encoded =
+                    EncodedMessage.of(sections.blocks(), sections.registry().messages().of(message), message);
+            KeyAddress<?> key = reply.key();
+            if (key == null) { // a dead letter later if the recipient has no handler
+                return encoded.letter(Envelope.MESSAGE, reply.recipient());
+            }
+            KeyedRecipient to = sections.registry().recipient(key);
+            return encoded.before(to.suffix()).letter(Envelope.MESSAGE, to.to());
         });
         if (made.failure() != null) {
             UserCode.report("The function for " + reply.what() + " given to orElseSend", reply.onFailure(),

@@ -9,6 +9,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.timer.Tick;
 import io.kay.turn.Partition;
@@ -43,6 +44,7 @@ final class LaneReader {
      */
     void read(byte[] letters, Partition partition, boolean essential) {
         Block from = EncodedMessage.open(letters);
+        from.load(0, letters.length);
         BlockFiller filler = new BlockFiller(blocks, block -> {
             (essential ? partition.mailbox().essential() : partition.mailbox().user()).offer(block);
             busy.add(partition);
@@ -56,8 +58,19 @@ final class LaneReader {
                 continue;
             }
             StoredMessages.Letter letter = messages.readFor(partition.type(), from, at, place);
+            StoredMessages.Letter follower = null;
+            if (BirthPair.isAt(from, at)) {
+                at += Envelope.length(from, at);
+                follower = messages.readFor(partition.type(), from, at, place);
+            }
+            if (letter != null && follower != null) {
+                filler.room(Math.min(BirthPair.bytes(letter.message(), follower.message()), BlockPool.MAX_MESSAGE_BYTES));
+            }
             if (letter != null) {
                 copy(letter.block(), letter.offset(), letter.type(), filler);
+            }
+            if (follower != null) {
+                copy(follower.block(), follower.offset(), follower.type(), filler);
             }
         }
         filler.done();

@@ -1,5 +1,6 @@
 package io.kay.reply;
 
+import io.kay.KeyAddress;
 import io.kay.World;
 import io.kay.message.MessageTypes;
 
@@ -21,6 +22,9 @@ public interface Asker {
      * @throws IllegalArgumentException if no actor type handles it
      */
     Object frozen(Object message);
+
+    /** Throws an {@link IllegalArgumentException} if no instance can have a key. */
+    void requireKey(KeyAddress<?> key);
 
     /** The world through which the messages of replies are sent. */
     World world();

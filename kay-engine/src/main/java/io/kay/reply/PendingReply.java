@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
+import io.kay.KeyAddress;
 import io.kay.Message;
 import io.kay.Reply;
 import io.kay.World;
@@ -38,6 +39,9 @@ public final class PendingReply<R> implements Reply<R> {
     private long number;
     private long valueRecipient;
     private long failureRecipient;
+    /** Null where an id names the recipient. */
+    private @Nullable KeyAddress<?> valueKey;
+    private @Nullable KeyAddress<?> failureKey;
     private @Nullable Function<? super R, ?> onValue;
     private @Nullable Function<? super Throwable, ?> onFailure;
     /** The message made by {@link #onFailure}, if it is always the same. */
@@ -71,6 +75,7 @@ public final class PendingReply<R> implements Reply<R> {
         requireHere();
         CaptureCheck.requireNone(message, "thenSend");
         valueRecipient = to.bits();
+        valueKey = null;
         onValue = message;
         return this;
     }
@@ -80,6 +85,7 @@ public final class PendingReply<R> implements Reply<R> {
         requireHere();
         CaptureCheck.requireNone(message, "orElseSend");
         failureRecipient = to.bits();
+        failureKey = null;
         onFailure = message;
         failureMessage = null;
         return this;
@@ -96,8 +102,34 @@ public final class PendingReply<R> implements Reply<R> {
     public <A> Reply<R> orElseSend(Id<A> to, Message<? super A> message) {
         Object frozen = frozen(message);
         failureRecipient = to.bits();
+        failureKey = null;
         onFailure = _ -> frozen;
         failureMessage = frozen;
+        return this;
+    }
+
+    @Override
+    public <A> Reply<R> thenSend(KeyAddress<A> to, Function<? super R, ? extends Message<? super A>> message) {
+        partition.requireKey(to);
+        thenSend(Id.<A>none(), message);
+        valueKey = to;
+        return this;
+    }
+
+    @Override
+    public <A> Reply<R> orElseSend(KeyAddress<A> to,
+            Function<? super Throwable, ? extends Message<? super A>> message) {
+        partition.requireKey(to);
+        orElseSend(Id.<A>none(), message);
+        failureKey = to;
+        return this;
+    }
+
+    @Override
+    public <A> Reply<R> orElseSend(KeyAddress<A> to, Message<? super A> message) {
+        partition.requireKey(to);
+        orElseSend(Id.<A>none(), message);
+        failureKey = to;
         return this;
     }
 
@@ -142,7 +174,9 @@ public final class PendingReply<R> implements Reply<R> {
     void succeed(@Nullable R value, World world) {
         Function<? super R, ?> function = onValue;
         forget();
-        if (function != null) {
+        if (function != null && valueKey != null) { // apart, as this message becomes an object
+            sendByKey(valueKey, message(function, value), world);
+        } else if (function != null) {
             send(valueRecipient, message(function, value), world);
         }
     }
@@ -151,7 +185,9 @@ public final class PendingReply<R> implements Reply<R> {
     void fail(Throwable reason, World world) {
         Function<? super Throwable, ?> function = onFailure;
         forget();
-        if (function != null) {
+        if (function != null && failureKey != null) {
+            sendByKey(failureKey, message(function, reason), world);
+        } else if (function != null) {
             send(failureRecipient, message(function, reason), world);
         } else {
             UserCode.log(
@@ -167,7 +203,7 @@ public final class PendingReply<R> implements Reply<R> {
 
     /** The part of this reply that a snapshot needs. */
     Unanswered unanswered() {
-        return new Unanswered(what(), failureRecipient, onFailure, failureMessage);
+        return new Unanswered(what(), failureRecipient, failureKey, onFailure, failureMessage);
     }
 
     /**
@@ -175,11 +211,12 @@ public final class PendingReply<R> implements Reply<R> {
      *
      * @param what the question
      * @param recipient id bits of the recipient of the failure
+     * @param key names the recipient instead, unless it is null
      * @param onFailure makes the message from the failure, on any thread; null to send nothing
      * @param fixed the message if it does not depend on the failure, else null
      */
-    public record Unanswered(String what, long recipient, @Nullable Function<? super Throwable, ?> onFailure,
-            @Nullable Object fixed) {
+    public record Unanswered(String what, long recipient, @Nullable KeyAddress<?> key,
+            @Nullable Function<? super Throwable, ?> onFailure, @Nullable Object fixed) {
 
         /** The message for a reason. Call only if there is one to send. */
         public Object message(Throwable reason) {
@@ -190,6 +227,11 @@ public final class PendingReply<R> implements Reply<R> {
     @SuppressWarnings("unchecked") // the method that took the function checked the types
     private static void send(long to, Object message, World world) {
         world.send(new Id<>(to), (Message<Object>) message);
+    }
+
+    @SuppressWarnings("unchecked") // as above
+    private static void sendByKey(KeyAddress<?> to, Object message, World world) {
+        world.send(to, (Message<Object>) message);
     }
 
     @SuppressWarnings("NullAway") // null is a valid value

@@ -16,6 +16,7 @@ import io.kay.message.MessageTypes;
 import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
 import io.kay.reply.PendingReplies;
+import io.kay.route.BirthPair;
 import io.kay.route.Counters;
 import io.kay.route.DeadLetters;
 import io.kay.route.EncodedMessage;
@@ -216,7 +217,7 @@ final class MessageLoop {
         byte kind = Envelope.kind(block, offset);
         switch (kind) {
             case Envelope.MESSAGE, Envelope.TIMED -> broadcast(from, block, offset);
-            case Envelope.SPAWN, Envelope.TRY_SPAWN, Envelope.FIND_OR_SPAWN -> spawn(block, offset);
+            case Envelope.SPAWN, Envelope.TRY_SPAWN, Envelope.FIND_OR_SPAWN -> spawn(from, block, offset);
             case Envelope.QUESTION -> ask(from, block, offset);
             case Envelope.FIND -> find(block, offset);
             case Envelope.ANSWER -> replies.answered(block, offset);
@@ -329,10 +330,23 @@ final class MessageLoop {
         }
     }
 
-    private void spawn(Block block, int offset) {
+    private void spawn(InboxReader from, Block block, int offset) {
         int row = births.spawn(block, offset);
         if (row != InstanceStore.NONE && turn.watches().contains(Envelope.recipient(block, offset))) {
             watched(row, block, offset, false);
+        }
+        if (BirthPair.isAt(block, offset) && from.isCurrent(block)) { // else earlier messages waited for this birth
+            follow(from, block, block.readOffset());
+        }
+    }
+
+    /** Handles the follower of a birth, even if the turn should end or a cut waits. */
+    private void follow(InboxReader from, Block block, int offset) {
+        if (batch.decode(block, offset, 1) > 0) {
+            receive(from, block, 1);
+        } else {
+            reached(block, offset, offset + Envelope.length(block, offset), 1);
+            ask(from, block, offset);
         }
     }
 
@@ -475,6 +489,10 @@ final class MessageLoop {
                 : Births.refusal(thrown, kind);
         if (refusal != null) {
             births.refused(refusal, block, offset);
+            if (Births.isAskedWith(block, offset)) {
+                counters.handled++;
+                reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
+            }
             return;
         }
         long recipient = named.id(block, offset);

@@ -8,6 +8,7 @@ import java.util.Optional;
 
 import io.kay.Id;
 import io.kay.Instance;
+import io.kay.KeyAddress;
 import io.kay.World;
 import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.BlockPool;
@@ -304,6 +305,11 @@ public final class Partition implements Asker {
     @Override
     public MessageTypes messages() {
         return routing.registry().messages();
+    }
+
+    @Override
+    public void requireKey(KeyAddress<?> key) {
+        var _ = routing.registry().recipient(key);
     }
 
     @Override

@@ -29,6 +29,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.reply.AskExpiry;
+import io.kay.reply.AskFuture;
 import io.kay.reply.CaptureCheck;
 import io.kay.reply.PendingReplies;
 import io.kay.reply.PendingReply;
@@ -109,20 +110,24 @@ public final class TurnWorld implements World {
     @Override
     public <A> void send(KeyAddress<A> to, Message<? super A> message) {
         here();
-        send(services.registry.recipient(to), message);
+        KeyedRecipient key = services.registry.recipient(to);
+        outbox.send(key.to(), encoded(key, message));
     }
 
-    private void send(KeyedRecipient to, Object message) {
-        outbox.send(to.to(), EncodedMessage.keyed(outbox.shelf(), outbox.find(message), message, to.suffix()));
+    private EncodedMessage encoded(KeyedRecipient key, Object message) {
+        return EncodedMessage.keyed(outbox.shelf(), outbox.find(message), message, key.suffix());
     }
 
     @Override
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
         here();
-        MessageType type = outbox.find(birth);
-        KeyedRecipient key = services.registry.spawned(type).keyOf(birth);
-        outbox.spawn(EncodedMessage.keyed(outbox.shelf(), type, birth, key.suffix()), Envelope.SPAWN, Outbox.UNUSED);
-        send(key.afterBirth(outbox.find(message)), message);
+        KeyedRecipient key = keyOf(birth);
+        EncodedMessage follower = encoded(key, message);
+        outbox.send(outbox.spawnBefore(encoded(key, birth), key, follower), follower);
+    }
+
+    private KeyedRecipient keyOf(KeyedSpawning<?> birth) {
+        return services.registry.spawned(outbox.find(birth)).keyOf(birth);
     }
 
     @Override
@@ -178,19 +183,45 @@ public final class TurnWorld implements World {
     }
 
     @Override
-    public <A, R> Reply<R> ask(KeyAddress<A> address, Question<? super A, R> question) {
+    public <A, R> Reply<R> ask(KeyAddress<A> to, Question<? super A, R> question) {
+        return ask(to, question, services.questions.timeout());
+    }
+
+    @Override
+    public <A, R> Reply<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
         here();
-        KeyedRecipient to = services.registry.recipient(address);
-        Questions questions = services.questions;
+        return deliver(question.getClass(), askByKey(services.registry.recipient(to), null, question, timeout));
+    }
+
+    @Override
+    public <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
+        return ask(birth, question, services.questions.timeout());
+    }
+
+    @Override
+    public <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
+        here();
+        return deliver(question.getClass(), askByKey(keyOf(birth), birth, question, timeout));
+    }
+
+    @SuppressWarnings("unchecked") // it will be completed with the question's answer type
+    private <R> CompletableFuture<R> askByKey(KeyedRecipient key, @Nullable KeyedSpawning<?> birth,
+            Question<?, R> question, Duration timeout) {
         MessageType type = outbox.find(question);
-        Throwable refused = questions.refusal(new Id<>(to.to()), type, question);
-        CompletableFuture<Object> answer = refused != null ? CompletableFuture.failedFuture(refused)
-                : questions.ask(outbox, to.to(), type, question,
-                        EncodedMessage.keyed(outbox.shelf(), type, question, to.suffix()),
-                        questions.timeout());
-        @SuppressWarnings("unchecked") // it will be completed with the question's answer type
-        CompletableFuture<R> typed = (CompletableFuture<R>) answer;
-        return deliver(question.getClass(), typed);
+        Throwable refused = services.questions.refusal(new Id<>(key.to()), type, question);
+        if (refused == null && birth != null) {
+            refused = services.expiry.refusal(key.to(), outbox.find(birth));
+        }
+        if (refused != null) {
+            return CompletableFuture.failedFuture(refused);
+        }
+        EncodedMessage encoded = encoded(key, question);
+        EncodedMessage spawning = birth == null ? null : encoded(key, birth);
+        AskFuture answer = services.expiry.expect(key.to(), type, timeout);
+        long to = spawning == null ? key.to() : outbox.spawnBefore(spawning, key, encoded);
+        outbox.put(Envelope.QUESTION, services.registry.lane(to, type), to, encoded, answer.number(),
+                Envelope.ASKED_FROM_OUTSIDE);
+        return (CompletableFuture<R>) answer;
     }
 
     @SuppressWarnings("unchecked") // it will receive the question's answer type
@@ -202,9 +233,22 @@ public final class TurnWorld implements World {
     public <A, R, X> Reply<X> collect(Id<A> to, Question<? super A, R> question,
             Collector<? super R, ?, X> collector) {
         Mailbox asker = here().mailbox();
+        requireNoCapture(collector);
+        return deliver(question.getClass(), services.questions.collect(outbox, asker, to.bits(), question, collector));
+    }
+
+    @Override
+    public <A, R, X> Reply<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector) {
+        here();
+        requireNoCapture(collector);
+        return deliver(question.getClass(), SingleCollect
+                .one(askByKey(services.registry.recipient(to), null, question, services.questions.timeout()), collector));
+    }
+
+    private static void requireNoCapture(Collector<?, ?, ?> collector) {
         Stream.of(collector.supplier(), collector.accumulator(), collector.combiner(), collector.finisher())
                 .forEach(function -> CaptureCheck.requireNone(function, "collect"));
-        return deliver(question.getClass(), services.questions.collect(outbox, asker, to.bits(), question, collector));
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.stream.Collector;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.GenericTypeResolver;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
@@ -91,6 +92,33 @@ public final class ObservedActorSystem implements ActorSystem {
             Collector<? super R, ?, X> collector) {
         return registry.isNoop() ? system.collect(to, question, collector)
                 : observe(Operation.COLLECT, to, null, question, () -> system.collect(to, question, collector));
+    }
+
+    @Override
+    public <A, R, X> CompletableFuture<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector) {
+        return registry.isNoop() ? system.collect(to, question, collector)
+                : observe(Operation.COLLECT, system.all(to.type()), to, question,
+                        () -> system.collect(to, question, collector));
+    }
+
+    @Override
+    public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
+        return registry.isNoop() ? system.ask(birth, question)
+                : observe(Operation.ASK, allOfType(birth), null, question,
+                        () -> system.ask(birth, question));
+    }
+
+    @Override
+    public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
+        return registry.isNoop() ? system.ask(birth, question, timeout)
+                : observe(Operation.ASK, allOfType(birth), null, question,
+                        () -> system.ask(birth, question, timeout));
+    }
+
+    private Id<?> allOfType(KeyedSpawning<?> birth) {
+        Class<?> born = GenericTypeResolver.resolveTypeArgument(birth.getClass(), KeyedSpawning.class);
+        return born == null ? Id.none() : system.all(born);
     }
 
     private <T> CompletableFuture<T> observe(Operation operation, Id<?> to, @Nullable KeyAddress<?> key,

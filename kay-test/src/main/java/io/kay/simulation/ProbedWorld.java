@@ -99,6 +99,27 @@ final class ProbedWorld implements World {
     }
 
     @Override
+    public <A, R, X> Reply<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector) {
+        return new ProbedReply<>(world.collect(to, question, collector));
+    }
+
+    @Override
+    public <A, R> Reply<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
+        return new ProbedReply<>(world.ask(to, question, timeout));
+    }
+
+    @Override
+    public <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
+        return new ProbedReply<>(world.ask(birth, question));
+    }
+
+    @Override
+    public <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
+        return new ProbedReply<>(world.ask(birth, question, timeout));
+    }
+
+    @Override
     public <A> Timer sendAfter(Duration delay, Id<A> to, Message<? super A> message) {
         return world.sendAfter(delay, to, message);
     }
@@ -186,6 +207,25 @@ final class ProbedWorld implements World {
 
         @Override
         public <A> Reply<R> orElseSend(Id<A> to, Message<? super A> message) {
+            Message<? super A> frozen = ((PendingReply<R>) reply).frozen(message);
+            return Reply.super.orElseSend(to, frozen);
+        }
+
+        @Override
+        public <A> Reply<R> thenSend(KeyAddress<A> to, Function<? super R, ? extends Message<? super A>> message) {
+            reply.thenSend(to, sentBy(self, probe, message));
+            return this;
+        }
+
+        @Override
+        public <A> Reply<R> orElseSend(KeyAddress<A> to,
+                Function<? super Throwable, ? extends Message<? super A>> message) {
+            reply.orElseSend(to, sentBy(self, probe, message));
+            return this;
+        }
+
+        @Override
+        public <A> Reply<R> orElseSend(KeyAddress<A> to, Message<? super A> message) {
             Message<? super A> frozen = ((PendingReply<R>) reply).frozen(message);
             return Reply.super.orElseSend(to, frozen);
         }

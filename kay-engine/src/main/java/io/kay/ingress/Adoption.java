@@ -109,6 +109,9 @@ final class Adoption {
         } else if (kind == Envelope.MESSAGE || kind == Envelope.SPAWN
                 || kind == Envelope.SET_NAMED_TIMER) { // nobody reads its payload
             unknown.add(foreignKey ? theirs.name(sent) + " with another @Key" : theirs.name(sent));
+        } else if (kind == Envelope.ANSWER && block.getByte(offset + payload - 1) == Envelope.ANSWERED) {
+            // The domain was upgraded after it was asked. UNKNOWN without a payload would mean that nothing was done.
+            block.putByte(offset + payload - 1, length > payload ? Envelope.UNKNOWN : Envelope.INTERRUPTED);
         }
     }
 

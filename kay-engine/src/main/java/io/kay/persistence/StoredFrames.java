@@ -99,7 +99,7 @@ final class StoredFrames {
     }
 
     private static Part unknown(long number, int asker) {
-        Block block = EncodedMessage.open(new byte[OUTCOME + 1]);
+        Block block = EncodedMessage.open(new byte[OUTCOME + 2]); // a payload says that it may have been handled
         Envelope.write(block, 0, block.capacity(), ANY_TAG, Envelope.ANSWER, number, 0, asker);
         block.putByte(OUTCOME, Envelope.UNKNOWN);
         return new Part(ANY_TAG, block, 0);

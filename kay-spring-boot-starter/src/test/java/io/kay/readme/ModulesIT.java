@@ -117,7 +117,8 @@ class ModulesIT {
     @FromTier(Tier.CI)
     void aJarOnTheClassPathUsesTheEngineOnTheModulePath(String part) throws Exception {
         String others = others();
-        compileTour("-sourcepath", "", "-p", ENGINE, "--add-modules", "io.kay.engine", "-cp", others);
+        compileTour("-sourcepath", "", "-p", join(ENGINE, Programs.path(Programs.artifacts("reactor-core|reactive-streams"))),
+                "--add-modules", "ALL-MODULE-PATH", "-cp", others);
 
         tour(List.of("-p", join(ENGINE, LOGGING), "--add-modules", "io.kay.engine", "-cp", others, "com.example.Tour"),
                 part);
@@ -156,7 +157,6 @@ class ModulesIT {
                         .flatMap(List::stream)
                         .toArray(String[]::new));
 
-        System.out.println(program.output()); //TMP
         // Warnings of the JVM and of SLF4J. Those in the log depend on the machine's load and socket buffers.
         assertThat(program.output()).contains(Stream.of(parts).map(part -> part + " counted 42").toList())
                 .doesNotContain("WARNING:", "SLF4J(W)", "IllegalAccess", "NoClassDefFound", "InaccessibleObject");

@@ -1,9 +1,7 @@
 package io.kay.cluster.jgroups;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -69,7 +67,7 @@ final class AddressPoller {
                 asked.countDown();
             } while (!stopped.await(interval.toNanos(), TimeUnit.NANOSECONDS));
             source.leave();
-        } catch (InterruptedException | SQLException | RuntimeException e) {
+        } catch (Exception e) {
             LOG.debug("This machine stays in {}", source, e);
         }
     }
@@ -80,7 +78,7 @@ final class AddressPoller {
         } catch (UnknownHostException e) { // normal while that machine does not run
             problems.report(Kind.DISCOVERY, text("it is unknown"));
             LOG.debug("No address for {}", source, e);
-        } catch (IOException | SQLException | RuntimeException e) {
+        } catch (Exception e) { // a program on the module path may lack java.sql and its exception
             warn(e.toString());
         }
     }

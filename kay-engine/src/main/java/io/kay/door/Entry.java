@@ -1,9 +1,14 @@
 package io.kay.door;
 
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
@@ -11,7 +16,6 @@ import io.kay.route.Outbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.store.SlotRange;
-import org.jspecify.annotations.Nullable;
 
 /** One passage of the door. It holds the lock of an outbox until it is closed. The thread that was admitted only. */
 public final class Entry implements AutoCloseable {
@@ -26,6 +30,8 @@ public final class Entry implements AutoCloseable {
     private @Nullable Input appended;
     private long recipient;
     private long ticket;
+    /** A birth that took another lane than its follower, and so is confirmed by another stream. */
+    private @Nullable MessageType birthApart;
     /** The lane to the domain that is to confirm a command, or -1. */
     private int commandLane = -1;
 
@@ -56,8 +62,7 @@ public final class Entry implements AutoCloseable {
             address(input, input.message(), number, asker);
             return recipient;
         }
-        EncodedMessage message = input.message() instanceof EncodedMessage early ? early.before(key.suffix())
-                : EncodedMessage.keyed(outbox.shelf(), input.type(), input.message(), key.suffix());
+        EncodedMessage message = withKey(input);
         if (!log.ordersKeys() || !registry.isHere(input.to())) {
             address(input, message, number, asker);
             return recipient;
@@ -69,6 +74,42 @@ public final class Entry implements AutoCloseable {
         } finally {
             log.unlockKeys();
         }
+    }
+
+    /** As {@link #append(Input, long, int)}, for a {@link BirthPair}. If either cannot be encoded, neither is sent. */
+    public void append(Input birth, Input follower, long number) {
+        EncodedMessage first = withKey(birth);
+        EncodedMessage second = withKey(follower);
+        if (birth.key() == null || !log.ordersKeys() || !registry.isHere(birth.to())) {
+            writePair(birth, first, follower, second, number);
+            return;
+        }
+        log.lockKeys();
+        try {
+            writePair(birth, log.stamped(first), follower, log.stamped(second), number);
+        } finally {
+            try {
+                locked.publishTouched();
+            } finally {
+                log.unlockKeys();
+            }
+        }
+    }
+
+    private void writePair(Input birth, EncodedMessage first, Input follower, EncodedMessage second, long number) {
+        outbox.reservePair(registry.lane(follower.to(), follower.type()), BirthPair.bytes(first, second));
+        address(birth, first, Outbox.UNUSED, Outbox.UNUSED);
+        write(follower, BirthPair.in(Id.domain(recipient), follower.to()), second, number, Envelope.ASKED_FROM_OUTSIDE);
+        birthApart = birth.type().essential() == follower.type().essential() ? null : birth.type();
+    }
+
+    /** The bytes of an input by key. Those from the journal end with their key already. */
+    private EncodedMessage withKey(Input input) {
+        KeyedRecipient key = input.key();
+        if (input.message() instanceof EncodedMessage early) {
+            return key == null ? early : early.before(key.suffix());
+        }
+        return EncodedMessage.keyed(outbox.shelf(), input.type(), input.message(), Objects.requireNonNull(key).suffix());
     }
 
     /** Whether a journal contains what the caller does. */
@@ -150,6 +191,9 @@ public final class Entry implements AutoCloseable {
         }
         if (appended != null && policy.waits() && policy.journaled() && log.isOn()) {
             confirmations.await(ticket, recipient, appended.type());
+            if (birthApart != null) {
+                confirmations.await(0, recipient, birthApart);
+            }
         } else if (policy.waits() && (ticket != 0 || commandLane >= 0) && isJournaled()) {
             confirmations.awaitCommand(ticket, commandLane);
         }

@@ -1,5 +1,14 @@
 package io.kay.door;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
 import io.kay.journal.Journal;
@@ -9,6 +18,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainStreams;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
@@ -18,12 +28,6 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.Scheduler;
-import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The door for all that is not a turn. A message passes it in five steps:
@@ -94,6 +98,12 @@ public final class Ingress {
                 : encode(kind, born.keyOf(spawning), type, spawning);
     }
 
+    /** The same for the follower of a birth by key; see {@link BirthPair}. */
+    public Input encode(byte kind, Input birth, Object follower) {
+        return encode(kind, Objects.requireNonNull(birth.key()).afterBirth(),
+                registry.finder().find(follower.getClass()), follower);
+    }
+
     /** The bytes of a message as it is now. Throws whatever its user code throws. */
     public EncodedMessage encoded(MessageType type, Object message) {
         return lifeCycle.whileRunning(() -> EncodedMessage.kept(routing.blocks(), type, message));
@@ -148,6 +158,13 @@ public final class Ingress {
     public long submit(Policy policy, Input input) {
         try (Entry entry = admit(policy, input.to(), input.type())) {
             return entry.append(input, Outbox.UNUSED, Envelope.ASKED_FROM_OUTSIDE);
+        }
+    }
+
+    /** The same for a {@link BirthPair}. */
+    public void submit(Policy policy, Input birth, Input follower) {
+        try (Entry entry = admit(policy, follower.to(), follower.typeAfter(birth))) {
+            entry.append(birth, follower, Outbox.UNUSED);
         }
     }
 

@@ -1,5 +1,10 @@
 package io.kay.door;
 
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.route.Mailbox;
@@ -8,9 +13,6 @@ import io.kay.route.PendingOutboxes;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.SendProbe;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The outbox of some of the external threads. A bit tells the recipient's worker that messages wait. A block stays open
@@ -79,6 +81,13 @@ final class IngressOutbox implements Outbox.Publisher {
                 waiting.add(lane, number);
                 schedule(lane, now());
             }
+        }
+    }
+
+    /** As {@link #publishUnlessHeld}, for all lanes that were written to. */
+    void publishTouched() {
+        for (int i = 0; i < outbox.touchedCount(); i++) {
+            publishUnlessHeld(outbox.touched(i));
         }
     }
 

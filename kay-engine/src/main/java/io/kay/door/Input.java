@@ -1,10 +1,11 @@
 package io.kay.door;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A message, a birth or a question on its way in. Writing it runs no user code, so that may happen under a lock.
@@ -20,5 +21,10 @@ public record Input(byte kind, long to, MessageType type, Object message, @Nulla
     /** An input of which only the bytes exist. */
     public Input(byte kind, long to, EncodedMessage message, boolean fromGuest) {
         this(kind, to, message.type(), message, null, fromGuest);
+    }
+
+    /** The type that decides whether this input and its birth, if any, wait for room and for the end of a panic. */
+    public MessageType typeAfter(@Nullable Input birth) {
+        return birth != null && type.essential() ? birth.type : type;
     }
 }

@@ -33,7 +33,6 @@ import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.Spawning;
 import io.kay.Timer;
-import io.kay.door.Entry;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
@@ -48,12 +47,12 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.persistence.JournalReplay;
 import io.kay.persistence.Snapshots;
-import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.MessageFinder;
 import io.kay.route.RegisteredType;
 import io.kay.timer.Repeat;
 import io.kay.worker.Worker;
+import io.kay.world.SingleCollect;
 
 /**
  * An actor system in this process, built by {@link ActorSystemBuilder}. It accepts messages immediately, and handles
@@ -223,16 +222,7 @@ public class Engine implements ActorSystem {
     @Override
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
         Input spawning = ingress.encode(Envelope.SPAWN, limits.checked(birth));
-        MessageType type = finder.find(message.getClass());
-        KeyedRecipient to = Objects.requireNonNull(spawning.key()).afterBirth(type);
-        // A message that cannot be encoded or finds no room spawns nothing.
-        EncodedMessage encoded = ingress.encoded(type, limits.checked(message));
-        try (Entry entry = ingress.admit(Policy.USER, to.to(), type.essential() ? spawning.type() : type)) {
-            entry.append(spawning, 0, 0);
-        }
-        try (Entry entry = ingress.admit(Policy.USER)) {
-            entry.append(new Input(Envelope.MESSAGE, to.to(), type, encoded, to, false), 0, 0);
-        }
+        ingress.submit(Policy.USER, spawning, ingress.encode(Envelope.MESSAGE, spawning, limits.checked(message)));
     }
 
     @Override
@@ -293,6 +283,22 @@ public class Engine implements ActorSystem {
     @Override
     public <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
         return parts.asks.ask(to, limits.checked(question), timeout);
+    }
+
+    @Override
+    public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
+        return ask(birth, question, parts.settings.askTimeout());
+    }
+
+    @Override
+    public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
+        return parts.asks.ask(limits.checked(birth), limits.checked(question), timeout);
+    }
+
+    @Override
+    public <A, R, X> CompletableFuture<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector) {
+        return SingleCollect.one(ask(to, question), collector);
     }
 
     @Override

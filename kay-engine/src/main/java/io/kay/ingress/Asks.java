@@ -1,9 +1,20 @@
 package io.kay.ingress;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.ActorSystemStoppedException;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.KeyedSpawning;
 import io.kay.Question;
 import io.kay.door.Entry;
 import io.kay.door.Ingress;
@@ -19,14 +30,6 @@ import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.world.Questions;
-import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collector;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Questions from external threads. Any thread. */
 public final class Asks {
@@ -53,7 +56,7 @@ public final class Asks {
         MessageType type = registry.finder().find(question.getClass());
         Throwable refused = refusal(to.bits(), type, question);
         return refused != null ? CompletableFuture.failedFuture(refused)
-                : ask(ingress.encode(Envelope.QUESTION, to.bits(), type, question), timeout);
+                : submit(null, ingress.encode(Envelope.QUESTION, to.bits(), type, question), timeout);
     }
 
     /** Asks whichever instance has a key. */
@@ -62,7 +65,17 @@ public final class Asks {
         MessageType type = registry.finder().find(question.getClass());
         Throwable refused = refusal(to.to(), type, question);
         return refused != null ? CompletableFuture.failedFuture(refused)
-                : ask(ingress.encode(Envelope.QUESTION, to, type, question), timeout);
+                : submit(null, ingress.encode(Envelope.QUESTION, to, type, question), timeout);
+    }
+
+    /** Asks the instance that has the key of a spawning, which is spawned first if there is none. */
+    public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> spawning, Question<? super A, R> question,
+            Duration timeout) {
+        Input birth = ingress.encode(Envelope.SPAWN, spawning);
+        Input asked = ingress.encode(Envelope.QUESTION, birth, question);
+        Throwable paused = expiry.refusal(birth.to(), birth.type());
+        Throwable refused = paused == null ? refusal(asked.to(), asked.type(), question) : paused;
+        return refused != null ? CompletableFuture.failedFuture(refused) : submit(birth, asked, timeout);
     }
 
     /**
@@ -73,18 +86,22 @@ public final class Asks {
     public <A> CompletableFuture<Id<A>> spawn(Object spawning, byte kind, Duration timeout) {
         Input birth = ingress.encode(kind, spawning);
         Throwable refused = expiry.refusal(birth.to(), birth.type());
-        return refused != null ? CompletableFuture.failedFuture(refused) : ask(birth, timeout);
+        return refused != null ? CompletableFuture.failedFuture(refused) : submit(null, birth, timeout);
     }
 
     /** Callers refuse first what a panic holds up, as the inbox of a paused partition may stay full. */
-    private <R> CompletableFuture<R> ask(Input question, Duration timeout) {
-        try (Entry entry = ingress.admit(Policy.USER, question.to(), question.type())) {
-            Throwable meanwhile = expiry.refusal(question.to(), question.type());
+    private <R> CompletableFuture<R> submit(@Nullable Input birth, Input question, Duration timeout) {
+        try (Entry entry = ingress.admit(Policy.USER, question.to(), question.typeAfter(birth))) {
+            Throwable meanwhile = expiry.refusal(question.to(), question.typeAfter(birth));
             if (meanwhile != null) {
                 return CompletableFuture.failedFuture(meanwhile);
             }
             AskFuture answer = expiry.expect(question.to(), question.type(), timeout);
-            entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
+            if (birth == null) {
+                entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
+            } else {
+                entry.append(birth, question, answer.number());
+            }
             return typed(answer);
         }
     }

@@ -1,7 +1,6 @@
 package io.kay.route;
 
 import io.kay.Id;
-import io.kay.message.MessageType;
 
 /** Whichever instance has a key, as messages name it. Immutable; any thread. */
 public final class KeyedRecipient {
@@ -22,12 +21,7 @@ public final class KeyedRecipient {
         return to;
     }
 
-    /** The recipient of a message that is sent together with a birth. An essential one must not overtake that. */
-    public KeyedRecipient afterBirth(MessageType message) {
-        return message.essential() ? new KeyedRecipient(to | AFTER_BIRTH, suffix) : this;
-    }
-
-    /** The recipient of the follower in a {@link BirthPair}. */
+    /** The recipient of the follower in a {@link BirthPair}. An essential one must not overtake its birth. */
     public KeyedRecipient afterBirth() {
         return new KeyedRecipient(to | AFTER_BIRTH, suffix);
     }

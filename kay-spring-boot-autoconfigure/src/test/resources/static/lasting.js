@@ -1,4 +1,4 @@
-// Stays connected to the board that the address names. Tests call post, and read starts and posted.
+// Stays connected to the board that the address names. Tests call post and ask, and read starts and posted.
 import { Board, Watcher } from './pages/io.kay.spring.boot.browser.js';
 import { keepConnected, parseId } from './pages/kay.js';
 
@@ -15,5 +15,6 @@ keepConnected(async kay => {
     kay.send(board, Board.Subscribe({ watcher }));
     await kay.ask(board, Board.Posts());
     window.post = text => kay.send(board, Board.Post({ text }));
+    window.ask = (question, components) => kay.ask(board, Board[question](components));
     window.starts++;
 });

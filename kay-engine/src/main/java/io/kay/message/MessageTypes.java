@@ -53,7 +53,8 @@ public final class MessageTypes {
             if (sorted.get(tag).kind() == MessageCodec.Kind.QUESTION) {
                 questions.put(sorted.get(tag).nameHash(), byTag[tag]); // a present name wins over a former one
                 for (String former : sorted.get(tag).formerNames()) {
-                    questions.putIfAbsent(AnswerHandles.hash(former), byTag[tag]);
+                    int hash = AnswerHandles.hash(former);
+                    questions.put(hash, questions.getOrDefault(hash, byTag[tag]));
                 }
             }
         }

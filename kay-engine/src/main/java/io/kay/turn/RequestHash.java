@@ -2,7 +2,6 @@ package io.kay.turn;
 
 import io.kay.Answer;
 import io.kay.Id;
-import io.kay.KeyAddress;
 import io.kay.message.MessageCodec;
 import io.kay.state.KeyFormat;
 import io.kay.state.RequestTable.Request;
@@ -61,7 +60,6 @@ final class RequestHash {
             case Number whole -> whole.longValue();
             case UUID uuid -> then(then(0, uuid.getMostSignificantBits()), uuid.getLeastSignificantBits());
             case Id<?> id -> id.bits();
-            case KeyAddress<?> address -> hash(codec, address.key());
             case Enum<?> constant -> ofText(constant.name());
             case Optional<?> option -> ofList(codec, option.stream().toList());
             case List<?> list -> ofList(codec, list);

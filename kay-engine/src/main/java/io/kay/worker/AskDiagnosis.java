@@ -6,11 +6,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.Panic;
+import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.guard.CodeLocation;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
@@ -78,7 +80,13 @@ public final class AskDiagnosis implements Diagnosis {
             return NOT_STARTED;
         }
         String asked = Id.version(to) == 0 ? " was asked by its key" : " " + new Id<>(to) + alive(partition, to);
-        return partition.type().name() + asked + "; " + of(partition.mailbox());
+        return partition.type().name() + asked + "; " + of(partition.mailbox()) + handles(partition.type().definition());
+    }
+
+    private static String handles(ActorTypeDefinition<?> type) {
+        return IntStream.range(0, type.handled().size()).anyMatch(type::answersLater)
+                ? "; if the handler took an Answer, nobody has answered that yet"
+                : "";
     }
 
     static final String NOT_STARTED =

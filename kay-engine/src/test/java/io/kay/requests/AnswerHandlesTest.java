@@ -77,7 +77,7 @@ class AnswerHandlesTest {
         kay.advance(Duration.ofMinutes(1));
         tell(new Clerk.Grant(0, 7));
 
-        assertThat(answer.exceptionNow()).isInstanceOf(AskTimeoutException.class);
+        assertThat(answer.exceptionNow()).isInstanceOf(AskTimeoutException.class).hasMessageContaining("took an Answer");
     }
 
     @Test

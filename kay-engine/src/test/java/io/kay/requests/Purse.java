@@ -48,6 +48,8 @@ abstract class Purse implements Actor<Purse> {
     /** Panics while the purse is empty. */
     record Share(@RequestId long request) implements Question<Purse, Long> {}
 
+    record Export(@RequestId long request, KeyAddress<Purse> to, int bytes) implements Question<Purse, byte[]> {}
+
     @Essential
     record Gift(@RequestId long request) implements Message<Purse> {}
 
@@ -117,6 +119,11 @@ abstract class Purse implements Actor<Purse> {
     @Receive
     void gift(Gift gift) {
         var _ = add(1);
+    }
+
+    @Receive
+    byte[] export(Export export) {
+        return new byte[export.bytes()];
     }
 
     private long add(long more) {

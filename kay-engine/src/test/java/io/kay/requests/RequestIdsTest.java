@@ -27,6 +27,8 @@ import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 
 class RequestIdsTest {
@@ -46,8 +48,8 @@ class RequestIdsTest {
         return kay.ask(purse, new Purse.Balance());
     }
 
-    private Throwable failure(Question<Purse, Long> question) {
-        CompletableFuture<Long> answer = kay.system().ask(purse, question);
+    private Throwable failure(Question<Purse, ?> question) {
+        CompletableFuture<?> answer = kay.system().ask(purse, question);
         kay.run();
         return answer.exceptionNow();
     }
@@ -202,5 +204,25 @@ class RequestIdsTest {
 
         assertThat(kay.ask(purse, new Purse.Order(-1, clerk, Fate.LIVE))).isEqualTo(7);
         assertThat(balance()).isEqualTo(50);
+    }
+
+    @Test
+    void anAskerCannotChangeTheKeptAnswerAndAddressesAreContent() {
+        kay.ask(purse, new Purse.Export(1, Purse.of("bob"), 1))[0] = 9;
+
+        assertThat(kay.ask(purse, new Purse.Export(1, Purse.of("bob"), 1))).containsExactly(0);
+        assertThat(failure(new Purse.Export(1, Purse.of("eve"), 1))).isInstanceOf(RequestConflictException.class);
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void aFullInstanceRefusesOnlyNewRequestsUntilOldOnesExpire() {
+        assertThat(kay.ask(purse, note("old"))).isOne();
+        IntStream.range(0, 96).forEach(i -> kay.send(purse, new Purse.Export(i, Purse.of("bob"), 2 << 20)));
+
+        assertThat(failure(note("new"))).isInstanceOf(RefusedException.class).hasMessageContaining("192 MiB");
+        assertThat(kay.ask(purse, note("old"))).isOne();
+        kay.advance(Duration.ofHours(25));
+        assertThat(kay.ask(purse, note("new"))).isEqualTo(2);
     }
 }

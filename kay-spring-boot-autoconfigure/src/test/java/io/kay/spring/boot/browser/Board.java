@@ -1,5 +1,7 @@
 package io.kay.spring.boot.browser;
 
+import io.kay.Answer;
+import io.kay.annotation.RequestId;
 import java.util.List;
 
 import io.kay.Actor;
@@ -59,6 +61,16 @@ abstract class Board implements Actor<Board>, DomainListener, Lockable {
 
     /** Not for pages. */
     record Last() implements Question<Board, String> {}
+
+    /** Counts as posts, and is answered by another handler. */
+    @FromBrowser
+    record Book(@RequestId String request, int posts) implements Question<Board, Integer> {}
+
+    /** As {@link Posts}, answered by another handler. */
+    @FromBrowser
+    record PostsLater() implements Question<Board, Integer> {}
+
+    record Confirm(Answer<Integer> answer) implements Message<Board> {}
 
     record Watchers() implements Question<Board, Integer> {}
 
@@ -151,5 +163,21 @@ abstract class Board implements Actor<Board>, DomainListener, Lockable {
                 watchers().removeAt(i);
             }
         }
+    }
+
+    @Receive
+    void book(Book book, Answer<Integer> answer, World world) {
+        posts(posts() + book.posts());
+        world.send(id(), new Confirm(answer));
+    }
+
+    @Receive
+    void postsLater(PostsLater question, Answer<Integer> answer, World world) {
+        world.send(id(), new Confirm(answer));
+    }
+
+    @Receive
+    void confirm(Confirm confirm, World world) {
+        world.answer(confirm.answer(), posts());
     }
 }

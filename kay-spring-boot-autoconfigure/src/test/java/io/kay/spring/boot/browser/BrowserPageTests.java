@@ -85,6 +85,23 @@ class BrowserPageTests {
     }
 
     @Test
+    void aPageRepeatsARequestAndIsAnsweredByHandles() throws IOException {
+        ChromeDriver browser = browser();
+        try (BoardApplication application = new BoardApplication();
+                BreakingNetwork network = BreakingNetwork.calm(application.address().getPort())) {
+            open(browser, network, application);
+
+            browser.executeScript("""
+                    const books = [5, 5, 6].map(posts => ask('Book', { request: 'a', posts }).catch(e => e.reason));
+                    Promise.all([...books, ask('PostsLater')]).then(all => window.answers = all);""");
+
+            await().until(() -> browser.executeScript("return window.answers"), List.of(5L, 5L, "refused", 5L)::equals);
+        } finally {
+            browser.quit();
+        }
+    }
+
+    @Test
     void aPageSurvivesThatItsConnectionBreaks() throws IOException {
         ChromeDriver browser = browser();
         try (BoardApplication application = new BoardApplication("kay.browser.grace=1m");

@@ -1,5 +1,6 @@
 package io.kay.spring.boot.actuate.endpoint;
 
+import io.kay.Answer;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -160,6 +161,7 @@ final class StateSanitizer {
             case Map<?, ?> nested -> sanitize(key, nested, showValues);
             case List<?> elements -> elements.stream().map(element -> sanitize(key, element, showValues)).toList();
             case Id<?> id -> sanitized(key, id.toString(), showValues);
+            case Answer<?> handle -> sanitized(key, handle.toString(), showValues);
             case Record components -> sanitizeRecord(key, MessageComponents.of(components), showValues);
             case null, default -> sanitized(key, value, showValues);
         };

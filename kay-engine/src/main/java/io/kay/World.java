@@ -228,7 +228,8 @@ public interface World {
 
     /**
      * Answers a question whose handler took an {@link Answer}. The first answer or refusal to arrive counts; later ones,
-     * and those whose asker is gone, are dropped. Like a message it leaves even if the handler throws afterwards.
+     * and those whose asker is gone, are dropped. Like a message it leaves even if the handler throws afterwards;
+     * but if that is the handler of a question with a request id, what it throws counts.
      *
      * @param <R> type of the answer
      * @param answer the handle of the question

@@ -3,6 +3,8 @@ package io.kay.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,9 +19,11 @@ import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
+import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiMethod;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.ClassUtils;
 
 /**
  * A program that was written or compiled against a release still compiles and links, as japicmp judges it.
@@ -87,8 +91,25 @@ class ReleasedApiTest {
         return internal.contains(type.substring(0, Math.max(0, type.lastIndexOf('.'))));
     }
 
+    /** japicmp overlooks that an interface can give a default to a method of its new superinterface. */
+    private static boolean needsNoNewMethod(JApiClass type) {
+        List<String> needed = Stream.of(type.getOldClass().orElseThrow().getDeclaredMethods())
+                .filter(method -> Modifier.isAbstract(method.getModifiers()))
+                .map(method -> method.getName() + method.getSignature())
+                .toList();
+        return Stream.of(ClassUtils.resolveClassName(type.getFullyQualifiedName(), null).getMethods())
+                .filter(method -> Modifier.isAbstract(method.getModifiers()))
+                .map(method -> method.getName()
+                        + MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString())
+                .allMatch(needed::contains);
+    }
+
     private void note(String name, JApiCompatibility element) {
         for (JApiCompatibilityChange change : element.getCompatibilityChanges()) {
+            if (change.getType() == JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE
+                    && element instanceof JApiClass type && needsNoNewMethod(type)) {
+                continue;
+            }
             if (!change.isBinaryCompatible() || !change.isSourceCompatible()) {
                 breaks.add(name + ": " + change.getType());
             }

@@ -8,6 +8,7 @@ import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.message.Moment;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
@@ -47,6 +48,22 @@ public final class Entry implements AutoCloseable {
     /** Takes what no journal contains, such as operations and answers. */
     public Outbox outbox() {
         return outbox;
+    }
+
+    /** The time of arrival. Only with a journal. */
+    public Moment moment() {
+        return log.clock().last();
+    }
+
+    /**
+     * Journals something other than an input, at a moment of its own. All earlier inputs are in their inboxes then.
+     *
+     * @return the journal's ticket
+     * @throws io.kay.JournalException if the journal refuses it
+     */
+    public long appendEvent(Block record) {
+        locked.begin(log.clock().read());
+        return log.append(record, 0, Envelope.length(record, 0));
     }
 
     /**

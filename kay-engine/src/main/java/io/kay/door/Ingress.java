@@ -18,6 +18,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainStreams;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.message.Moment;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
@@ -39,7 +40,8 @@ import io.kay.route.Scheduler;
  * }                                                         // publish, then confirm
  * </pre>
  *
- * <p>Each thread always uses the same one of a few outboxes, which keeps its messages in order. Any thread.
+ * <p>Each thread always uses the same one of a few outboxes, which keeps its messages in order. With a journal,
+ * which takes one message at a time anyway, all use the first: inboxes then get the order of the journal. Any thread.
  */
 public final class Ingress {
 
@@ -137,10 +139,40 @@ public final class Ingress {
         outbox.lock.lock();
         try {
             lifeCycle.requireBefore(policy.until());
+            if (log.isOn() && outbox == outboxes[0]) {
+                setMoment(policy);
+            }
             return entry;
         } catch (Throwable refused) { // nobody will close the entry
             outbox.unlock();
             throw refused;
+        }
+    }
+
+    /** What a worker passes on is not new: a replay would not know its time. */
+    private void setMoment(Policy policy) {
+        boolean passedOn = policy.journaled() ? workers.isRepeated() : workers.isCurrent();
+        Moment moment = passedOn ? log.clock().last() : log.clock().arrival(holding);
+        if (!moment.equals(outboxes[0].outbox.moment())) {
+            outboxes[0].begin(moment);
+        }
+    }
+
+    /** The time of arrival, for a producer with an outbox of its own. Only with a journal. */
+    public Moment arrival() {
+        outboxes[0].lock.lock();
+        try {
+            setMoment(Policy.USER);
+            return log.clock().last();
+        } finally {
+            outboxes[0].release();
+        }
+    }
+
+    /** Publishes what the replay has sent, and sets the recorded time of what it sends next. */
+    public void replayAt(Moment moment) {
+        try (Entry _ = admit(Policy.REPLAY)) {
+            outboxes[outboxes.length - 1].begin(moment);
         }
     }
 
@@ -151,6 +183,9 @@ public final class Ingress {
     }
 
     private IngressOutbox outboxOf(long sender) {
+        if (log.isOn()) { // who holds the first outbox may be waiting for the keys
+            return outboxes[log.holdsKeys() ? 1 : 0];
+        }
         return outboxes[(int) (sender & (outboxes.length - 2))];
     }
 
@@ -253,8 +288,8 @@ public final class Ingress {
     }
 
     /** Names the journal and the streams to other domains, as far as there are any. Before the system is built. */
-    public void confirmBy(@Nullable Journal journal, @Nullable DomainStreams streams) {
-        log.begin(journal);
+    public void confirmBy(@Nullable Journal journal, JournalClock clock, @Nullable DomainStreams streams) {
+        log.begin(journal, clock);
         confirmations.expectFrom(streams);
     }
 
@@ -263,6 +298,7 @@ public final class Ingress {
      * and the engine send does not wait. Before the system is built.
      */
     public void hold() {
+        publishAll(); // what the snapshot has sent is older than the journal
         holding = true;
         for (int i = 0; i < outboxes.length - 1; i++) {
             outboxes[i].hold();

@@ -1,15 +1,18 @@
 package io.kay.door;
 
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.journal.Journal;
 import io.kay.lifecycle.Backoff;
 import io.kay.message.Block;
+import io.kay.message.Moment;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Registry;
 import io.kay.route.Scheduler;
 import io.kay.route.Stamp;
-import java.util.Objects;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /** The journal of a system as its producers see it, and the order of messages by key in it. Any thread. */
 public final class IngressLog {
@@ -22,6 +25,7 @@ public final class IngressLog {
     private final ReentrantLock keys = new ReentrantLock();
     /** Set before the system is built, hence before any message from outside. */
     private @Nullable Journal journal;
+    private @Nullable JournalClock clock;
 
     IngressLog(Registry registry, Scheduler workers, long run) {
         this.registry = registry;
@@ -29,8 +33,13 @@ public final class IngressLog {
         this.stamper = new Stamper(registry.homes(), run);
     }
 
-    void begin(@Nullable Journal begun) {
+    void begin(@Nullable Journal begun, JournalClock itsClock) {
         journal = begun;
+        clock = itsClock;
+    }
+
+    JournalClock clock() {
+        return Objects.requireNonNull(clock);
     }
 
     /** Whether there is a journal. */
@@ -43,13 +52,18 @@ public final class IngressLog {
         return isOn() && !workers.isRepeated();
     }
 
-    /** As {@link Journal#append}. */
+    /** As {@link Journal#append}, at the moment of the caller's open {@link Entry}. */
     public long append(Block block, int start, int end) {
-        return Objects.requireNonNull(journal).append(block.bytes(), start, end - start);
+        return append(block, start, end, clock().last());
+    }
+
+    /** As {@link Journal#append}, for a producer with an outbox of its own. */
+    public long append(Block block, int start, int end, Moment arrival) {
+        return Objects.requireNonNull(journal).append(block.bytes(), start, end - start, arrival);
     }
 
     /** As {@link Journal#await}. */
-    void await(long ticket) {
+    public void await(long ticket) {
         Objects.requireNonNull(journal).await(ticket);
     }
 
@@ -75,6 +89,10 @@ public final class IngressLog {
                 return;
             }
         }
+    }
+
+    boolean holdsKeys() {
+        return keys.isHeldByCurrentThread();
     }
 
     public void unlockKeys() {

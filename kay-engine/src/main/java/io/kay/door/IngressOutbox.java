@@ -1,12 +1,14 @@
 package io.kay.door;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
+import io.kay.message.Moment;
 import io.kay.route.Mailbox;
 import io.kay.route.Outbox;
 import io.kay.route.PendingOutboxes;
@@ -44,6 +46,9 @@ final class IngressOutbox implements Outbox.Publisher {
     /** Notifications to run after releasing the lock; null for none. */
     private @Nullable List<Runnable> untold;
 
+    /** The lanes that were written to at the present moment. */
+    private final BitSet written = new BitSet();
+
     private record HeldBlock(int lane, Block block) {}
 
     /** An outbox whose number is the bit that stands for it. */
@@ -57,6 +62,15 @@ final class IngressOutbox implements Outbox.Publisher {
         this.outbox = new Outbox(routing, this, probe);
     }
 
+    /** Begins a moment. All of the one before is published, so nothing later can overtake it. */
+    void begin(Moment moment) {
+        for (int lane = written.nextSetBit(0); lane >= 0; lane = written.nextSetBit(lane + 1)) {
+            publish(lane);
+        }
+        written.clear();
+        outbox.moment(moment);
+    }
+
     /** Has the recipients learn of all that was appended. */
     void announceAll() {
         for (int i = 0; i < outbox.touchedCount(); i++) {
@@ -65,6 +79,7 @@ final class IngressOutbox implements Outbox.Publisher {
                 publish(lane); // returns a block that was reserved in vain
             } else {
                 announce(lane);
+                written.set(lane);
             }
         }
         outbox.forgetTouched();

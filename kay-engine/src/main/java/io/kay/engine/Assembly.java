@@ -17,6 +17,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.door.Backpressure;
 import io.kay.door.InboxRoom;
 import io.kay.door.Ingress;
+import io.kay.door.JournalClock;
 import io.kay.guest.GuestGate;
 import io.kay.guest.GuestNumbers;
 import io.kay.inbox.BlockPool;
@@ -41,10 +42,12 @@ import io.kay.persistence.IngressJournal;
 import io.kay.persistence.JournalReplay;
 import io.kay.persistence.MemoryCheck;
 import io.kay.persistence.Persistence;
+import io.kay.persistence.RecordedTimes;
 import io.kay.persistence.Snapshots;
 import io.kay.persistence.StoredKeys;
 import io.kay.persistence.StoredMessages;
 import io.kay.persistence.StreamsReader;
+import io.kay.replay.Events;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
 import io.kay.reply.DomainAnswers;
@@ -244,6 +247,7 @@ final class Assembly {
 
     private Stored restored(Persistence persistence, StoredMessages messages) {
         SnapshotReader newest = persistence.newest();
+        RecordedTimes times = new RecordedTimes(partitions, newest, persistence.journal());
         ImageReader reader = newest == null ? null
                 : new ImageReader(routing, partitions, ingress, execution, storage, settings.chunkBytes(), newest,
                         messages, persistence.settings().discardTypes());
@@ -254,10 +258,10 @@ final class Assembly {
         if (forwarding != null) {
             forwarding.restore(newest, persistence.journal());
         }
-        JournalReplay replay = new JournalReplay(registry, ingress, ids, streams,
-                gate == null ? null : gate.forwarding(), persistence.journal(), messages.keys());
+        JournalReplay replay = new JournalReplay(ingress, events(persistence, times), ids, streams,
+                gate == null ? null : gate.forwarding(), persistence.journal(), messages);
         report.addAll(messages.report());
-        IngressJournal journal = journal(persistence);
+        IngressJournal journal = journal(persistence, times);
         boolean complete = false;
         try {
             Snapshots snapshots = snapshots(persistence, journal, ids, forwarding);
@@ -289,10 +293,20 @@ final class Assembly {
         return snapshots;
     }
 
-    private IngressJournal journal(Persistence persistence) {
+    private Events events(Persistence persistence, RecordedTimes times) {
+        Events events = new Events(ingress, partitions, panics, resolver, times.beginning());
+        if (persistence.journalSettings() != null || !persistence.journal().isEmpty()) {
+            events.connect();
+            times.restore();
+        }
+        return events;
+    }
+
+    private IngressJournal journal(Persistence persistence, RecordedTimes times) {
+        JournalClock clock = new JournalClock(execution, times::now, () -> outputs.take() || workers.isIdle());
         IngressJournal journal = new IngressJournal(settings.name(), partitions, persistence.directory(),
-                persistence.journalSettings(), persistence.journal(), () -> outputs.take() || workers.isIdle());
-        ingress.confirmBy(journal.journal(), streams);
+                persistence.journalSettings(), persistence.journal(), times, clock::beginsStage);
+        ingress.confirmBy(journal.journal(), clock, streams);
         return journal;
     }
 

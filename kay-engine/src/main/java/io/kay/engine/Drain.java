@@ -3,6 +3,7 @@ package io.kay.engine;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
+import io.kay.replay.Pace;
 import io.kay.route.Mailbox;
 import io.kay.world.BlockingTasks;
 
@@ -45,6 +46,32 @@ final class Drain {
      * @return whether nothing is left
      */
     boolean await(long nanos, BooleanSupplier goesOn) {
+        return await(nanos, goesOn, true);
+    }
+
+    /** The waits of a replay, which end when it is no longer to go on. */
+    Pace pace(BooleanSupplier goesOn) {
+        return new Pace(new Pace.Waits() {
+            @Override
+            public boolean forHandlers(long nanos) {
+                return await(nanos, goesOn, false);
+            }
+
+            @Override
+            public boolean until(long nanos, BooleanSupplier condition) {
+                long start = execution.nanoTime();
+                for (int looks = 0; !condition.getAsBoolean(); looks++) {
+                    if (!goesOn.getAsBoolean() || execution.nanoTime() - start >= nanos) {
+                        return false;
+                    }
+                    execution.pause(this, looks < BRIEF_LOOKS ? 0 : PAUSE_NANOS);
+                }
+                return true;
+            }
+        }, blockingTasks);
+    }
+
+    private boolean await(long nanos, BooleanSupplier goesOn, boolean alsoOffloaded) {
         long deadline = execution.nanoTime() + nanos;
         long looked = execution.nanoTime();
         long turnsBefore = -1;
@@ -53,7 +80,7 @@ final class Drain {
                 relieve();
                 looked = execution.nanoTime();
             }
-            long turns = turnsIfIdle();
+            long turns = alsoOffloaded && !blockingTasks.isIdle() ? -1 : turnsIfIdle();
             if (turns >= 0 && turns == turnsBefore) {
                 return true;
             }
@@ -74,9 +101,6 @@ final class Drain {
     /** Number of turns run so far, or -1 if anything is under way. */
     private long turnsIfIdle() {
         long turns = 0;
-        if (!blockingTasks.isIdle()) {
-            return -1;
-        }
         for (Mailbox partition : partitions) {
             long before = partition.counters().turns();
             if (!partition.isIdle()) {

@@ -115,6 +115,9 @@ public class Engine implements ActorSystem {
             parts.execution.prepare().join();
         }
         parts.createActors();
+        if (parts.stored != null) {
+            parts.stored.replay().prepare();
+        }
         if (!parts.lifeCycle.start()) {
             return;
         }
@@ -144,7 +147,7 @@ public class Engine implements ActorSystem {
     private void replay(JournalReplay journal) {
         Drain drain = parts.drain();
         try (journal) {
-            journal.run(nanos -> drain.await(nanos, parts.lifeCycle::accepting));
+            journal.run(drain.pace(parts.lifeCycle::accepting));
         } catch (ActorSystemStoppedException e) {
             LOG.info("{} is stopped while it replays the journal; the next start replays all of it", name());
         }

@@ -47,6 +47,7 @@ final class Arrivals {
     private final AnswerPages pages;
     private final PendingAsks asks;
     private final Timers timers;
+    private final Ingress ingress;
     private final IngressLog log;
     private final Forwarding forwarding;
     private final SeenStamps seen;
@@ -101,6 +102,7 @@ final class Arrivals {
         this.seen = forwarding.seen(stream);
         this.routing = ingress.routing();
         this.time = ingress.time();
+        this.ingress = ingress;
         this.log = ingress.log();
         this.questions = questions;
         this.pages = pages;
@@ -121,6 +123,9 @@ final class Arrivals {
     void deliver(Arrival arrival, PeerMessages theirs) {
         Block block = arrival.messages();
         adoption.adoptAll(block, theirs);
+        if (log.isOn()) {
+            outbox.moment(ingress.arrival());
+        }
         if (adoption.hasKeys() && log.isOn()) {
             log.lockKeys();
             try {
@@ -198,7 +203,7 @@ final class Arrivals {
         if (log.isOn()) {
             Block record = arrival.write(routing.blocks());
             try {
-                log.append(record, 0, record.end());
+                log.append(record, 0, record.end(), Objects.requireNonNull(outbox.moment()));
             } finally {
                 routing.blocks().release(record);
             }

@@ -26,6 +26,7 @@ import io.kay.SnapshotException;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Invariants;
+import io.kay.message.Moment;
 
 /**
  * The journal of messages from outside, open for writing. Any thread, unless a method says otherwise.
@@ -140,16 +141,23 @@ public final class Journal implements AutoCloseable {
         }
     }
 
+    /** Appends a record without a time. */
+    long append(MemorySegment source, long from, int length) {
+        return append(source, from, length, null);
+    }
+
     /**
      * Appends a record.
      *
      * @param source memory with the bytes of the record
      * @param from offset of the first byte
      * @param length number of bytes
+     * @param arrival follows them; null in the formats before 3
      * @return its ticket
      * @throws JournalException if the record was not appended: there is no space, or the journal has a gap
      */
-    public long append(MemorySegment source, long from, int length) {
+    public long append(MemorySegment source, long from, int length, @Nullable Moment arrival) {
+        int body = arrival == null ? length : length + Moment.BYTES;
         appending.lock();
         try {
             Broken gap = broken;
@@ -158,13 +166,13 @@ public final class Journal implements AutoCloseable {
                         + gap.reason + ". Messages are refused until a snapshot is complete; this one was not sent",
                         gap.reason);
             }
-            if (!current.hasRoom(length)) {
-                begin(files.take(length));
+            if (!current.hasRoom(body)) {
+                begin(files.take(body));
                 keeper.wake();
             } else if (current.isEmpty()) {
                 files.reserve();
             }
-            write(source, from, length);
+            write(source, from, length, arrival);
             end.setOpaque(current.end());
             long ticket = appended.getPlain() + 1;
             appended.setOpaque(ticket);
@@ -176,9 +184,9 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    private void write(MemorySegment source, long from, int length) {
+    private void write(MemorySegment source, long from, int length, @Nullable Moment arrival) {
         try {
-            current.append(source, from, length, stages.begins());
+            current.append(source, from, length, arrival, stages.begins());
         } catch (IOException | InternalError e) { // the latter: the mapped file was truncated
             Throwable reason = reason(current, e);
             breakAt(current.number(), reason);

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -168,6 +169,14 @@ public final class JournalContents implements AutoCloseable {
     /** {@return whether there are no records} */
     public boolean isEmpty() {
         return files.stream().allMatch(JournalReader::isEmpty);
+    }
+
+    /** {@return when the first system was built that recorded a time; empty if none has} */
+    public Optional<Long> started() {
+        return files.stream()
+                .filter(file -> !file.isEmpty() && file.tables().version() >= JournalTables.TIMED)
+                .map(file -> file.tables().started())
+                .findFirst();
     }
 
     /** {@return what the numbers mean, for each file} */

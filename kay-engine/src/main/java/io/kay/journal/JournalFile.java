@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.JournalSync;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
+import io.kay.message.Block;
+import io.kay.message.Moment;
 
 /**
  * A journal file open for writing, mapped into memory. Appended records survive the process at once, and the machine
@@ -44,6 +46,7 @@ final class JournalFile implements AutoCloseable {
     private final Arena arena;
     private final MemorySegment bytes;
     private final ByteBuffer view;
+    private final Block block;
     private final JournalFormat format = new JournalFormat();
     /** Whether the file has no records. Marks do not count: nothing needs to read them again. */
     private boolean empty = true;
@@ -58,6 +61,7 @@ final class JournalFile implements AutoCloseable {
         this.arena = arena;
         this.bytes = bytes;
         this.view = bytes.asByteBuffer();
+        this.block = new Block(bytes);
         this.end = end;
     }
 
@@ -191,10 +195,15 @@ final class JournalFile implements AutoCloseable {
      * @param stage whether the record begins a stage
      * @throws IOException if the file was truncated
      */
-    void append(MemorySegment source, long from, int length, boolean stage) throws IOException {
-        probe(length);
+    void append(MemorySegment source, long from, int length, @Nullable Moment arrival, boolean stage)
+            throws IOException {
+        int body = arrival == null ? length : length + Moment.BYTES;
+        probe(body);
         MemorySegment.copy(source, from, bytes, end + (long) JournalFormat.RECORD_HEADER, length);
-        finish(stage ? length | JournalFormat.STAGE : length);
+        if (arrival != null) {
+            arrival.write(block, end + JournalFormat.RECORD_HEADER + length);
+        }
+        finish(stage ? body | JournalFormat.STAGE : body);
         empty = false;
     }
 

@@ -28,7 +28,7 @@ import io.kay.file.FileFormat;
  *          40 …     {@link JournalTables}, then zeros up to a multiple of 8
  * record:   0 int   size of the body in bytes; negative if a user did not send it; with {@link #STAGE} if it begins a stage
  *           4 int   CRC32C of the file number, the offset of the record, its first four bytes and the body
- *           8 …     the body, then zeros up to a multiple of 8
+ *           8 …     the body, then zeros up to a multiple of 8. From version 3 on, the body ends with its Moment
  * mark:     8 long  number of a file
  *          16 long  offset in it: everything before was on disk when the mark was written
  * first:    8 long  offset where the previous file ends: the first record, if there is a previous file
@@ -42,7 +42,7 @@ final class JournalFormat {
 
     /** Also reveals the byte order. */
     static final long MAGIC = ByteBuffer.wrap("kay jrnl".getBytes(StandardCharsets.US_ASCII)).getLong();
-    static final int VERSION = 2;
+    static final int VERSION = JournalTables.TIMED;
 
     static final FileFormat FORMAT = new FileFormat("journal", VERSION);
 

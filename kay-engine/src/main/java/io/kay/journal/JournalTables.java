@@ -20,8 +20,13 @@ import java.util.TreeMap;
  * @param types names of actor types and traits by their number in ids
  * @param messages the message classes, by tag
  * @param version of the format. The second differs only in the records of a domain of a cluster
+ * @param started when the system was built that wrote the file, in nanoseconds since 1970; 0 before {@link #TIMED}
  */
-public record JournalTables(int domain, SortedMap<Integer, String> types, List<MessageSchema> messages, int version) {
+public record JournalTables(int domain, SortedMap<Integer, String> types, List<MessageSchema> messages, int version,
+        long started) {
+
+    /** The first version with times, events and timers. */
+    public static final int TIMED = 3;
 
     /**
      * A message class as it was when the records were written.
@@ -51,6 +56,9 @@ public record JournalTables(int domain, SortedMap<Integer, String> types, List<M
                 write(out, message.name);
                 write(out, message.schema);
             }
+            if (version >= TIMED) {
+                out.writeLong(started);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("Writing to memory", e);
         }
@@ -74,7 +82,7 @@ public record JournalTables(int domain, SortedMap<Integer, String> types, List<M
         for (int left = in.getInt(); left > 0; left--) {
             messages.add(new MessageSchema(read(in), read(in)));
         }
-        return new JournalTables(domain, types, messages, version);
+        return new JournalTables(domain, types, messages, version, version >= TIMED ? in.getLong() : 0);
     }
 
     private static String read(ByteBuffer in) {

@@ -12,6 +12,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A block of message bytes: one producer fills it, then one consumer reads it. The handover goes through a queue, so
  * nothing here is atomic. Values are unaligned, in native byte order.
@@ -35,6 +37,7 @@ public final class Block {
     private int messages;
     private boolean spawns;
     private long filledSince;
+    private @Nullable Moment moment;
     private int cursor;
     /**
      * Whether a snapshot retains the block. Set during a cut, cleared under the lock of this object by the last of reader
@@ -116,12 +119,25 @@ public final class Block {
         end = loadedBytes;
     }
 
+    /** The journal's time for the record from which its messages follow; null if none is known. */
+    public @Nullable Moment moment() {
+        return moment;
+    }
+
+    /** Sets the {@link #moment()}. */
+    public void moment(@Nullable Moment ofMessages) {
+        if (ofMessages != null || moment != null) { // storing a reference costs the barriers of the garbage collector
+            moment = ofMessages;
+        }
+    }
+
     /** Empties the block. */
     public void clear() {
         end = 0;
         read = 0;
         messages = 0;
         spawns = false;
+        moment(null);
     }
 
     /** The underlying bytes, for callers that write them elsewhere. */
@@ -146,6 +162,7 @@ public final class Block {
         messages = source.messages;
         spawns = source.spawns;
         filledSince = source.filledSince;
+        moment(source.moment);
     }
 
     // Shared by its reader and a snapshot

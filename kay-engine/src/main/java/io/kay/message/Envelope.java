@@ -67,6 +67,11 @@ public final class Envelope {
     /** Cancels a timer by its name. It has no message class. */
     public static final byte CANCEL_NAMED_TIMER = 24;
 
+    /** In a snapshot's inbox: the {@link Moment} of the messages behind it. Without a payload, they have none. */
+    public static final byte MOMENT = 30;
+    /** In a journal: something other than a message has happened. Inboxes never contain it. */
+    public static final byte EVENT = 31;
+
     /** Flag: the message waited for its recipient to be born, which will not happen. */
     private static final byte HOPELESS = 1;
     /** Flag: a guest sent the message, so it may have been made to harm. */

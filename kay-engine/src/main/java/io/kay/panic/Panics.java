@@ -84,6 +84,9 @@ public final class Panics {
                 refresh();
             }
         }
+        if (evidence.cause() instanceof ReplayedPanic) {
+            return recorded;
+        }
         Panic panic = recorded.panic();
         UserCode.log(() -> LOG.error(
                 "Panic {}: {} {} threw on {}; {} handles only essential messages until this is resolved by ActorSystem.resume",

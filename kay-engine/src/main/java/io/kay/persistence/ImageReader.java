@@ -248,7 +248,7 @@ public final class ImageReader {
             panics(old, type, before);
             for (Partition partition : partitions.of(type)) {
                 partition.store().takeOver(before.get(partition.mailbox().index()), migration::convert);
-                partition.turn().alarms().converted(partitions.timers().ticks().time().now() / 1000);
+                partition.turn().alarms().converted(partitions.timers().ticks().resumed() / 1000);
             }
         }
     }

@@ -21,6 +21,7 @@ import io.kay.inbox.BlockPool;
 import io.kay.inbox.RetainedBlock;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.Moment;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
 import io.kay.reply.PendingReply;
@@ -132,14 +133,20 @@ public final class ImageWriter {
         if (bytes == 0) {
             return;
         }
+        bytes += (long) held.size() * (Envelope.size(Envelope.MOMENT) + Moment.BYTES);
         if (bytes > Integer.MAX_VALUE - 16) {
             throw new SnapshotException("Too many unread messages in one partition: " + bytes + " bytes in "
                     + name + "; a snapshot can hold 2 GiB for each");
         }
         byte[] all = new byte[(int) bytes];
+        Moment moment = null;
         int end = 0;
         for (RetainedBlock range : held) {
             Block block = range.block();
+            if (!Objects.equals(moment, block.moment())) {
+                moment = block.moment();
+                end += moment(EncodedMessage.open(all), end, moment);
+            }
             for (int at = range.from(); at < range.to();) {
                 int length = Envelope.length(block, at);
                 boolean fromUser = Envelope.isFromUser(Envelope.kind(block, at));
@@ -152,6 +159,17 @@ public final class ImageWriter {
             }
         }
         writer.section(name, all, end);
+    }
+
+    /** Returns the length of the entry. */
+    private static int moment(Block lane, int at, @Nullable Moment moment) {
+        int length = Envelope.size(Envelope.MOMENT);
+        if (moment != null) {
+            moment.write(lane, at + length);
+            length += Moment.BYTES;
+        }
+        Envelope.write(lane, at, length, (short) 0, Envelope.MOMENT, 0, 0, 0);
+        return length;
     }
 
     private void passes(DataOutputStream out, List<BroadcastPassImage> passes) throws IOException {
@@ -293,7 +311,7 @@ public final class ImageWriter {
                 .stream()
                 .map(gone -> new Manifest.Numbered(gone.number(), gone.name()))
                 .toList();
-        List<Manifest.MessageEntry> known = TagTranslation.entries(registry.messages());
+        List<Manifest.MessageEntry> known = StoredMessages.entries(registry.messages());
         List<Manifest.Store> stores = image.partitions()
                 .stream()
                 .map(partition -> new Manifest.Store(partition.mailbox().type().number(),

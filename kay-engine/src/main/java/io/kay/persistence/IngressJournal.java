@@ -1,5 +1,14 @@
 package io.kay.persistence;
 
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.JournalSettings;
 import io.kay.JournalStatistics;
 import io.kay.file.SnapshotDirectory;
@@ -12,13 +21,6 @@ import io.kay.route.TypeNumbers;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.snapshot.SnapshotWriter;
 import io.kay.turn.Partitions;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the messages from outside between the snapshots of a system. Without a journal it only removes the journal
@@ -31,6 +33,7 @@ public final class IngressJournal implements AtCut {
     private final Partitions partitions;
     private final SnapshotDirectory directory;
     private final @Nullable Journal journal;
+    private final RecordedTimes times;
     private final long unwritten;
     /** The journal file that continues after the snapshot being taken. Only the thread that takes it. */
     private long file;
@@ -58,7 +61,8 @@ public final class IngressJournal implements AtCut {
      * @param causes as for {@link Journal#begin}
      */
     public IngressJournal(String system, Partitions partitions, SnapshotDirectory directory,
-            @Nullable JournalSettings settings, JournalContents before, BooleanSupplier causes) {
+            @Nullable JournalSettings settings, JournalContents before, RecordedTimes times, BooleanSupplier causes) {
+        this.times = times;
         this.partitions = partitions;
         this.directory = directory;
         this.unwritten = before.nextNumber();
@@ -71,18 +75,18 @@ public final class IngressJournal implements AtCut {
         }
     }
 
-    private static JournalTables tables(Registry all) {
+    private JournalTables tables(Registry all) {
         TreeMap<Integer, String> names = new TreeMap<>();
         all.types().forEach(type -> names.put(type.number(), type.name()));
         all.traits().forEach((name, number) -> names.put(number, name));
         for (TypeNumbers.Retired gone : all.retired()) {
             names.put(gone.number(), gone.name());
         }
-        List<MessageSchema> messages = TagTranslation.entries(all.messages())
+        List<MessageSchema> messages = StoredMessages.entries(all.messages())
                 .stream()
                 .map(entry -> new MessageSchema(entry.className(), entry.schema()))
                 .toList();
-        return new JournalTables(all.domain(), names, messages, all.others().isCluster() ? 2 : 1);
+        return new JournalTables(all.domain(), names, messages, JournalTables.TIMED, times.started());
     }
 
     private long stateBytes() {
@@ -114,6 +118,7 @@ public final class IngressJournal implements AtCut {
     @Override
     public void cut(long snapshot) {
         file = journal == null ? unwritten : journal.cut();
+        times.cut();
     }
 
     /** Records in a snapshot where the journal continues after it. */
@@ -121,6 +126,9 @@ public final class IngressJournal implements AtCut {
         ByteBuffer section = ByteBuffer.allocate(Long.BYTES + 1);
         section.putLong(file).put((byte) (journal == null ? 0 : 1));
         writer.section(SECTION, section.array(), section.capacity());
+        if (journal != null) {
+            times.write(writer);
+        }
     }
 
     @Override

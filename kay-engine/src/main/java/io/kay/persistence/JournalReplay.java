@@ -1,5 +1,17 @@
 package io.kay.persistence;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
@@ -15,7 +27,10 @@ import io.kay.link.DomainStreams;
 import io.kay.link.PeerMessages;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.message.MessageType;
+import io.kay.message.Moment;
+import io.kay.replay.Events;
+import io.kay.replay.Pace;
+import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.Mailbox;
@@ -23,63 +38,58 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Stamp;
 import io.kay.snapshot.Manifest;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.kay.timer.TimerCommand;
 
 /**
  * Replays a journal into a system that starts, restored from a snapshot if there is one. One thread.
  *
  * <p>Instances spawned from outside are spawned again under their old ids. Messages that may
- * have been sent because earlier ones were handled are sent when nothing is left to do. Some systems always have
- * something to do, and some handlers wait for others. So each wait has a limit, which shrinks when it is reached.
+ * have been sent because earlier ones were handled are sent when nothing is left to do, and so are those with
+ * another time.
  */
 public final class JournalReplay implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 
-    private static final long FIRST_PATIENCE_NANOS = 5_000_000_000L;
     /** A stage ends after this many bytes, so that messages never fill the memory. */
     private static final int MOST_IN_STAGE = 16 << 20;
 
     private final Registry registry;
     private final Ingress ingress;
     private final JournalContents contents;
+    private final Events events;
     private final @Nullable Forwarding forwarding;
 
     /** The successors in the snapshot, of which some partitions may not have learnt before its cut. */
     private final @Nullable Set<Integer> savedSuccessors;
 
-    private final IdentityHashMap<JournalTables, TagTranslation> tags = new IdentityHashMap<>();
+    private final IdentityHashMap<JournalTables, StoredMessages> files = new IdentityHashMap<>();
+    /** The ids of instances to be spawned again, until the replay begins. */
+    private final Map<RegisteredType<?>, Set<Long>> born = new HashMap<>();
     private long messages;
     /** Bytes of the messages sent in this stage. */
     private long inStage;
-    private long patience = FIRST_PATIENCE_NANOS;
+    /** Of the record before. */
+    private @Nullable Moment lastMoment;
+    private Content last = Content.MESSAGE;
+    private boolean lastTimed = true;
+    /** A birth that waits for the next record, which may complete a {@link BirthPair}. */
+    private @Nullable Input birth;
 
-    /** One message of the journal, or a record of {@link Envelope#SUCCESSORS}. */
+    /** A stage has records of one of these. */
+    private enum Content {
+        MESSAGE, TIMER, EVENT;
+
+        static Content of(byte kind) {
+            return kind == Envelope.EVENT ? EVENT : TimerCommand.is(kind) ? TIMER : MESSAGE;
+        }
+    }
+
+    /** Takes one record of the journal, or one message of a frame. */
     @FunctionalInterface
     private interface Visitor {
 
-        void message(JournalTables tables, boolean stage, Block block, int offset);
-    }
-
-    /** Waits until a system has nothing left to do. */
-    @FunctionalInterface
-    public interface Rest {
-
-        /**
-         * Waits.
-         *
-         * @return whether nothing is left; false if the time has elapsed first
-         */
-        boolean await(long nanos);
+        void message(JournalTables tables, boolean stage, Moment moment, Block block, int offset);
     }
 
     /**
@@ -88,23 +98,24 @@ public final class JournalReplay implements AutoCloseable {
      *
      * @param streams learn what other domains need not send again; null without a cluster
      * @param forwarding learns which stamps were given and seen; null without a cluster
-     * @param keys those of the snapshot
+     * @param stored the messages of the snapshot
      * @throws SnapshotException if this build cannot read or handle a message
      */
-    public JournalReplay(Registry registry, Ingress ingress, IdReservations ids, @Nullable DomainStreams streams,
-            @Nullable Forwarding forwarding, JournalContents contents, StoredKeys keys) {
-        this.registry = registry;
+    public JournalReplay(Ingress ingress, Events events, IdReservations ids, @Nullable DomainStreams streams,
+            @Nullable Forwarding forwarding, JournalContents contents, StoredMessages stored) {
+        this.registry = ingress.routing().registry();
+        this.events = events;
         this.ingress = ingress;
         this.contents = contents;
         this.forwarding = forwarding;
         this.savedSuccessors = forwarding == null ? null : forwarding.successors().recorded();
         for (JournalTables tables : contents.tables()) {
             requireMachine(tables);
-            List<Manifest.MessageEntry> entries = entries(tables);
-            tags.put(tables, new TagTranslation("journal", entries, keys.ofJournal(entries)));
+            files.put(tables, stored.ofJournal(entries(tables)));
         }
         if (!contents.isEmpty()) {
-            ids.exclude(born());
+            forEach((tables, _, moment, block, offset) -> foresee(tables, moment, block, offset));
+            ids.exclude(born);
             ingress.hold();
             if (streams != null && forwarding != null) {
                 resume(streams, forwarding);
@@ -129,16 +140,25 @@ public final class JournalReplay implements AutoCloseable {
         return List.of(entries);
     }
 
+    /** Called when the actors exist, before the first turn. */
+    public void prepare() {
+        events.begin(born.values());
+        born.clear();
+    }
+
     /**
      * Sends all journaled messages again, and then those that have waited. The workers run, and the caller is none of them.
      *
-     * @param rest waits for the workers
+     * @param pace waits for the workers
      * @throws io.kay.ActorSystemStoppedException if the system is being stopped
      */
-    public void run(Rest rest) {
+    public void run(Pace pace) {
         announce(savedSuccessors);
         if (!contents.isEmpty()) {
-            sendAll(rest);
+            sendAll(pace);
+        }
+        if (events.finish() && !contents.isEmpty()) {
+            pace.rest();
         }
         if (forwarding != null) {
             forwarding.successors().replayed();
@@ -151,33 +171,53 @@ public final class JournalReplay implements AutoCloseable {
         }
     }
 
-    private void sendAll(Rest rest) {
+    private void sendAll(Pace pace) {
         LOG.info("The journal is replayed");
-        forEach((tables, stage, block, offset) -> {
-            if (stage || inStage > MOST_IN_STAGE) {
-                endStage(rest);
-            }
-            if (Envelope.kind(block, offset) == Envelope.SUCCESSORS) {
-                announce(SuccessorLog.read(block));
+        forEach((tables, stage, moment, block, offset) -> {
+            byte kind = Envelope.kind(block, offset);
+            if (followsBirth(block, offset)) {
+                inStage += Envelope.length(block, offset);
+                send(tables, block, offset);
                 return;
             }
-            inStage += Envelope.length(block, offset);
-            send(tables, block, offset);
+            sendBirth();
+            Content content = Content.of(kind);
+            if (stage || content != last || !moment.equals(lastMoment) || inStage > MOST_IN_STAGE) {
+                beginStage(content, moment, pace);
+            }
+            if (content == Content.EVENT) {
+                events.replay(block, moment, last == Content.EVENT && !stage, pace);
+            } else if (kind == Envelope.SUCCESSORS) {
+                announce(SuccessorLog.read(block));
+            } else if (content == Content.TIMER) {
+                timer(tables, block, offset);
+            } else {
+                inStage += Envelope.length(block, offset);
+                send(tables, block, offset);
+            }
+            last = content;
+            lastTimed = tables.version() >= JournalTables.TIMED;
         });
-        endStage(rest);
+        sendBirth();
+        endStage(pace);
+        pace.awaitOffloaded(0);
         ingress.publishAll();
         LOG.info("{} messages from the journal were replayed", messages);
     }
 
-    private void endStage(Rest rest) {
+    private void beginStage(Content content, Moment moment, Pace pace) {
+        if (content != Content.EVENT || last != Content.EVENT) { // events know which of them can share a stage
+            endStage(pace);
+        }
+        ingress.replayAt(moment);
+        lastMoment = moment;
+    }
+
+    private void endStage(Pace pace) {
         inStage = 0;
-        if (patience > 0 && !rest.await(patience)) {
-            if (patience == FIRST_PATIENCE_NANOS) {
-                LOG.warn("Handlers still had something to do {} s after a part of the journal was sent to them. The"
-                        + " replay continues; messages may be handled in another order than before",
-                        TimeUnit.NANOSECONDS.toSeconds(patience));
-            }
-            patience /= 4;
+        pace.rest();
+        if (!lastTimed) {
+            events.awaitResults(pace);
         }
     }
 
@@ -197,8 +237,9 @@ public final class JournalReplay implements AutoCloseable {
                 restored.successors().recorded(SuccessorLog.read(record));
             }
         });
-        forEach((_, _, block, offset) -> {
-            Stamp stamp = KeySuffix.stampOfAny(block, offset);
+        forEach((_, _, _, block, offset) -> {
+            boolean sent = Envelope.isFromUser(Envelope.kind(block, offset));
+            Stamp stamp = sent ? KeySuffix.stampOfAny(block, offset) : null;
             if (stamp != null && hasKey(block, offset)) {
                 restored.stamper().resumeAt(stamp.number() + 1);
             }
@@ -217,15 +258,17 @@ public final class JournalReplay implements AutoCloseable {
         contents.forEach((tables, stage, bytes, offset, length) -> {
             Block record = new Block(bytes.asSlice(offset, length));
             begins[0] |= stage;
+            Moment moment =
+                    tables.version() < JournalTables.TIMED ? events.cut() : Moment.read(record, length - Moment.BYTES);
             if (Envelope.kind(record, 0) != Envelope.ARRIVAL) {
-                visitor.message(tables, begins[0], record, 0);
+                visitor.message(tables, begins[0], moment, record, 0);
                 begins[0] = false;
                 return;
             }
             Block arrived = ArrivalRecord.read(registry.domain(), tables.version(), record).arrival().messages();
             for (int at = 0; at < arrived.end(); at += Envelope.length(arrived, at)) {
                 if (isToRepeat(arrived, at)) {
-                    visitor.message(tables, begins[0], arrived, at);
+                    visitor.message(tables, begins[0], moment, arrived, at);
                     begins[0] = false;
                 }
             }
@@ -235,58 +278,95 @@ public final class JournalReplay implements AutoCloseable {
     /** Nobody waits for answers any longer, and what the build did not know then is still lost. */
     private static boolean isToRepeat(Block messages, int at) {
         byte kind = Envelope.kind(messages, at);
-        return Envelope.isFromUser(kind) && kind != Envelope.FIND
+        if (kind == Envelope.CANCEL_NAMED_TIMER) {
+            return true;
+        }
+        return (Envelope.isFromUser(kind) || TimerCommand.is(kind)) && kind != Envelope.FIND
                 && Envelope.tag(messages, at) != PeerMessages.UNKNOWN;
     }
 
-    /** The ids of instances to be spawned again. Rejects messages without a handler, before any is sent. */
-    private Map<RegisteredType<?>, Set<Long>> born() {
-        Map<RegisteredType<?>, Set<Long>> born = new HashMap<>();
-        forEach((tables, _, block, offset) -> {
-            if (Envelope.kind(block, offset) == Envelope.SUCCESSORS) {
-                return;
-            }
-            MessageType type = tags(tables).checked(block, offset);
-            long id = Envelope.recipient(block, offset);
-            requireHandler(id, type);
-            Mailbox mailbox = Id.slot(id) == Id.ALL_SLOTS ? null : registry.mailboxOf(id);
-            if (mailbox == null && Envelope.kind(block, offset) != Envelope.MESSAGE) {
-                throw new SnapshotException("The journal contains " + type.codec().type().getName() + " to "
-                        + new Id<>(id) + ", whose actor type no longer exists. Start the version that wrote the journal"
-                        + " again and stop it, then upgrade");
-            }
-            if (mailbox != null && Envelope.isSpawn(Envelope.kind(block, offset))) {
-                born.computeIfAbsent(mailbox.type(), _ -> new HashSet<>()).add(id);
-            }
-        });
-        return born;
-    }
-
-    private TagTranslation tags(JournalTables tables) {
-        TagTranslation known = tags.get(tables);
-        if (known == null) {
-            throw new IllegalStateException("A record in a file without tables");
+    /** Notes what the replay must know in advance. Refuses what it cannot repeat, before any file changes. */
+    private void foresee(JournalTables tables, Moment moment, Block block, int offset) {
+        events.reached(moment);
+        byte kind = Envelope.kind(block, offset);
+        if (kind == Envelope.EVENT) {
+            events.foresee(block);
         }
-        return known;
+        if (kind == Envelope.EVENT || kind == Envelope.SUCCESSORS || kind == Envelope.CANCEL_NAMED_TIMER) {
+            return;
+        }
+        StoredMessages.Letter letter = read(tables, block, offset);
+        long id = Envelope.recipient(block, offset);
+        Mailbox mailbox = Id.slot(id) == Id.ALL_SLOTS ? null : registry.mailboxOf(id);
+        if (letter != null && mailbox == null && kind != Envelope.MESSAGE && !TimerCommand.is(kind)) {
+            throw new SnapshotException("The journal contains " + letter.type().codec().type().getName() + " to "
+                    + new Id<>(id) + ", whose actor type no longer exists. Start the version that wrote the journal"
+                    + " again and stop it, then upgrade");
+        }
+        if (mailbox != null && Envelope.isSpawn(kind)) { // also if it is discarded: its id was given out
+            born.computeIfAbsent(mailbox.type(), _ -> new HashSet<>()).add(id);
+        }
     }
 
-    /** Each message had a handler when it was sent, or it would not be in the journal. */
-    private void requireHandler(long to, MessageType type) {
-        if (registry.types(to).length > 0 && !registry.reaches(to, type)) {
-            throw new SnapshotException("The journal contains a message " + type.codec().type().getName() + " to "
-                    + new Id<>(to) + ", which no longer has a handler for it. Start the version that wrote the journal"
-                    + " again and stop it, then upgrade");
+    /** Null if the message is discarded. */
+    private StoredMessages.@Nullable Letter read(JournalTables tables, Block block, int offset) {
+        return Objects.requireNonNull(files.get(tables))
+                .readAddressed(block, offset,
+                        TimerCommand.is(Envelope.kind(block, offset)) ? "a timer in the journal" : "the journal");
+    }
+
+    private void timer(JournalTables tables, Block block, int offset) {
+        if (Envelope.kind(block, offset) == Envelope.CANCEL_NAMED_TIMER) {
+            events.replayTimer(block, offset);
+            return;
+        }
+        StoredMessages.Letter letter = read(tables, block, offset);
+        Block from = letter == null ? block : letter.block();
+        int at = letter == null ? offset : letter.offset();
+        Block copy = EncodedMessage.open(new byte[Envelope.length(from, at)]);
+        copy.copyFrom(from, at, 0, copy.capacity());
+        if (letter != null) {
+            Envelope.adopt(copy, 0, letter.type().tag(), Envelope.recipient(copy, 0));
+            events.replayTimer(copy, 0);
+        } else if (Envelope.kind(copy, 0) == Envelope.SET_NAMED_TIMER) { // it had replaced the timer of its name
+            Envelope.write(copy, 0, copy.capacity(), (short) 0, Envelope.CANCEL_NAMED_TIMER, Id.none().bits(), 0, 0);
+            events.replayTimer(copy, 0);
         }
     }
 
     private void send(JournalTables tables, Block block, int offset) {
-        byte kind = Envelope.kind(block, offset);
-        MessageType type = tags(tables).of(Envelope.tag(block, offset));
+        StoredMessages.Letter letter = read(tables, block, offset);
+        if (letter == null) {
+            return;
+        }
+        byte kind = Envelope.kind(letter.block(), letter.offset());
         long to = Envelope.recipient(block, offset);
-        EncodedMessage message = EncodedMessage.at(type, block, offset); // not decoded: the recipient may refuse it first
+        EncodedMessage message = letter.message(); // not decoded: the recipient may refuse it first
         messages++;
         byte again = Envelope.isSpawn(kind) ? Envelope.SPAWN : kind == Envelope.MESSAGE ? kind : Envelope.QUESTION;
         long here = Id.domain(to) == Id.EVERYWHERE ? Id.here(to) : to; // the others received it before
-        ingress.submit(Policy.REPLAY, new Input(again, here, message, Envelope.isFromGuest(block, offset)));
+        Input input = new Input(again, here, message, Envelope.isFromGuest(block, offset));
+        if (birth != null) {
+            ingress.submit(Policy.REPLAY, birth, input);
+            birth = null;
+        } else if (kind == Envelope.SPAWN && hasKey(block, offset)) {
+            birth = input;
+        } else {
+            ingress.submit(Policy.REPLAY, input);
+        }
+    }
+
+    private boolean followsBirth(Block block, int offset) {
+        long to = Envelope.recipient(block, offset);
+        return birth != null && BirthPair.isFollower(Envelope.kind(block, offset), to)
+                && Id.type(to) == Id.type(birth.to()) && ((EncodedMessage) birth.message())
+                        .keyHash() == KeySuffix.hash(block.bytes(), offset + Envelope.length(block, offset));
+    }
+
+    private void sendBirth() {
+        if (birth != null) {
+            ingress.submit(Policy.REPLAY, birth);
+            birth = null;
+        }
     }
 }

@@ -2,6 +2,8 @@ package io.kay.persistence;
 
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.SnapshotException;
 import io.kay.inbox.BlockFiller;
 import io.kay.inbox.BlockPool;
@@ -9,6 +11,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.message.Moment;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.timer.Tick;
@@ -21,6 +24,8 @@ final class LaneReader {
     private final TimeSource time;
     private final StoredMessages messages;
     private final Set<Partition> busy;
+    /** Of the messages being read. */
+    private @Nullable Moment moment;
 
     /**
      * Reads the lanes of one snapshot.
@@ -45,12 +50,19 @@ final class LaneReader {
     void read(byte[] letters, Partition partition, boolean essential) {
         Block from = EncodedMessage.open(letters);
         from.load(0, letters.length);
+        moment = null;
         BlockFiller filler = new BlockFiller(blocks, block -> {
-            (essential ? partition.mailbox().essential() : partition.mailbox().user()).offer(block);
+            (essential ? partition.mailbox().essential() : partition.mailbox().user()).offer(timed(block));
             busy.add(partition);
         });
         String place = "an inbox of " + partition.type().name();
         for (int at = 0; at < letters.length; at += Envelope.length(from, at)) {
+            if (Envelope.kind(from, at) == Envelope.MOMENT) {
+                filler.done();
+                int payload = Envelope.size(Envelope.MOMENT);
+                moment = Envelope.length(from, at) == payload ? null : Moment.read(from, at + payload);
+                continue;
+            }
             if (Envelope.kind(from, at) == Envelope.TICK) {
                 Block to = filler.room(Tick.BYTES);
                 to.fill(time.nanoTime());
@@ -74,6 +86,18 @@ final class LaneReader {
             }
         }
         filler.done();
+    }
+
+    /** A moment may have a single message, which must not take a full block. */
+    private Block timed(Block filled) {
+        if (moment == null) {
+            return filled;
+        }
+        Block fitting = blocks.acquireFitting(filled.end());
+        fitting.copyOf(filled);
+        fitting.moment(moment);
+        blocks.release(filled);
+        return fitting;
     }
 
     /** Copies a message. No asker of this domain waits for an answer any longer, and a timer has a new number. */

@@ -48,6 +48,7 @@ public final class PendingReplies {
     /** Replies completed by an operation: collected answers, offloaded work, refused asks. */
     private final Map<Long, PendingReply<Object>> delivered = new HashMap<>();
     private long numbers;
+    private @Nullable ReplyLog<PendingReply<?>> log;
 
     /**
      * The replies of one start of a system.
@@ -68,7 +69,7 @@ public final class PendingReplies {
 
     /** A reply that {@link #expect} gets. */
     public PendingReply<Object> unnumbered() {
-        return new PendingReply<>(partition);
+        return new PendingReply<>(partition, log);
     }
 
     /** A reply with a new unique number. */
@@ -84,7 +85,7 @@ public final class PendingReplies {
 
     private PendingReply<Object> unused() {
         PendingReply<Object> reply = spare.pollLast();
-        return reply == null ? new PendingReply<>(partition) : reply;
+        return reply == null ? unnumbered() : reply;
     }
 
     /** A new slot. */
@@ -111,7 +112,7 @@ public final class PendingReplies {
         }
         asked.set(slot, null);
         free[freed++] = slot;
-        if (spare.size() < FEW) {
+        if (spare.size() < FEW && reply.awaited() == null) { // a log may hold it back
             spare.addLast(reply);
         }
         count.setOpaque(asked.size() - freed);
@@ -169,22 +170,45 @@ public final class PendingReplies {
         }
     }
 
-    /** Sends the message that the handler defined for a value. */
+    /** Has the outcomes of later replies pass a log; null for none. */
+    public void logBy(@Nullable ReplyLog<PendingReply<?>> journal) {
+        log = journal;
+    }
+
+    /** Stops waiting for the answer to a numbered reply. */
+    public void cancel(PendingReply<?> reply) {
+        var _ = take(reply.number());
+    }
+
     void succeed(PendingReply<Object> reply, @Nullable Object value) {
-        partition.leaveInstance();
-        try {
-            reply.succeed(value, partition.world());
-        } catch (Throwable thrown) { // any of them: JVM errors are panics too
-            panic(reply, thrown);
+        arrived(reply, value, null);
+    }
+
+    void fail(PendingReply<Object> reply, Throwable reason) {
+        arrived(reply, null, reason);
+    }
+
+    private void arrived(PendingReply<Object> reply, @Nullable Object value, @Nullable Throwable failure) {
+        ReplyLog.Awaited awaited = reply.awaited();
+        if (awaited == null) {
+            complete(reply, value, failure);
+        } else {
+            awaited.arrived(value, failure);
         }
     }
 
-    /** Sends the message that the handler defined for a failure. */
-    void fail(PendingReply<Object> reply, Throwable reason) {
+    /** Sends the message that the handler defined for a value, or for a failure if there is one. */
+    public void complete(PendingReply<?> pending, @Nullable Object value, @Nullable Throwable failure) {
+        @SuppressWarnings("unchecked") // this class made it
+        PendingReply<Object> reply = (PendingReply<Object>) pending;
         partition.leaveInstance();
         try {
-            reply.fail(reason, partition.world());
-        } catch (Throwable thrown) { // as in succeed
+            if (failure == null) {
+                reply.succeed(value, partition.world());
+            } else {
+                reply.fail(failure, partition.world());
+            }
+        } catch (Throwable thrown) { // any of them: JVM errors are panics too
             panic(reply, thrown);
         }
     }

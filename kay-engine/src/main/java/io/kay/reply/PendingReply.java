@@ -26,6 +26,9 @@ public final class PendingReply<R> implements Reply<R> {
     private static final Logger LOG = LoggerFactory.getLogger(Reply.class);
 
     private final Asker partition;
+    private final @Nullable ReplyLog<PendingReply<?>> log;
+    /** Takes the outcome, if there is a log. */
+    private ReplyLog.@Nullable Awaited awaited;
     /** The turn of the partition in which it was requested. */
     private long turn;
     /** Class of the question, null for offloaded work. */
@@ -48,7 +51,8 @@ public final class PendingReply<R> implements Reply<R> {
     private @Nullable Object failureMessage;
 
     /** A reply not yet in use. */
-    PendingReply(Asker partition) {
+    PendingReply(Asker partition, @Nullable ReplyLog<PendingReply<?>> log) {
+        this.log = log;
         this.partition = partition;
     }
 
@@ -68,6 +72,25 @@ public final class PendingReply<R> implements Reply<R> {
         askedOf = recipient;
         essential = alsoInPanic;
         timeoutNanos = nanos;
+        if (log != null) {
+            awaited = log.expect(this);
+        }
+    }
+
+    ReplyLog.@Nullable Awaited awaited() {
+        return awaited;
+    }
+
+    public boolean isOffloaded() {
+        return question == null;
+    }
+
+    public boolean sendsOnValue() {
+        return onValue != null;
+    }
+
+    public boolean sendsOnFailure() {
+        return onFailure != null;
     }
 
     @Override
@@ -149,7 +172,7 @@ public final class PendingReply<R> implements Reply<R> {
     }
 
     /** Id bits of the asking instance. */
-    long asker() {
+    public long asker() {
         return asker;
     }
 
@@ -166,7 +189,7 @@ public final class PendingReply<R> implements Reply<R> {
     }
 
     /** The question, for log and error messages. */
-    String what() {
+    public String what() {
         return question == null ? "offloaded work" : question.getSimpleName();
     }
 

@@ -11,6 +11,7 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
+import io.kay.message.Moment;
 import io.kay.state.RowAccess;
 import io.kay.store.SlotRange;
 
@@ -39,6 +40,7 @@ public final class Outbox {
     private final int[] touched;
     private int touchedCount;
     private boolean births;
+    private @Nullable Moment moment;
 
     /** Takes the blocks to their inboxes: at the end of a turn, or as the recipients ask for them. */
     public interface Publisher {
@@ -64,6 +66,22 @@ public final class Outbox {
         this.open = new Block[many + 1];
         this.isTouched = new boolean[many + 1];
         this.touched = new int[many + 1];
+    }
+
+    /** The {@linkplain Block#moment() moment} of what is written; null without a journal. */
+    public @Nullable Moment moment() {
+        return moment;
+    }
+
+    /** Sets the moment of what is written next. A block has only one, so the touched lanes are published first. */
+    public void moment(Moment next) {
+        if (!next.equals(moment)) {
+            for (int i = 0; i < touchedCount; i++) {
+                publisher.publishEarly(touched[i]);
+            }
+            forgetTouched();
+            moment = next;
+        }
     }
 
     /**
@@ -361,6 +379,7 @@ public final class Outbox {
             }
             block = blocks.acquire(bytes);
             block.fill(publisher.now());
+            block.moment(moment);
             open[lane] = block;
         }
         if (!isTouched[lane]) {

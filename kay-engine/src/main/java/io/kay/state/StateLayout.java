@@ -69,7 +69,7 @@ public record StateLayout(List<StateField> fields, int stride, boolean columnar)
     }
 
     /** Writes a field of a row in a chunk, from the bytes at an index of an array. */
-    void write(byte[] source, int at, MemorySegment chunk, long row, StateField field) {
+    public void write(byte[] source, int at, MemorySegment chunk, long row, StateField field) {
         if (columnar) {
             Columns.write(source, at, chunk, row, field.offset(), field.size());
         } else {

@@ -223,7 +223,7 @@ public abstract class Tails {
     }
 
     /** The current content of a growing value. */
-    final byte[] content(MemorySegment chunk, long row, StateField field) {
+    public final byte[] content(MemorySegment chunk, long row, StateField field) {
         int ref = ref(chunk, row, field.offset());
         byte[] content = new byte[size(chunk, row, field.offset()) * field.elementBytes()];
         if (content.length > 0) {
@@ -233,7 +233,7 @@ public abstract class Tails {
     }
 
     /** Replaces the content of a growing value. */
-    final void content(MemorySegment chunk, long row, StateField field, byte[] content) {
+    public final void content(MemorySegment chunk, long row, StateField field, byte[] content) {
         int size = size(chunk, row, field.offset());
         long at = splice(chunk, row, field.offset(), field.elementBytes(), 0, size,
                 content.length / field.elementBytes());

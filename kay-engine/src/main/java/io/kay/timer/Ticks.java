@@ -9,6 +9,7 @@ import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.Clock;
 import io.kay.message.Block;
+import io.kay.message.Moment;
 import io.kay.route.Mailbox;
 import io.kay.route.Routing;
 
@@ -20,8 +21,10 @@ public final class Ticks {
     private final Ingress ingress;
     /** By lane. */
     private final List<Ticker> tickers = new ArrayList<>();
+    /** Volatile: cleared after the replay of a journal that is not continued, read by the workers. */
+    private volatile @Nullable Recorder recorder;
     /** Set before the system is built. */
-    private @Nullable Recorder recorder;
+    private long resumed;
 
     /** Records ticks in a journal. */
     public interface Recorder {
@@ -54,8 +57,17 @@ public final class Ticks {
     }
 
     /** Has all ticks recorded, and partitions follow recorded times. Before the system is built. */
-    public void recordBy(Recorder journal) {
+    public void recordBy(@Nullable Recorder journal) {
         recorder = journal;
+    }
+
+    /** The wall time at which the snapshot was restored for the run that the journal records, or else for this one. */
+    public long resumed() {
+        return resumed;
+    }
+
+    public void resumed(long wallTime) {
+        resumed = wallTime;
     }
 
     public boolean isRecorded() {
@@ -89,6 +101,7 @@ public final class Ticks {
         long since = time.source().nanoTime();
         block.fill(since);
         tick.appendTo(block);
+        block.moment(isRecorded() ? new Moment(tick.now(), tick.uptime()) : null);
         of(to).issued(tick);
         (tick.paused() ? to.essential() : to.user()).offer(block);
         to.schedule(since);

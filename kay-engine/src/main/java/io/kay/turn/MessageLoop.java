@@ -13,6 +13,7 @@ import io.kay.message.Envelope;
 import io.kay.message.LateAnswer;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
+import io.kay.message.Moment;
 import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
 import io.kay.reply.PendingReplies;
@@ -109,6 +110,10 @@ final class MessageLoop {
             Block block = from.current();
             if (block == null) {
                 return;
+            }
+            Moment moment = block.moment();
+            if (moment != null) {
+                turn.cause().enter(moment, turn.runner());
             }
             start = block.readOffset();
             leftBefore = left;

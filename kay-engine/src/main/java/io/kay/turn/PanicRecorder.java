@@ -29,6 +29,7 @@ public final class PanicRecorder {
     private final AskExpiry expiry;
     private final BlockPool blocks;
     private final ExceededLimits limits;
+    private PanicLog log = PanicLog.NONE;
 
     PanicRecorder(TurnState turn, Panics panics, AskExpiry expiry, BlockPool blocks, ExceededLimits limits) {
         this.turn = turn;
@@ -36,6 +37,15 @@ public final class PanicRecorder {
         this.expiry = expiry;
         this.blocks = blocks;
         this.limits = limits;
+    }
+
+    /** Has the resolutions of panics recorded. */
+    public void logBy(PanicLog journal) {
+        log = journal;
+    }
+
+    PanicLog log() {
+        return log;
     }
 
     ExceededLimits limits() {
@@ -132,6 +142,11 @@ public final class PanicRecorder {
         Completions completions = turn.completions();
         PanicCase recorded = panics.panic(turn.mailbox(), evidence, scope, counters.turns, turn.runner().name(),
                 completions::announce);
+        try {
+            log.panicked(recorded);
+        } catch (OutOfMemoryError e) { // the panic itself must never be lost
+            PanicEvidence.noteFailure(evidence.cause(), e);
+        }
         if (!recorded.isKept()) {
             turn.forget(evidence);
         }

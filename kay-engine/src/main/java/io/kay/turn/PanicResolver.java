@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.JournalException;
 import io.kay.Panic;
 import io.kay.ResumeAction;
 import io.kay.lifecycle.TimeSource;
@@ -66,18 +67,41 @@ public final class PanicResolver {
         CompletableFuture<Void> done = results.of("panic " + panic + " to be resolved", List.of(open.mailbox()));
         open.mailbox().execute(() -> {
             Completions completions = partition.turn().completions();
+            PanicLog log = partition.panics().log();
+            long ticket;
             try {
+                ticket = log.resolving(open, action);
                 new PanicResolution(open, partition.turn(), partition.waitlist()).carryOut(action, panics.open());
             } catch (Throwable failure) { // any of them: a panic that could not be resolved must remain open
                 panics.giveBack(open);
                 completions.afterTurn(() -> done.completeExceptionally(failure));
                 return;
             }
-            panics.resolved(open);
+            resolved(open);
             LOG.info("Panic {} of {} {} is resolved by {}", panic, open.panic().type(), open.panic().id(), action);
-            partitions.registry().mailboxes().forEach(mailbox -> mailbox.schedule(time.nanoTime()));
-            completions.afterTurn(() -> done.complete(null));
+            completions.afterTurn(() -> acknowledge(log, ticket, done));
         }, done::completeExceptionally);
         return done;
+    }
+
+    private static void acknowledge(PanicLog log, long ticket, CompletableFuture<Void> done) {
+        try {
+            log.await(ticket);
+            done.complete(null);
+        } catch (JournalException e) {
+            done.completeExceptionally(e);
+        }
+    }
+
+    /** Repeats a resolution that the journal contains. Only the owner of its partition, between two turns. */
+    public void replay(PanicCase open, ResumeAction action) {
+        Partition partition = partitions.of(open.mailbox());
+        new PanicResolution(open, partition.turn(), partition.waitlist()).carryOut(action, panics.open());
+        resolved(open);
+    }
+
+    private void resolved(PanicCase open) {
+        panics.resolved(open);
+        partitions.registry().mailboxes().forEach(mailbox -> mailbox.schedule(time.nanoTime()));
     }
 }

@@ -1,26 +1,7 @@
 package io.kay.turn;
 
-import io.kay.Id;
-import io.kay.Instance;
-import io.kay.World;
-import io.kay.dispatch.Dispatcher;
-import io.kay.inbox.BlockPool;
-import io.kay.inbox.InboxReader;
-import io.kay.lifecycle.TimeSource;
-import io.kay.panic.PanicEvidence;
-import io.kay.route.Counters;
-import io.kay.route.Mailbox;
-import io.kay.route.RegisteredType;
-import io.kay.state.RowView;
-import io.kay.state.StateBefore;
-import io.kay.state.StateReader;
-import io.kay.state.Tails;
-import io.kay.store.InstanceStore;
-import io.kay.timer.PartitionTime;
 import java.lang.foreign.MemorySegment;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +40,7 @@ public final class TurnState {
     private final Alarms alarms;
     private final PausedInstances paused = new PausedInstances();
     private final Watches watches = new Watches(this);
+    private final Cause cause;
     /** Set when the system starts, before the worker's thread starts. */
     private @Nullable Dispatcher dispatcher;
     /** The worker of the current or last turn. */
@@ -71,6 +53,7 @@ public final class TurnState {
 
     TurnState(Mailbox mailbox, InstanceStore store, BlockPool blocks, TimeSource time, PartitionTime clock) {
         this.clock = clock;
+        this.cause = new Cause(clock, mailbox.counters());
         this.mailbox = mailbox;
         this.type = mailbox.type();
         this.counters = mailbox.counters();
@@ -95,6 +78,7 @@ public final class TurnState {
             dispatcher().runBy(worker.safepoint());
         }
         dispatcher().reached(0);
+        cause.beginTurn(worker);
         clock.expire();
     }
 
@@ -115,6 +99,18 @@ public final class TurnState {
             clock.expire();
         }
         return clock.now();
+    }
+
+    /** Has another dispatcher call the handlers. Between two of them. */
+    public void dispatchBy(Dispatcher handlers) {
+        dispatcher = handlers;
+        if (runner != null) {
+            handlers.runBy(runner.safepoint());
+        }
+    }
+
+    public Cause cause() {
+        return cause;
     }
 
     Mailbox mailbox() {

@@ -59,6 +59,11 @@ public final class BlockingTasks {
         }
     }
 
+    /** Number of tasks that have not ended. */
+    public long running() {
+        return running.get();
+    }
+
     /** Whether no work is running that must be waited for. */
     public boolean isIdle() {
         return running.get() <= excused.size();

@@ -19,7 +19,7 @@ import io.kay.journal.JournalTables.MessageSchema;
 final class Journals {
 
     static final JournalTables TABLES = new JournalTables(3, new TreeMap<>(Map.of(1, "Car", 2, "Röad")),
-            List.of(new MessageSchema("a.Tick", "double seconds"), new MessageSchema("a.Crash", "")), 1);
+            List.of(new MessageSchema("a.Tick", "double seconds"), new MessageSchema("a.Crash", "")), 1, 0);
 
     private Journals() {}
 

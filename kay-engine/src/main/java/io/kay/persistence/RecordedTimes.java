@@ -1,0 +1,99 @@
+package io.kay.persistence;
+
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.journal.JournalContents;
+import io.kay.message.Moment;
+import io.kay.snapshot.SnapshotReader;
+import io.kay.snapshot.SnapshotWriter;
+import io.kay.timer.Ticks;
+import io.kay.turn.Partition;
+import io.kay.turn.Partitions;
+
+/**
+ * The times at which a replay begins. A snapshot of a system with a journal has the moment of its cut, then for each
+ * partition the number of its type, its index and its time.
+ */
+public final class RecordedTimes {
+
+    private static final String SECTION = "times";
+
+    private final Partitions partitions;
+    private final Ticks ticks;
+    private final @Nullable SnapshotReader snapshot;
+    private final long started;
+    /** Only the thread that takes a snapshot. */
+    private final ByteBuffer taken;
+
+    /** The times of a system whose snapshot, if it has one, is about to be restored. */
+    public RecordedTimes(Partitions partitions, @Nullable SnapshotReader snapshot, JournalContents journal) {
+        this.partitions = partitions;
+        this.ticks = partitions.timers().ticks();
+        this.snapshot = snapshot;
+        this.started = ticks.time().now();
+        this.taken = ByteBuffer.allocate(Moment.BYTES + partitions.all().size() * (2 * Integer.BYTES + Moment.BYTES));
+        ticks.resumed(journal.started().orElse(started));
+    }
+
+    /** When this system was built. */
+    long started() {
+        return started;
+    }
+
+    /** Reads the clocks. Any thread. */
+    public Moment now() {
+        return new Moment(ticks.time().now(), ticks.time().uptime());
+    }
+
+    private ByteBuffer saved() {
+        return ByteBuffer.wrap(snapshot == null ? new byte[0] : snapshot.section(SECTION).orElse(new byte[0]));
+    }
+
+    /** The time of all that was stored without one, the same in each replay. Before the journal is read. */
+    public Moment beginning() {
+        ByteBuffer in = saved();
+        return in.hasRemaining() ? get(in) : new Moment(ticks.resumed(), ticks.time().uptime());
+    }
+
+    /** Gives each partition its time. Before the journal is read. */
+    public void restore() {
+        Map<List<Integer>, Moment> times = new HashMap<>();
+        ByteBuffer in = saved();
+        in.position(Math.min(Moment.BYTES, in.limit()));
+        while (in.hasRemaining()) {
+            times.put(List.of(in.getInt(), in.getInt()), get(in));
+        }
+        Moment beginning = beginning();
+        ticks.time().reached(beginning.uptime());
+        for (Partition each : partitions.all()) {
+            each.turn()
+                    .cause()
+                    .restore(times.getOrDefault(List.of(each.type().number(), each.mailbox().index()), beginning));
+        }
+    }
+
+    /** Notes the times at a cut. */
+    void cut() {
+        put(taken.clear(), now());
+        for (Partition each : partitions.all()) {
+            put(taken.putInt(each.type().number()).putInt(each.mailbox().index()), each.turn().cause().newest());
+        }
+    }
+
+    void write(SnapshotWriter writer) {
+        writer.section(SECTION, taken.array(), taken.capacity());
+    }
+
+    private static Moment get(ByteBuffer in) {
+        return new Moment(in.getLong(), in.getLong());
+    }
+
+    private static void put(ByteBuffer out, Moment moment) {
+        out.putLong(moment.now()).putLong(moment.uptime());
+    }
+}

@@ -1,0 +1,66 @@
+package io.kay.replay;
+
+import java.util.Iterator;
+import java.util.UUID;
+import java.util.zip.CRC32C;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.guard.UserCode;
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
+import io.kay.route.EncodedMessage;
+import io.kay.route.Routing;
+import io.kay.state.StateBefore;
+import io.kay.state.StateField;
+import io.kay.store.InstanceStore;
+
+/** Tells apart the calls of one handler that have the same instance and cause, such as those of a burst of messages. */
+final class Checksums {
+
+    private Checksums() {}
+
+    /** Of a message as its codec writes it, so without a key or a stamp. Zero if its user code throws. */
+    static int of(Routing routing, Object message) {
+        Integer sum = UserCode.call(() -> {
+            MessageType type = routing.registry().messages().of(message);
+            byte[] letter = EncodedMessage.of(routing.blocks(), type, message).letter(Envelope.MESSAGE, 0);
+            return of(letter, Envelope.size(Envelope.MESSAGE), letter.length);
+        }).value();
+        return sum == null ? 0 : sum;
+    }
+
+    /**
+     * Of the plain values of an instance and the sizes of its growing ones. It leaves out what a replay may choose
+     * otherwise, and what a new build may add: the order of the fields, and those that are zero.
+     *
+     * @param before an earlier state of the row; null for its present one
+     */
+    static int of(InstanceStore store, int row, StateBefore.@Nullable Image before) {
+        byte[] bytes = before == null ? store.layout().copy(store.chunk(row), store.offset(row)) : before.row();
+        Iterator<StateBefore.@Nullable Content> tails = before == null ? null : before.contents().iterator();
+        int sum = 0;
+        for (StateField field : store.layout().fields()) {
+            int value;
+            if (field.kind().hasTail()) {
+                StateBefore.Content changed = tails == null ? null : tails.next();
+                value = changed != null ? changed.used()
+                        : store.tails().content(store.chunk(row), store.offset(row), field).length;
+            } else {
+                value = switch (field.kind()) {
+                    case ID, UUID, INSTANT, ALARM, ANSWER, EXTERNAL -> 0;
+                    default -> of(bytes, field.offset(), field.offset() + field.size())
+                            ^ of(new byte[field.size()], 0, field.size());
+                };
+            }
+            sum += value * (2 * field.name().hashCode() + 1);
+        }
+        return sum;
+    }
+
+    private static int of(byte[] bytes, int from, int to) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, from, to - from);
+        return (int) crc.getValue();
+    }
+}

@@ -1,0 +1,32 @@
+package io.kay.replay;
+
+import java.util.List;
+
+import io.kay.ResumeAction;
+
+/** What a journal records besides messages. */
+sealed interface Event {
+
+    /** A partition got a tick. Without a snapshot, the next start may have another number of partitions. */
+    record Ticked(int type, int partition, int partitions, boolean paused) implements Event {}
+
+    /**
+     * Offloaded work brought its result, or a handler's question timed out.
+     *
+     * @param ordinal how many replies the call had asked for before this one
+     */
+    record Replied(Call call, int ordinal, boolean timedOut) implements Event {}
+
+    /** A panic was resolved. */
+    record Resolved(Failure failure, ResumeAction action) implements Event {}
+
+    /**
+     * A handler call that threw.
+     *
+     * @param first whether no other call like it came before. If one may have, the checksums tell them apart
+     * @param message checksum of the message
+     * @param state checksum of the state before the call
+     * @param left the fields that it had changed
+     */
+    record Failure(Call call, boolean first, int message, int state, List<FieldValue> left) {}
+}

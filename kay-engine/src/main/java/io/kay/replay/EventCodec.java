@@ -1,0 +1,123 @@
+package io.kay.replay;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.kay.JournalException;
+import io.kay.ResumeAction;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.Moment;
+import io.kay.replay.Event.Failure;
+import io.kay.replay.Event.Replied;
+import io.kay.replay.Event.Resolved;
+import io.kay.replay.Event.Ticked;
+import io.kay.route.EncodedMessage;
+
+/**
+ * An {@link Event} as a record of the journal: an envelope of kind {@link Envelope#EVENT}, a byte for its class, then its
+ * components in their order, as {@link DataOutputStream} writes them. Lists and arrays begin with their length.
+ */
+final class EventCodec {
+
+    private static final int BODY = Envelope.size(Envelope.EVENT);
+    private static final int TICKED = 1;
+    private static final int REPLIED = 2;
+    private static final int RESOLVED = 3;
+
+    private EventCodec() {}
+
+    static Block write(Event event) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
+            out.write(new byte[BODY]);
+            write(event, out);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Writing to memory", e);
+        }
+        Block record = EncodedMessage.open(bytes.toByteArray());
+        Envelope.write(record, 0, bytes.size(), (short) 0, Envelope.EVENT, 0, 0, 0);
+        return record;
+    }
+
+    private static void write(Event event, DataOutputStream out) throws IOException {
+        switch (event) {
+            case Ticked tick -> {
+                out.writeByte(TICKED);
+                out.writeInt(tick.type());
+                out.writeInt(tick.partition());
+                out.writeInt(tick.partitions());
+                out.writeBoolean(tick.paused());
+            }
+            case Replied reply -> {
+                out.writeByte(REPLIED);
+                write(reply.call(), out);
+                out.writeInt(reply.ordinal());
+                out.writeBoolean(reply.timedOut());
+            }
+            case Resolved resolved -> {
+                out.writeByte(RESOLVED);
+                write(resolved.failure(), out);
+                out.writeUTF(resolved.action().name());
+            }
+        }
+    }
+
+    private static void write(Failure failure, DataOutputStream out) throws IOException {
+        write(failure.call(), out);
+        out.writeBoolean(failure.first());
+        out.writeInt(failure.message());
+        out.writeInt(failure.state());
+        out.writeInt(failure.left().size());
+        for (FieldValue value : failure.left()) {
+            out.writeUTF(value.name());
+            out.writeInt(value.shape());
+            out.writeInt(value.bytes().length);
+            out.write(value.bytes());
+        }
+    }
+
+    private static void write(Call call, DataOutputStream out) throws IOException {
+        out.writeInt(call.type());
+        out.writeLong(call.instance());
+        out.writeUTF(call.subject());
+        out.writeLong(call.cause().now());
+        out.writeLong(call.cause().uptime());
+    }
+
+    static Event read(Block record) {
+        byte[] body = new byte[Envelope.length(record, 0) - BODY];
+        record.copyTo(BODY, body, 0, body.length);
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
+            return switch (in.readByte()) {
+                case TICKED -> new Ticked(in.readInt(), in.readInt(), in.readInt(), in.readBoolean());
+                case REPLIED -> new Replied(call(in), in.readInt(), in.readBoolean());
+                case RESOLVED -> new Resolved(
+                        new Failure(call(in), in.readBoolean(), in.readInt(), in.readInt(), values(in)),
+                        ResumeAction.valueOf(in.readUTF()));
+                default -> throw new IOException("its class " + body[0] + " is unknown");
+            };
+        } catch (IOException e) {
+            throw new JournalException("A record of the journal cannot be read: " + e
+                    + ". Start the version of kay that wrote it", e);
+        }
+    }
+
+    private static Call call(DataInputStream in) throws IOException {
+        return new Call(in.readInt(), in.readLong(), in.readUTF(), new Moment(in.readLong(), in.readLong()));
+    }
+
+    private static List<FieldValue> values(DataInputStream in) throws IOException {
+        List<FieldValue> values = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            values.add(new FieldValue(in.readUTF(), in.readInt(), in.readNBytes(in.readInt())));
+        }
+        return values;
+    }
+}

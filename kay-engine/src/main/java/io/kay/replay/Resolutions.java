@@ -1,0 +1,273 @@
+package io.kay.replay;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.ResumeAction;
+import io.kay.SnapshotException;
+import io.kay.message.Moment;
+import io.kay.panic.PanicCase;
+import io.kay.panic.PanicEvidence;
+import io.kay.panic.Panics;
+import io.kay.panic.ReplayedPanic;
+import io.kay.replay.Event.Failure;
+import io.kay.replay.Event.Resolved;
+import io.kay.route.EncodedMessage;
+import io.kay.route.Routing;
+import io.kay.state.StateBefore;
+import io.kay.store.InstanceStore;
+import io.kay.store.KeyedRows;
+import io.kay.turn.PanicLog;
+import io.kay.turn.PanicResolver;
+import io.kay.turn.Partition;
+import io.kay.turn.TurnState;
+
+/**
+ * Records how panics are resolved. A replay does not run their handlers, which might now succeed. It panics in their
+ * place and resolves that at the record, so the same messages wait in between.
+ */
+final class Resolutions {
+
+    private final Routing routing;
+    private final Panics panics;
+    private final PanicResolver resolver;
+    private final EventLog log;
+    private final List<OfPartition> partitions = new ArrayList<>();
+    /** The recorded failures that the replay has yet to meet, by {@link Call#anyInstance}. Under this object's lock. */
+    private final Map<Call, List<Failure>> expected = new LinkedHashMap<>();
+    /** The ids in those failures that handlers gave out after the snapshot. Complete before the first turn. */
+    private final Set<Long> lostIds = new HashSet<>();
+    private volatile boolean replaying = true; // cleared by the thread that replays, read by the workers
+    /** Calls with later causes began after the snapshot. */
+    private final Moment cut;
+
+    Resolutions(Routing routing, Panics panics, PanicResolver resolver, EventLog log, Moment cut) {
+        this.routing = routing;
+        this.panics = panics;
+        this.resolver = resolver;
+        this.log = log;
+        this.cut = cut;
+    }
+
+    PanicLog of(Partition partition) {
+        partitions.add(new OfPartition(partition));
+        return partitions.getLast();
+    }
+
+    /**
+     * Notes a record that the replay will reach.
+     *
+     * @throws SnapshotException if the state that it left does not fit this build
+     */
+    synchronized void foresee(Resolved event) {
+        Failure failure = event.failure();
+        for (OfPartition each : ofType(failure.call())) {
+            each.intercepts = true;
+            failure.left().forEach(value -> requireFit(value, each.turn));
+        }
+        long id = failure.call().instance();
+        if (ofType(failure.call()).stream()
+                .map(each -> each.turn.store())
+                .allMatch(store -> store.keys() == null && store.find(id) == InstanceStore.NONE)) {
+            lostIds.add(id);
+        }
+        expected.computeIfAbsent(failure.call().anyInstance(), _ -> new ArrayList<>()).add(failure);
+    }
+
+    private static void requireFit(FieldValue value, TurnState turn) {
+        if (!value.in(turn.store().layout()).map(value::fits).orElse(true)) {
+            throw new SnapshotException("The journal contains what a skipped handler left in the field " + value.name()
+                    + " of " + turn.type().name() + ", which has another type now. Start the version that wrote the"
+                    + " journal again and stop it, then upgrade");
+        }
+    }
+
+    private List<OfPartition> ofType(Call call) {
+        return partitions.stream().filter(each -> each.turn.type().number() == call.type()).toList();
+    }
+
+    /** Puts the replay before the handlers of the types that had panics. Before the first turn. */
+    void intercept(Collection<Set<Long>> born) {
+        lostIds.removeIf(id -> born.stream().anyMatch(ofType -> ofType.contains(id)));
+        for (OfPartition each : partitions) {
+            if (each.intercepts) {
+                each.turn.dispatchBy(new ReplayDispatcher(each.turn, each));
+            }
+        }
+    }
+
+    /** Whether the replay has met the call of a record. */
+    synchronized boolean isMet(Resolved event) {
+        return !candidates(event.failure().call(), false).contains(event.failure());
+    }
+
+    /** The replay has reached a record. */
+    void replay(Resolved event, Moment moment) {
+        forget(event.failure());
+        AtomicBoolean found = new AtomicBoolean(); // volatile: the first partition that sets it has the panic
+        ofType(event.failure().call())
+                .forEach(each -> Events.inTurn(each.partition, () -> each.resolve(event, moment, found)));
+    }
+
+    private synchronized void forget(Failure failure) {
+        expected.computeIfPresent(failure.call().anyInstance(),
+                (_, all) -> all.remove(failure) && all.isEmpty() ? null : all);
+    }
+
+    private synchronized List<Failure> candidates(Call call, boolean restored) {
+        if (!restored) {
+            return List.copyOf(expected.getOrDefault(call.anyInstance(), List.of()));
+        }
+        return expected.values()
+                .stream()
+                .flatMap(List::stream)
+                .filter(each -> each.call().anyCause().equals(call.anyCause()) && !each.call().cause().isAfter(cut))
+                .toList();
+    }
+
+    private synchronized boolean take(Failure failure) {
+        boolean there = candidates(failure.call(), false).contains(failure);
+        forget(failure);
+        return there;
+    }
+
+    void finish() {
+        replaying = false;
+        for (OfPartition each : partitions) {
+            if (each.intercepts) {
+                Events.inTurn(each.partition,
+                        () -> each.turn.dispatchBy(((ReplayDispatcher) each.turn.dispatcher()).handlers()));
+            }
+        }
+    }
+
+    /** The panics of one partition. Owner only. */
+    final class OfPartition implements PanicLog {
+        private final Partition partition;
+        private final TurnState turn;
+        /** Weak, as a resolution may fail after its record, and is then tried again. */
+        private final Map<PanicCase, Failure> failures = new WeakHashMap<>();
+        private boolean intercepts;
+        /** The failure that is being thrown again. */
+        private @Nullable Failure repeated;
+
+        private OfPartition(Partition partition) {
+            this.partition = partition;
+            this.turn = partition.turn();
+        }
+
+        @Override
+        public void panicked(PanicCase panic) {
+            failures.put(panic, repeated == null ? failure(panic.evidence()) : repeated);
+            repeated = null;
+        }
+
+        private Failure failure(PanicEvidence evidence) {
+            InstanceStore store = turn.store();
+            EncodedMessage message = evidence.encoded();
+            Call call = Call.of(turn, evidence.instance().bits(),
+                    message == null ? (String) evidence.message() : message.type().codec().type().getName());
+            int row = store.find(evidence.instance().bits());
+            StateBefore state = evidence.state();
+            if (state == null || row == InstanceStore.NONE) {
+                return new Failure(call, true, 0, 0, List.of());
+            }
+            StateBefore.Image before = state.image();
+            boolean first = evidence.kind() != PanicEvidence.Kind.MESSAGE || turn.cause().isFirstCall();
+            return new Failure(call, first, message == null ? 0 : Checksums.of(routing, evidence.message()),
+                    Checksums.of(store, row, before), FieldValue.changes(store, row, before));
+        }
+
+        @Override
+        public long resolving(PanicCase panic, ResumeAction action) {
+            if (!log.isOn() || panic.evidence().cause() instanceof ReplayedPanic) {
+                return 0;
+            }
+            Failure known = failures.computeIfAbsent(panic, open -> failure(open.evidence())); // if memory was short
+            EventLog.Appended appended = log.append(new Resolved(new Failure(known.call(), known.first(),
+                    known.message(), known.state(), action == ResumeAction.SKIP_MESSAGE ? known.left() : List.of()),
+                    action));
+            if (!replaying) { // else the rest of the replay would see the present time
+                turn.cause().enter(appended.moment(), turn.runner());
+            }
+            return appended.ticket();
+        }
+
+        @Override
+        public void await(long ticket) {
+            log.await(ticket);
+        }
+
+        /**
+         * Throws in the place of the handler that is about to be called, if it threw in the run.
+         *
+         * @param message null for an alarm
+         */
+        void beforeCall(long id, String subject, @Nullable Object message) {
+            Call call = Call.of(turn, id, subject);
+            InstanceStore store = turn.store();
+            int row = store.find(id);
+            for (Failure failure : candidates(call, turn.cause().isRestored())) {
+                boolean same = failure.call().instance() == call.instance();
+                if (((same && failure.first()) || (mayBe(failure.call(), call) && isLike(failure, row, message)))
+                        && take(failure)) {
+                    failure.left().forEach(value -> value.install(store, row));
+                    repeated = failure;
+                    throw new ReplayedPanic();
+                }
+            }
+        }
+
+        private boolean isLike(Failure failure, int row, @Nullable Object message) {
+            return (message == null || failure.message() == Checksums.of(routing, message))
+                    && failure.state() == Checksums.of(turn.store(), row, null);
+        }
+
+        /** Whether a call of the run may have had the instance of one of the replay. */
+        private boolean mayBe(Call recorded, Call replayed) {
+            return recorded.instance() == replayed.instance() || lostIds.contains(recorded.instance());
+        }
+
+        private void resolve(Resolved event, Moment moment, AtomicBoolean found) {
+            Call call = event.failure().call();
+            for (PanicCase open : panics.open()) {
+                Failure failure = failures.get(open);
+                boolean meant = failure != null && (open.evidence().cause() instanceof ReplayedPanic
+                        ? failure.equals(event.failure())
+                        : failure.call().subject().equals(call.subject()) && mayBe(call, failure.call()));
+                if (meant && panics.isOpen(open.panic()) && found.compareAndSet(false, true)) {
+                    turn.cause().enter(moment, turn.runner());
+                    resolver.replay(open, event.action());
+                    return;
+                }
+            }
+            if (event.action() == ResumeAction.KILL_INSTANCE) {
+                kill(call.instance());
+            }
+        }
+
+        /** The panic was on something that no replay repeats, such as a question to many. */
+        private void kill(long instance) {
+            InstanceStore store = turn.store();
+            KeyedRows keys = store.keys();
+            int row = keys == null ? store.find(instance)
+                    : keys.candidates((int) (instance >>> Integer.SIZE))
+                            .stream()
+                            .filter(each -> keys.keyHash(each) == instance)
+                            .findFirst()
+                            .orElse(InstanceStore.NONE);
+            if (row != InstanceStore.NONE && turn.paused().reason(store.id(row)) == null) {
+                store.remove(row);
+            }
+        }
+    }
+}

@@ -56,6 +56,12 @@ public final class InvalidInputAdvice implements Ordered {
         return ResponseEntity.of(refusal.getBody()).build();
     }
 
+    /** Handles an unusable {@code Idempotency-Key}. */
+    @ExceptionHandler
+    ResponseEntity<ProblemDetail> handle(IdempotencyKeyException refusal) {
+        return ResponseEntity.of(refusal.getBody()).build();
+    }
+
     /**
      * Handles a body beyond the limit of WebFlux.
      *

@@ -28,6 +28,7 @@ import io.kay.MessageTooLargeException;
 import io.kay.NoSuchInstanceException;
 import io.kay.PanickedException;
 import io.kay.RefusedException;
+import io.kay.RequestConflictException;
 import io.kay.SendInterruptedException;
 import io.kay.SnapshotException;
 import io.kay.UnknownMessageException;
@@ -49,6 +50,7 @@ final class Problems {
             case KayException ours -> withEffect(of(ours), ours.mayTakeEffect());
             case InvalidIdException refusal -> invalid(refusal);
             case LimitExceededException refusal -> invalid(refusal);
+            case IdempotencyKeyException refusal -> refusal.getBody();
             case BindingResult binding -> refusedAddress(binding);
             default -> null;
         };
@@ -87,6 +89,8 @@ final class Problems {
         return switch (thrown) {
             case NoSuchInstanceException _ -> problem(HttpStatus.NOT_FOUND, "There is no such instance.");
             case KeyTakenException _ -> problem(HttpStatus.CONFLICT, "There already is an instance with this key.");
+            case RequestConflictException _ -> problem(HttpStatus.UNPROCESSABLE_CONTENT,
+                    "The Idempotency-Key or request id was already used for another request. Send a new one.");
             case RefusedException refusal when refusal.getCause() instanceof LimitExceededException exceeded ->
                 invalid(exceeded);
             case RefusedException refusal ->

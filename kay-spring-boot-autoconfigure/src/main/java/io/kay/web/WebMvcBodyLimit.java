@@ -2,8 +2,6 @@ package io.kay.web;
 
 import java.io.IOException;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
-import java.util.List;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -14,9 +12,6 @@ import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.servlet.HandlerInterceptor;
-import org.springframework.web.servlet.function.HandlerFunction;
-import org.springframework.web.servlet.function.RouterFunctions;
-import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
@@ -50,13 +45,7 @@ public final class WebMvcBodyLimit extends RequestBodyAdviceAdapter implements H
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        if (handler instanceof HandlerFunction
-                && request.getAttribute(RouterFunctions.REQUEST_ATTRIBUTE) instanceof ServerRequest routed) {
-            List<HttpMessageConverter<?>> converters = new ArrayList<>(routed.messageConverters());
-            converters.addFirst(new LimitedBodyReader(limit, routed.messageConverters()));
-            request.setAttribute(RouterFunctions.REQUEST_ATTRIBUTE,
-                    ServerRequest.create(routed.servletRequest(), converters, routed.apiVersionStrategy()));
-        }
+        FilteredBodyReader.install(request, handler, limit::apply);
         return true;
     }
 }

@@ -15,13 +15,16 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.data.jdbc.core.convert.JdbcCustomConversions;
 import org.springframework.data.relational.core.dialect.Dialect;
+import org.springframework.http.codec.ServerCodecConfigurer;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.reactive.config.WebFluxConfigurer;
 import org.springframework.web.reactive.result.method.annotation.ArgumentResolverConfigurer;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.ActorSystem;
 import io.kay.data.IdConverters;
@@ -29,8 +32,12 @@ import io.kay.jackson.IdModule;
 import io.kay.web.AddressBindingAdvice;
 import io.kay.web.IdConverter;
 import io.kay.web.KeyAddressConverter;
+import io.kay.web.WebFluxIdempotencyKeyResolver;
 import io.kay.web.WebFluxKeyResolver;
+import io.kay.web.WebFluxRequestIdBody;
+import io.kay.web.WebMvcIdempotencyKeyResolver;
 import io.kay.web.WebMvcKeyResolver;
+import io.kay.web.WebMvcRequestIdBody;
 
 /**
  * Auto-configuration for ids as text: in requests, in JSON and in the entities of Spring Data JDBC. In requests, keys may
@@ -59,7 +66,7 @@ public final class KayIdAutoConfiguration {
         }));
     }
 
-    /** Parameters of controllers that are found by key, in MVC. */
+    /** Parameters of controllers that are found by key or are request ids, in MVC. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
     @ConditionalOnClass(WebMvcConfigurer.class)
@@ -73,13 +80,14 @@ public final class KayIdAutoConfiguration {
 
                 @Override
                 public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+                    resolvers.add(new WebMvcIdempotencyKeyResolver());
                     resolvers.add(new WebMvcKeyResolver(system::getObject, keys, properties.ask().timeout()));
                 }
             };
         }
     }
 
-    /** Parameters of controllers that are found by key, in WebFlux. */
+    /** Parameters of controllers that are found by key or are request ids, in WebFlux. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
     @ConditionalOnClass(WebFluxConfigurer.class)
@@ -93,8 +101,52 @@ public final class KayIdAutoConfiguration {
 
                 @Override
                 public void configureArgumentResolvers(ArgumentResolverConfigurer resolvers) {
-                    resolvers.addCustomResolver(
+                    resolvers.addCustomResolver(new WebFluxIdempotencyKeyResolver(),
                             new WebFluxKeyResolver(system::getObject, keys, properties.ask().timeout()));
+                }
+            };
+        }
+    }
+
+    /** Request ids of messages in bodies, in MVC. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    @ConditionalOnClass({WebMvcConfigurer.class, JsonMapper.class})
+    static class WebMvcBodies {
+
+        @Bean
+        @ConditionalOnMissingBean
+        WebMvcRequestIdBody kayRequestIdBody(ObjectProvider<JsonMapper> mapper, KayProperties properties) {
+            return new WebMvcRequestIdBody(() -> mapper.getIfUnique(JsonMapper::shared), properties.maxBodySize());
+        }
+
+        @Bean
+        WebMvcConfigurer kayRequestIdConfigurer(WebMvcRequestIdBody bodies) {
+            return new WebMvcConfigurer() {
+
+                @Override
+                public void addInterceptors(InterceptorRegistry registry) {
+                    registry.addInterceptor(bodies);
+                }
+            };
+        }
+    }
+
+    /** Request ids of messages in bodies, in WebFlux. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+    @ConditionalOnClass({WebFluxConfigurer.class, JsonMapper.class})
+    static class WebFluxBodies {
+
+        @Bean
+        WebFluxConfigurer kayRequestIdConfigurer(ObjectProvider<JsonMapper> mapper) {
+            return new WebFluxConfigurer() {
+
+                @Override
+                public void configureHttpMessageCodecs(ServerCodecConfigurer codecs) {
+                    codecs.customCodecs()
+                            .register(new WebFluxRequestIdBody(() -> mapper.getIfUnique(JsonMapper::shared),
+                                    codecs::getReaders));
                 }
             };
         }

@@ -174,7 +174,7 @@ public final class Events {
         if (!log.isOn() && ticks.isRecorded()) {
             ticks.recordBy(null);
             for (Partition partition : partitions.all()) {
-                inTurn(partition, () -> {
+                Pace.inTurn(partition, () -> {
                     partition.replies().logBy(null);
                     partition.panics().logBy(PanicLog.NONE);
                     partition.turn().cause().end();
@@ -182,11 +182,5 @@ public final class Events {
             }
         }
         return released;
-    }
-
-    static void inTurn(Partition partition, Runnable task) {
-        partition.mailbox().execute(task, _ -> {
-            // The system has stopped: the next start replays everything.
-        });
     }
 }

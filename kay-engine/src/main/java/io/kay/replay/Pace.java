@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
+import io.kay.turn.Partition;
 import io.kay.world.BlockingTasks;
 
 /**
@@ -39,6 +40,13 @@ public final class Pace {
     public Pace(Waits waits, BlockingTasks offloaded) {
         this.waits = waits;
         this.offloaded = offloaded;
+    }
+
+    /** Has the owner of a partition run a task, as part of the present stage. */
+    static void inTurn(Partition partition, Runnable task) {
+        partition.mailbox().execute(task, _ -> {
+            // The system has stopped: the next start replays everything.
+        });
     }
 
     /** Ends a stage. Returns whether handlers have nothing left to do. */

@@ -20,12 +20,23 @@ import io.kay.turn.TurnState;
 final class ReplayDispatcher extends Dispatcher {
 
     private final Dispatcher handlers;
-    private final Resolutions.OfPartition resolutions;
+    private final Interceptor resolutions;
     private final List<MessageCodec<?>> handled;
     private final AlarmRules alarms;
     private final int step;
 
-    ReplayDispatcher(TurnState turn, Resolutions.OfPartition resolutions) {
+    /** Sees each call first. */
+    interface Interceptor {
+
+        /**
+         * Throws in the place of the handler that is about to be called, if it threw in the run.
+         *
+         * @param message null for an alarm
+         */
+        void beforeCall(long id, String subject, @Nullable Object message);
+    }
+
+    ReplayDispatcher(TurnState turn, Interceptor resolutions) {
         this.handlers = turn.dispatcher();
         this.resolutions = resolutions;
         this.handled = turn.type().definition().handled();

@@ -132,7 +132,7 @@ final class Replies {
             left.forEach(this::remove);
             timeouts.clear();
         }
-        left.forEach(pending -> Events.inTurn(pending.partition, pending::release));
+        left.forEach(pending -> Pace.inTurn(pending.partition, pending::release));
         return !left.isEmpty();
     }
 
@@ -213,7 +213,7 @@ final class Replies {
 
         /** The replay has reached its record. Any thread. */
         void replay(Moment moment) {
-            Events.inTurn(partition, () -> {
+            Pace.inTurn(partition, () -> {
                 recorded = moment;
                 if (event.timedOut()) {
                     partition.replies().cancel(reply);

@@ -115,7 +115,7 @@ final class Resolutions {
         forget(event.failure());
         AtomicBoolean found = new AtomicBoolean(); // volatile: the first partition that sets it has the panic
         ofType(event.failure().call())
-                .forEach(each -> Events.inTurn(each.partition, () -> each.resolve(event, moment, found)));
+                .forEach(each -> Pace.inTurn(each.partition, () -> each.resolve(event, moment, found)));
     }
 
     private synchronized void forget(Failure failure) {
@@ -144,14 +144,14 @@ final class Resolutions {
         replaying = false;
         for (OfPartition each : partitions) {
             if (each.intercepts) {
-                Events.inTurn(each.partition,
+                Pace.inTurn(each.partition,
                         () -> each.turn.dispatchBy(((ReplayDispatcher) each.turn.dispatcher()).handlers()));
             }
         }
     }
 
     /** The panics of one partition. Owner only. */
-    final class OfPartition implements PanicLog {
+    private final class OfPartition implements PanicLog, ReplayDispatcher.Interceptor {
         private final Partition partition;
         private final TurnState turn;
         /** Weak, as a resolution may fail after its record, and is then tried again. */
@@ -207,12 +207,8 @@ final class Resolutions {
             log.await(ticket);
         }
 
-        /**
-         * Throws in the place of the handler that is about to be called, if it threw in the run.
-         *
-         * @param message null for an alarm
-         */
-        void beforeCall(long id, String subject, @Nullable Object message) {
+        @Override
+        public void beforeCall(long id, String subject, @Nullable Object message) {
             Call call = Call.of(turn, id, subject);
             InstanceStore store = turn.store();
             int row = store.find(id);

@@ -30,6 +30,8 @@ import io.kay.engine.ActorSystemBuilder;
 @ActorType
 public abstract class Desk implements Actor<Desk> {
 
+    /** The desk whose birth can throw. */
+    static final int FRAGILE = 4;
     static final long ALARM = -1;
     static final long TIMED_OUT = -2;
 
@@ -88,7 +90,9 @@ public abstract class Desk implements Actor<Desk> {
 
     @Spawn
     void open(Open open) {
-        failIfBroken();
+        if (open.number() == FRAGILE) {
+            failIfBroken();
+        }
     }
 
     @Receive

@@ -44,7 +44,7 @@ import io.kay.file.Copies;
 /** A replay ends where the run did. Without a last snapshot, a stop leaves the directory as a crash does. */
 class ReplayTest {
 
-    private static final int DESKS = 4;
+    private static final int DESKS = Desk.FRAGILE;
     private static final Duration SOON = Duration.ofMillis(2);
 
     @TempDir private Path directory;

@@ -2,14 +2,6 @@ package io.kay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassTransform;
-import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.CodeElement;
-import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.constant.ConstantDescs;
 import java.lang.reflect.Method;
 import java.util.List;
 
@@ -17,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.cluster.MembershipOracle.Invariant;
+import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -48,72 +41,23 @@ class PlantedMembershipFaultsTest {
     @ParameterizedTest
     @EnumSource
     void aFaultIsFound(Fault fault) throws Exception {
-        FaultyClasses classes = new FaultyClasses(fault);
+        FaultyClasses classes = new FaultyClasses(PACKAGE, fault.method, fault.callers);
 
         long seed = 0;
-        while (!classes.violation(seed).startsWith(fault.broken.name())) {
-            assertThat(++seed).as("seeds tried, with %d calls left out", classes.planted).isLessThan(SEEDS);
+        while (!violation(classes, seed).startsWith(fault.broken.name())) {
+            assertThat(++seed).as("seeds tried, with %d calls left out", classes.planted()).isLessThan(SEEDS);
         }
 
         assertThat(MembershipRun.of(seed).violation()).as("seed %d without the fault", seed).isEmpty();
         System.out.println(fault + " is found by seed " + seed);
     }
 
-    /** Loads the cluster's classes and the simulation a second time. */
-    private static final class FaultyClasses extends ClassLoader {
-
-        private final Fault fault;
-        private int planted;
-
-        FaultyClasses(Fault fault) {
-            super(MembershipRun.class.getClassLoader());
-            this.fault = fault;
-        }
-
-        String violation(long seed) throws ReflectiveOperationException {
-            Class<?> run = loadClass(MembershipRun.class.getName());
-            Method of = run.getDeclaredMethod("of", long.class);
-            Method violation = run.getDeclaredMethod("violation");
-            of.setAccessible(true);
-            violation.setAccessible(true);
-            return (String) violation.invoke(of.invoke(null, seed));
-        }
-
-        @Override
-        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            Class<?> known = name.startsWith(PACKAGE) ? findLoadedClass(name) : super.loadClass(name, resolve);
-            return known != null ? known : findClass(name);
-        }
-
-        @Override
-        protected Class<?> findClass(String name) throws ClassNotFoundException {
-            try (InputStream file = getResourceAsStream(name.replace('.', '/') + ".class")) {
-                if (file == null) {
-                    throw new ClassNotFoundException(name);
-                }
-                byte[] bytes = file.readAllBytes();
-                if (fault.callers.contains(name.substring(PACKAGE.length()))) {
-                    ClassFile format = ClassFile.of();
-                    bytes = format.transformClass(format.parse(bytes),
-                            ClassTransform.transformingMethodBodies(this::plant));
-                }
-                return defineClass(name, bytes, 0, bytes.length);
-            } catch (IOException e) {
-                throw new ClassNotFoundException(name, e);
-            }
-        }
-
-        private void plant(CodeBuilder code, CodeElement element) {
-            if (!(element instanceof InvokeInstruction call && call.name().equalsString(fault.method))) {
-                code.with(element);
-                return;
-            }
-            planted++;
-            call.typeSymbol().parameterList().forEach(_ -> code.pop());
-            code.pop(); // the receiver
-            if (call.typeSymbol().returnType().equals(ConstantDescs.CD_boolean)) {
-                code.iconst_1();
-            }
-        }
+    private static String violation(FaultyClasses classes, long seed) throws ReflectiveOperationException {
+        Class<?> run = classes.loadClass(MembershipRun.class.getName());
+        Method of = run.getDeclaredMethod("of", long.class);
+        Method violation = run.getDeclaredMethod("violation");
+        of.setAccessible(true);
+        violation.setAccessible(true);
+        return (String) violation.invoke(of.invoke(null, seed));
     }
 }

@@ -90,6 +90,17 @@ class ObservedActorSystemTests {
     }
 
     @Test
+    void observesAnAskWithABirth() {
+        assertThat(system.ask(new Device.Install("SN-2", 30), new Device.Limit()).join()).isEqualTo(30);
+
+        await().untilAsserted(() -> TestObservationRegistryAssert.assertThat(registry)
+                .hasSingleObservationThat()
+                .hasBeenStopped()
+                .hasContextualNameEqualTo("ask Limit")
+                .hasLowCardinalityKeyValue("kay.recipient", "Device"));
+    }
+
+    @Test
     void observesACollectOfATrait() throws Exception {
         system.spawn(Enter.at(3));
 

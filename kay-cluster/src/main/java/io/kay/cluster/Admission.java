@@ -8,7 +8,7 @@ import java.util.Set;
 
 import io.kay.cluster.ClusterEntry.Join;
 import io.kay.cluster.ClusterTable.Outcome;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 
 /**
  * Applies a {@link Join}, which takes the machine's word for what it has stored. Logs of format 2 contain such entries,
@@ -75,7 +75,7 @@ final class Admission {
         }
         ClusterDomain domain = table.domains().get(number);
         if (domain == null) {
-            ClusterDomain other = living().get(PageIncarnations.shareOfDomain(number));
+            ClusterDomain other = living().get(GuestIncarnations.shareOfDomain(number));
             if (other != null) {
                 return directory + "would give pages of browsers the same ids as domain " + other.number()
                         + ". Start " + other.home() + " with an empty directory first, so that it gets another domain";
@@ -101,12 +101,12 @@ final class Admission {
         Map<Integer, ClusterDomain> living = new HashMap<>();
         for (ClusterDomain domain : table.domains().values()) {
             if (domain.state() != ClusterDomain.State.LOST) {
-                living.put(PageIncarnations.shareOfDomain(domain.number()), domain);
+                living.put(GuestIncarnations.shareOfDomain(domain.number()), domain);
             }
         }
         changed.stream()
                 .filter(domain -> domain.state() == ClusterDomain.State.LOST)
-                .forEach(domain -> living.remove(PageIncarnations.shareOfDomain(domain.number())));
+                .forEach(domain -> living.remove(GuestIncarnations.shareOfDomain(domain.number())));
         return living;
     }
 
@@ -118,11 +118,11 @@ final class Admission {
             }
         }
         Set<Integer> taken = living().keySet();
-        if (taken.size() == PageIncarnations.DOMAINS) {
+        if (taken.size() == GuestIncarnations.DOMAINS) {
             return "The cluster has " + taken.size() + " domains, as many as it can have at a time. Run fewer machines";
         }
         int number = 0;
-        while (table.domains().containsKey(number) || taken.contains(PageIncarnations.shareOfDomain(number))) {
+        while (table.domains().containsKey(number) || taken.contains(GuestIncarnations.shareOfDomain(number))) {
             number++;
         }
         if (number > ClusterDomain.MAX_NUMBER) {

@@ -10,7 +10,7 @@ import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFacts.Knowledge;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StoredDomain;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 
 /**
  * Decides whether a machine may join. The table says which domains belong to it, and the machine must have the state of
@@ -139,13 +139,13 @@ final class Arrival {
         int first = table.domains().isEmpty() ? 0 : table.domains().lastKey() + 1;
         for (int i = 0; i < count; i++) {
             int number = (first + i) % count;
-            if (!table.domains().containsKey(number) && !shares.contains(PageIncarnations.shareOfDomain(number))) {
+            if (!table.domains().containsKey(number) && !shares.contains(GuestIncarnations.shareOfDomain(number))) {
                 table = table.with(ClusterDomain.first(number, name, 1))
                         .with(number, DomainFacts.of(name, Knowledge.NEW));
                 return;
             }
         }
-        refusals.add(shares.size() == PageIncarnations.DOMAINS
+        refusals.add(shares.size() == GuestIncarnations.DOMAINS
                 ? "The cluster has " + shares.size() + " domains, as many as it can have at a time. Run fewer machines"
                 : "The cluster has used all " + count + " numbers of domains. Start the machine with the name and the"
                         + " directory of one that has a domain");

@@ -46,7 +46,7 @@ import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
 import io.kay.link.Location;
 import io.kay.link.Topology;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 
 /**
  * Who belongs to a cluster, and which machine runs which domain. All machines apply the same entries in the same order,
@@ -311,7 +311,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
     /** The incarnations that the living domains give to pages. No two domains may give the same. */
     Set<Integer> pageShares() {
         return living().stream()
-                .map(domain -> PageIncarnations.shareOfDomain(domain.number()))
+                .map(domain -> GuestIncarnations.shareOfDomain(domain.number()))
                 .collect(Collectors.toSet());
     }
 

@@ -16,7 +16,7 @@ import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 
 /**
  * Founds a table on what the machines have on their disks. An empty table may belong to a new cluster, or to one that
@@ -98,7 +98,7 @@ final class Founding {
         }
         int number = label.number();
         return !table.domains().containsKey(number)
-                && !table.pageShares().contains(PageIncarnations.shareOfDomain(number))
+                && !table.pageShares().contains(GuestIncarnations.shareOfDomain(number))
                 && table.living()
                         .stream()
                         .allMatch(domain -> domain.sharesKeysSince() == domain.number() + 1

@@ -22,7 +22,7 @@ import io.kay.cluster.ClusterEntry.Restored;
 import io.kay.cluster.ClusterEntry.Up;
 import io.kay.cluster.ClusterTable.Outcome;
 import io.kay.link.Location;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 
 class ClusterTableTest {
 
@@ -231,12 +231,12 @@ class ClusterTableTest {
     @Test
     void domainsThatExistAtTheSameTimeGivePagesDifferentIds() {
         apply(empty("a", 1), empty("b", 2));
-        for (int start = 2; start < PageIncarnations.DOMAINS; start++) {
+        for (int start = 2; start < GuestIncarnations.DOMAINS; start++) {
             apply(new Remove("b", start, false), empty("b", start + 1));
         }
         assertThat(domain(63).owner()).isEqualTo("b");
 
-        apply(new Remove("b", PageIncarnations.DOMAINS, false), empty("b", -1));
+        apply(new Remove("b", GuestIncarnations.DOMAINS, false), empty("b", -1));
 
         assertThat(table.domains()).containsKey(65).doesNotContainKey(64);
         assertThat(refusal(join("c", 1, NAMES, 64)))
@@ -247,7 +247,7 @@ class ClusterTableTest {
 
     @Test
     void aClusterHasALimitedNumberOfDomains() {
-        for (int i = 0; i < PageIncarnations.DOMAINS; i++) {
+        for (int i = 0; i < GuestIncarnations.DOMAINS; i++) {
             apply(empty("m" + i, 1));
         }
 

@@ -59,7 +59,7 @@ import io.kay.route.GuestType;
 import io.kay.route.MisdirectedMessages;
 import io.kay.route.Operations;
 import io.kay.route.OtherDomains;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
@@ -148,8 +148,8 @@ final class Assembly {
         blocks = new BlockPool(storage, settings.blockBytes());
         registry = new Registry(settings.domain(),
                 settings.identity() == null
-                        ? new OtherDomains(PageIncarnations.all(), 0, settings.guestTypes() != null, outputs)
-                        : new OtherDomains(PageIncarnations.of(settings.domain()), PageIncarnations.DOMAINS - 1,
+                        ? new OtherDomains(GuestIncarnations.all(), 0, settings.guestTypes() != null, outputs)
+                        : new OtherDomains(GuestIncarnations.of(settings.domain()), GuestIncarnations.DOMAINS - 1,
                                 settings.guestTypes() != null, outputs),
                 settings.guestTypes() == null ? List.of() : settings.guestTypes(), numbers(persistence),
                 List.copyOf(types.keySet()), settings.partitions(),
@@ -201,7 +201,7 @@ final class Assembly {
     }
 
     private GuestGate guests(List<GuestType> guestTypes, @Nullable Persistence persistence) {
-        PageIncarnations own = registry.others().ownGuests();
+        GuestIncarnations own = registry.others().ownGuests();
         GuestNumbers numbers = persistence == null ? new GuestNumbers(null, own, 0)
                 : new GuestNumbers(persistence.ids(), own, persistence.ids().slotsBefore(GuestGate.NO_TYPE));
         return new GuestGate(settings.name(), guestTypes, numbers, ingress, pendingAsks, expiry, callbacks);

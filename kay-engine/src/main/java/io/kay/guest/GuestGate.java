@@ -21,7 +21,7 @@ import io.kay.reply.PendingAsks;
 import io.kay.route.EncodedMessage;
 import io.kay.route.GuestType;
 import io.kay.route.OtherDomains;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 import io.kay.route.Registry;
 import io.kay.store.IdMarks;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class GuestGate implements AutoCloseable {
     private final Callbacks callbacks;
     private final Registry registry;
     private final GuestNumbers numbers;
-    private final PageIncarnations incarnations;
+    private final GuestIncarnations incarnations;
     /** Those that have joined, by domain. A broadcast visits all of them, and not all numbers that they could have. */
     private final Map<Integer, Guest> guests = new ConcurrentHashMap<>();
     private final Departures departures;
@@ -145,7 +145,7 @@ public final class GuestGate implements AutoCloseable {
 
     /** Tells the instances here that the machine of another domain has failed, and all guests that it had are gone. */
     private void forgetGuestsOf(int domain) {
-        PageIncarnations theirs = PageIncarnations.of(domain);
+        GuestIncarnations theirs = GuestIncarnations.of(domain);
         tell(OtherDomains.FIRST_GUEST, Id.HERE, new DomainGone(OtherDomains.FIRST_GUEST, OtherDomains.LAST_GUEST,
                 theirs.from(), theirs.to()));
     }

@@ -1,7 +1,7 @@
 package io.kay.guest;
 
 import io.kay.route.OtherDomains;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 import io.kay.store.IdMarks;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -16,7 +16,7 @@ public final class GuestNumbers {
 
     final int before;
     private final @Nullable IdMarks marks;
-    private final PageIncarnations incarnations;
+    private final GuestIncarnations incarnations;
     /** By number, how many incarnations came before its next one. */
     private final int[] used = new int[OtherDomains.LAST_GUEST - OtherDomains.FIRST_GUEST + 1];
     /** How many a later process skips. */
@@ -34,7 +34,7 @@ public final class GuestNumbers {
      * @param marks keeps ids of this process from being given out by a later one, null if no state outlives the process
      * @param before how many incarnations earlier processes may have used
      */
-    public GuestNumbers(@Nullable IdMarks marks, PageIncarnations incarnations, int before) {
+    public GuestNumbers(@Nullable IdMarks marks, GuestIncarnations incarnations, int before) {
         this.marks = marks;
         this.incarnations = incarnations;
         this.before = before;

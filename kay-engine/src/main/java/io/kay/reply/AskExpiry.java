@@ -9,7 +9,7 @@ import io.kay.lifecycle.DutyCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.MessageType;
 import io.kay.panic.Panics;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 import io.kay.timer.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +71,7 @@ public final class AskExpiry {
 
     /** Fails all pending asks of the instances of another domain, and of the guests that are connected to it. */
     public void failDomain(int domain, KayException reason) {
-        PageIncarnations guests = PageIncarnations.of(domain);
+        GuestIncarnations guests = GuestIncarnations.of(domain);
         asks.ofMany().failDomain(domain, reason);
         fail(to -> Id.domain(to) == domain || guests.containsGuest(to), reason);
     }

@@ -28,7 +28,7 @@ public final class OtherDomains {
     public static final int LAST_GUEST = 16_381;
 
     /** The incarnations of the guests of this domain. */
-    private final PageIncarnations own;
+    private final GuestIncarnations own;
     private final Outputs outputs;
     /** How many domains of a cluster there can be at a time. The guests have the place after theirs. */
     private final int most;
@@ -39,7 +39,7 @@ public final class OtherDomains {
     /** By domain, its place plus one. Replaced as a whole; volatile, so that a sender sees a whole one. */
     private volatile byte[] places = {};
     /** By the share of incarnations that a domain gives to its guests, its place plus one. Like {@link #places}. */
-    private volatile byte[] hosts = new byte[PageIncarnations.DOMAINS];
+    private volatile byte[] hosts = new byte[GuestIncarnations.DOMAINS];
     /** By place, who empties its inboxes. Volatile: set when the first link is made. */
     private final AtomicReferenceArray<@Nullable IntConsumer> ready;
     private int guests;
@@ -56,7 +56,7 @@ public final class OtherDomains {
      * @param guests whether there can be guests
      * @param outputs notes that messages leave
      */
-    public OtherDomains(PageIncarnations own, int most, boolean guests, Outputs outputs) {
+    public OtherDomains(GuestIncarnations own, int most, boolean guests, Outputs outputs) {
         this.own = own;
         this.outputs = outputs;
         this.most = most;
@@ -127,11 +127,11 @@ public final class OtherDomains {
 
     /** The place through which a guest is reached. */
     int placeOfGuest(int guest, int incarnation) {
-        return own.contains(incarnation) ? place(guest) : hosts[PageIncarnations.shareOfGuest(incarnation)] - 1;
+        return own.contains(incarnation) ? place(guest) : hosts[GuestIncarnations.shareOfGuest(incarnation)] - 1;
     }
 
     /** The incarnations of the guests of this domain. */
-    public PageIncarnations ownGuests() {
+    public GuestIncarnations ownGuests() {
         return own;
     }
 
@@ -220,7 +220,7 @@ public final class OtherDomains {
         int place = place(domain);
         if (place != UNKNOWN) {
             put(domain, 0);
-            if (hosts[PageIncarnations.shareOfDomain(domain)] == place + 1) { // else another domain has its share now
+            if (hosts[GuestIncarnations.shareOfDomain(domain)] == place + 1) { // else another domain has its share now
                 host(domain, 0);
             }
             domains.set(place, null);
@@ -251,7 +251,7 @@ public final class OtherDomains {
 
     private void host(int domain, int placePlusOne) {
         byte[] next = hosts.clone();
-        next[PageIncarnations.shareOfDomain(domain)] = (byte) placePlusOne;
+        next[GuestIncarnations.shareOfDomain(domain)] = (byte) placePlusOne;
         hosts = next;
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.guest.GuestNumbers.Use;
 import io.kay.route.OtherDomains;
-import io.kay.route.PageIncarnations;
+import io.kay.route.GuestIncarnations;
 
 class GuestNumbersTest {
 
@@ -18,7 +18,7 @@ class GuestNumbersTest {
 
     @Test
     void eachUseOfANumberIsAnotherIncarnation() {
-        GuestNumbers numbers = new GuestNumbers(null, PageIncarnations.all(), 0);
+        GuestNumbers numbers = new GuestNumbers(null, GuestIncarnations.all(), 0);
         Set<Use> uses = new HashSet<>();
 
         for (int i = 0; i < 3 * ALL; i++) {
@@ -30,7 +30,7 @@ class GuestNumbersTest {
 
     @Test
     void thereAreNoMoreGuestsThanNumbers() {
-        GuestNumbers numbers = new GuestNumbers(null, PageIncarnations.all(), 0);
+        GuestNumbers numbers = new GuestNumbers(null, GuestIncarnations.all(), 0);
         for (int i = 0; i < ALL; i++) {
             assertThat(numbers.take()).isNotNull();
         }
@@ -42,8 +42,8 @@ class GuestNumbersTest {
     void domainsThatExistAtTheSameTimeGiveDifferentIncarnations() {
         Set<Integer> given = new HashSet<>();
 
-        for (int domain = 1000; domain < 1000 + PageIncarnations.DOMAINS; domain++) {
-            PageIncarnations own = PageIncarnations.of(domain);
+        for (int domain = 1000; domain < 1000 + GuestIncarnations.DOMAINS; domain++) {
+            GuestIncarnations own = GuestIncarnations.of(domain);
             for (int before = 0; before < own.to() - own.from(); before++) {
                 assertThat(own.contains(own.after(before))).isTrue();
                 given.add(own.after(before));

@@ -9,12 +9,12 @@ import io.kay.lifecycle.Outputs;
 
 class OtherDomainsTest {
 
-    private final OtherDomains others = new OtherDomains(PageIncarnations.of(1), PageIncarnations.DOMAINS - 1, true,
+    private final OtherDomains others = new OtherDomains(GuestIncarnations.of(1), GuestIncarnations.DOMAINS - 1, true,
             new Outputs());
 
     /** The id of an instance in the first page of a domain. */
     private static long page(int domain) {
-        int incarnation = PageIncarnations.of(domain).first();
+        int incarnation = GuestIncarnations.of(domain).first();
         return Id.bits(OtherDomains.FIRST_GUEST, 1, incarnation >>> 4 << 16, (incarnation & 15) << 8 | 1);
     }
 
@@ -33,10 +33,10 @@ class OtherDomainsTest {
     @Test
     void aDomainMayTakeOverTheShareOfOneThatEndsAtTheSameTime() {
         others.add(5);
-        others.add(5 + PageIncarnations.DOMAINS);
+        others.add(5 + GuestIncarnations.DOMAINS);
         others.remove(5);
 
-        assertThat(others.placeOf(page(5 + PageIncarnations.DOMAINS)))
-                .isEqualTo(others.place(5 + PageIncarnations.DOMAINS));
+        assertThat(others.placeOf(page(5 + GuestIncarnations.DOMAINS)))
+                .isEqualTo(others.place(5 + GuestIncarnations.DOMAINS));
     }
 }

@@ -10,7 +10,7 @@ import io.kay.Id;
  * @param to the one after the highest
  * @param first the one that the domain gives out first
  */
-public record PageIncarnations(int from, int to, int first) {
+public record GuestIncarnations(int from, int to, int first) {
 
     /** How many domains a cluster can have at a time. Their numbers leave different remainders. */
     public static final int DOMAINS = 64;
@@ -21,14 +21,14 @@ public record PageIncarnations(int from, int to, int first) {
     private static final int APART = 4;
 
     /** Those of a system without a cluster. */
-    public static PageIncarnations all() {
-        return new PageIncarnations(0, ALL, 0);
+    public static GuestIncarnations all() {
+        return new GuestIncarnations(0, ALL, 0);
     }
 
     /** Those of one domain of a cluster. */
-    public static PageIncarnations of(int domain) {
+    public static GuestIncarnations of(int domain) {
         int from = shareOfDomain(domain) * SHARE;
-        return new PageIncarnations(from, from + SHARE, from + domain / DOMAINS * APART);
+        return new GuestIncarnations(from, from + SHARE, from + domain / DOMAINS * APART);
     }
 
     /** Which share a domain has. Domains that exist at the same time must have different ones. */

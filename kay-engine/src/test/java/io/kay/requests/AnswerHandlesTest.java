@@ -195,4 +195,20 @@ class AnswerHandlesTest {
             assertThat(askers).extracting(asker -> cluster.ask(asker, new Clerk.LastHeard())).containsOnly(5L);
         });
     }
+
+    @Test
+    void aRequestMayComeWithABirthAndItsRepetitionRestartsTheIdleTime() {
+        CompletableFuture<Long> first = kay.system().ask(new Purse.Open("bob"), order(Fate.LIVE));
+        CompletableFuture<Long> second = kay.system().ask(new Purse.Open("bob"), order(Fate.LIVE));
+        kay.run();
+        tell(new Clerk.Grant(0, 7));
+        assertThat(List.of(first, second)).extracting(CompletableFuture::resultNow).containsOnly(7L);
+
+        kay.send(Purse.of("bob"), new Purse.Gift(2));
+        kay.advance(Duration.ofHours(20));
+        kay.send(Purse.of("bob"), new Purse.Gift(2));
+        kay.advance(Duration.ofHours(40));
+        assertThat(kay.find(Purse.of("ann"))).isEmpty();
+        assertThat(kay.ask(Purse.of("bob"), new Purse.Balance())).isEqualTo(2);
+    }
 }

@@ -16,12 +16,14 @@ import io.kay.RefusedException;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Essential;
+import io.kay.annotation.ExpireWhenIdle;
 import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 
 @ActorType(partitions = 4)
+@ExpireWhenIdle("2d")
 abstract class Purse implements Actor<Purse> {
 
     record Open(@Key String owner) implements KeyedSpawning<Purse> {}

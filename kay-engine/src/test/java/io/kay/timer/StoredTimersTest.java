@@ -1,0 +1,213 @@
+package io.kay.timer;
+
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.Id;
+import io.kay.JournalSettings;
+import io.kay.JournalSync;
+import io.kay.NamedTimer;
+import io.kay.SnapshotSettings;
+import io.kay.Timer;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.file.Copies;
+import io.kay.link.DomainIdentity;
+import io.kay.simulation.ClockProbe;
+import io.kay.simulation.Simulation;
+import io.kay.timer.Clockwork.Hear;
+import io.kay.timer.Clockwork.Make;
+import io.kay.timer.Clockwork.Scrap;
+import io.kay.timer.Clockwork.Wind;
+
+/** Timers in memory, snapshots and journals, in virtual time. */
+class StoredTimersTest {
+
+    @TempDir private Path directory;
+
+    private Simulation simulation = Simulation.inOrder();
+    private Id<Clockwork> one = Id.none();
+
+    /** A new process, some time after the first one started. */
+    private ActorSystemBuilder at(Duration time) {
+        simulation = Simulation.inOrder();
+        ClockProbe.skip(simulation, time);
+        return simulation.drive(new ActorSystemBuilder().actorType(Clockwork.class)
+                .partitions(2)
+                .chunkBytes(16 << 10)
+                .snapshots(SnapshotSettings.in(directory)));
+    }
+
+    /** Its stop takes no snapshot, so the next start replays the journal. */
+    private ActorSystemBuilder journaled(Duration time) {
+        return at(time).snapshots(SnapshotSettings.in(directory).onShutdown(false))
+                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
+    }
+
+    private Engine start(ActorSystemBuilder builder) {
+        Engine system = builder.start();
+        one = system.findOrSpawn(new Make("one")).join();
+        return system;
+    }
+
+    private Object heardAfter(Duration time) {
+        long end = simulation.time() + time.toNanos();
+        do {
+            while (simulation.step()) {
+                // continues
+            }
+        } while (simulation.moveToTimer(end));
+        return simulation.instance(one).orElseThrow().state().get("heard");
+    }
+
+    private static List<String> names(Engine system) {
+        return system.timers().stream().map(NamedTimer::name).toList();
+    }
+
+    /** This program wrote the stored snapshot. */
+    private List<String> setOneOfEachKind() {
+        try (Engine system = start(at(Duration.ZERO))) {
+            system.timer("once").sendAfter(ofMinutes(50), system.actors(Clockwork.class).key("one"), new Hear(1));
+            system.timer("every").sendEvery(ofHours(1), one, new Hear(2));
+            system.timer("rate").sendAtFixedRate(ofHours(1), one, new Hear(3));
+            system.sendAfter(ofHours(1), one, new Hear(9)).cancel();
+            system.sendAfter(ofHours(1), one, new Hear(4));
+            system.sendAtFixedRate(ofMinutes(65), system.all(Clockwork.class), new Hear(5));
+            assertThat(heardAfter(ofMinutes(40))).isEqualTo(0L);
+            return names(system);
+        }
+    }
+
+    private List<String> checkEachKindAfterDowntime() {
+        try (Engine system = start(at(ofMinutes(630)))) {
+            system.timer("every").sendEvery(ofHours(1), one, new Hear(2));
+            assertThat(heardAfter(ofMinutes(19))).isEqualTo(123L);
+            List<String> names = names(system);
+            assertThat(heardAfter(ofMinutes(1))).isEqualTo(1234L);
+            assertThat(heardAfter(ofMinutes(10))).isEqualTo(1234523L);
+            return names;
+        }
+    }
+
+    @Test
+    void downtimeCountsOnlyForNamedTimers() {
+        List<String> before = setOneOfEachKind();
+
+        assertThat(checkEachKindAfterDowntime()).hasSize(4).isSubsetOf(before);
+    }
+
+    @Test
+    void theStoredSnapshotOfFormat3Opens() {
+        Copies.copy(Path.of("src/test/resources/stored/timers/format-3"), directory);
+
+        assertThat(checkEachKindAfterDowntime()).hasSize(4);
+    }
+
+    @Test
+    void cancellationsAndDeathsGiveMemoryBack() {
+        try (Engine system = start(at(Duration.ZERO))) {
+            Id<Clockwork> other = system.findOrSpawn(new Make("other")).join();
+            for (Runnable end : List.<Runnable>of(() -> system.timers().forEach(Timer::cancel),
+                    () -> system.send(other, new Scrap()))) {
+                system.send(other, new Wind(20_000, 1));
+                heardAfter(Duration.ZERO);
+                assertThat(system.inspector().timerBytes()).isGreaterThan(800_000);
+
+                end.run();
+                heardAfter(ofMinutes(1));
+
+                assertThat(system.inspector().timerCount()).isZero();
+                assertThat(system.inspector().timerBytes()).isLessThan(80_000);
+            }
+        }
+    }
+
+    @Test
+    void aSnapshotHasExactlyTheTimersThatRemainAfterAnEarlierOne() {
+        List<String> remaining;
+        try (Engine system = start(at(Duration.ZERO))) {
+            system.send(one, new Wind(3000, 1));
+            heardAfter(Duration.ZERO);
+            system.snapshot().join();
+            system.timers().subList(700, 2300).forEach(Timer::cancel);
+            remaining = names(system);
+        }
+
+        try (Engine system = start(at(ofHours(1)))) {
+            assertThat(names(system)).hasSize(1400).isEqualTo(remaining);
+        }
+    }
+
+    @Test
+    void aReplayRepeatsWhatWasSetAndCancelledFromOutside() {
+        try (Engine system = start(journaled(Duration.ZERO))) {
+            system.send(one, new Wind(1, 9));
+            heardAfter(Duration.ZERO);
+            system.timers().getFirst().cancel();
+            system.sendAfter(ofMinutes(10), one, new Hear(1));
+            system.sendAfter(ofHours(1), one, new Hear(9)).cancel();
+            system.sendAfter(ofHours(1), system.actors(Clockwork.class).key("one"), new Hear(3));
+            system.timer("gone").sendAfter(ofHours(1), one, new Hear(9)).cancel();
+            system.timer("replaced").sendAfter(ofHours(2), one, new Hear(9));
+            heardAfter(ofMinutes(20));
+            system.send(one, new Hear(2));
+        }
+        try (Engine system = journaled(ofMinutes(30)).build()) {
+            system.timer("replaced").sendAfter(ofHours(2), one, new Hear(4));
+            system.start();
+            assertThat(heardAfter(Duration.ZERO)).isEqualTo(12L);
+        }
+
+        try (Engine system = start(journaled(ofMinutes(40)))) {
+            assertThat(heardAfter(ofHours(3))).isEqualTo(1234L);
+            assertThat(system.timers()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCancellationBehindATickHasTheSameEffectInAReplay() {
+        try (Engine system = start(journaled(Duration.ZERO))) {
+            system.timer("a").sendEvery(ofHours(1), one, new Hear(1));
+        }
+        try (Engine system = journaled(ofHours(1)).start()) { // sends the tick, which no step has handled yet
+            system.timer("a").cancel();
+            assertThat(heardAfter(ofHours(3))).isEqualTo(1L);
+        }
+
+        try (Engine _ = journaled(ofHours(5)).start()) {
+            assertThat(heardAfter(ofHours(3))).isEqualTo(1L);
+        }
+    }
+
+    @Test
+    void namesThatWereUsedBeforeADomainKnewTheClusterGoToTheirHomes() {
+        try (Engine first = domain(0); Engine second = domain(1)) {
+            simulation.network().join(first.gate(), first.streams());
+            one = first.findOrSpawn(new Make("one")).join();
+            first.timer("cancelled").sendEvery(ofHours(1), one, new Hear(9));
+            second.timer("cancelled").cancel();
+            for (Engine system : List.of(first, second)) {
+                system.timer("both").sendEvery(ofHours(1), system.all(Clockwork.class), new Hear(1));
+            }
+            second.timer("second").sendAfter(ofMinutes(70), second.all(Clockwork.class), new Hear(2));
+
+            simulation.network().join(second.gate(), second.streams());
+
+            assertThat(heardAfter(ofMinutes(70))).isEqualTo(12L);
+        }
+    }
+
+    private Engine domain(int number) {
+        return simulation.drive(new ActorSystemBuilder().actorType(Clockwork.class)
+                .domain(new DomainIdentity(number, 1, number, Map.of()))).start();
+    }
+}

@@ -13,17 +13,17 @@ import io.kay.route.EncodedMessage;
  */
 final class ClockTimer implements Timer {
 
-    private final Timers system;
+    private final TimerHost system;
     private final TimerSpec spec;
     /** Volatile: set by any thread, read by the clock. */
     private volatile boolean cancelled;
 
-    private ClockTimer(Timers system, TimerSpec spec) {
+    private ClockTimer(TimerHost system, TimerSpec spec) {
         this.system = system;
         this.spec = spec;
     }
 
-    static Timer start(Timers system, TimerSpec spec) {
+    static Timer start(TimerHost system, TimerSpec spec) {
         ClockTimer timer = new ClockTimer(system, spec);
         timer.schedule(timer.now() + spec.interval(), 0);
         return timer;

@@ -25,7 +25,7 @@ import io.kay.store.Words;
  */
 public final class DueTimers {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
+    private static final Logger LOG = LoggerFactory.getLogger(DueTimers.class);
     private static final int FIRINGS_PER_STEP = 256;
     /** Without a limit, a timer that is faster than its handler would make each tick longer than the one before. */
     private static final int CATCH_UPS_PER_TICK = 1 << 16;
@@ -33,7 +33,7 @@ public final class DueTimers {
     private static final long MIN_DOWNTIME = 100 * MILLISECOND;
 
     private final PartitionTimers timers;
-    private final Timers system;
+    private final TimerHost system;
     private final Registry registry;
     private final InboxReader inbox;
     /** The tick under way, and the first number that was set after it began: those timers wait for the next one. */

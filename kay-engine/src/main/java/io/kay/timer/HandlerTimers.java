@@ -19,6 +19,7 @@ public final class HandlerTimers extends TimerSetter {
     /** One broadcast may set millions of timers, whose handles would fill the heap. */
     private static final int MAX_UNSTARTED = 1024;
 
+    private final OutsideTimers outside;
     private final PartitionTimers own;
     private final PartitionTime time;
     private final Turn turn;
@@ -41,8 +42,9 @@ public final class HandlerTimers extends TimerSetter {
         long now();
     }
 
-    public HandlerTimers(PartitionTimers own, PartitionTime time, Turn turn) {
-        super(own.system);
+    public HandlerTimers(Timers all, PartitionTimers own, PartitionTime time, Turn turn) {
+        super(all.system, all.homes, all.names);
+        this.outside = all.outside();
         this.own = own;
         this.time = time;
         this.turn = turn;
@@ -69,7 +71,7 @@ public final class HandlerTimers extends TimerSetter {
         }
         TimerHandle timer = spec.name() != null
                 ? command(TimerCommand.set(spec, SystemTime.plus(turn.now(), spec.interval())))
-                : system.homeOf(spec.to(), own).add(spec, SystemTime.plus(since, spec.interval()), null);
+                : homes.homeOf(spec.to(), own).add(spec, SystemTime.plus(since, spec.interval()), null);
         if (timer == null) {
             return NOT_SET;
         }
@@ -87,14 +89,14 @@ public final class HandlerTimers extends TimerSetter {
         if (turn.isInHandler()) {
             var _ = command(TimerCommand.cancel(name));
         } else {
-            system.outside().cancel(name);
+            outside.cancel(name);
         }
     }
 
     private @Nullable TimerHandle command(TimerCommand command) {
-        int lane = system.names.route(command);
+        int lane = names.route(command);
         if (lane == system.registry.lanes()) {
-            return system.names.apply(command, null, false);
+            return names.apply(command, null, false);
         }
         Block encoded = command.encode();
         turn.outbox().pass(encoded, 0, encoded.capacity(), 1, lane);

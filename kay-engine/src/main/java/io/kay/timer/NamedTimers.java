@@ -19,14 +19,14 @@ import io.kay.route.Registry;
  */
 final class NamedTimers {
 
-    private final Timers system;
+    private final TimerHomes homes;
     private final Registry registry;
     /** Names that were cancelled before this domain knew their homes. Under the lock of this object. */
     private final Set<String> cancelledEarly = new LinkedHashSet<>();
 
-    NamedTimers(Timers system) {
-        this.system = system;
-        this.registry = system.registry;
+    NamedTimers(Registry registry, TimerHomes homes) {
+        this.homes = homes;
+        this.registry = registry;
     }
 
     /** The domain that has the timer with a name; this one until it knows the others. */
@@ -60,13 +60,13 @@ final class NamedTimers {
     synchronized @Nullable TimerHandle find(String name) {
         if (TimerNames.isGenerated(name)) {
             TimerNames.Generated at = TimerNames.Generated.parse(name);
-            PartitionTimers home = at == null ? null : system.of(at.type(), at.partition());
+            PartitionTimers home = at == null ? null : homes.of(at.type(), at.partition());
             return at == null || home == null || at.domain() != registry.domain()
                     || PartitionTimers.tableOf(at.number()) == PartitionTimers.NAMED ? null
                             : new TimerHandle(home, at.number(), 0);
         }
         int hash = (int) TimerNames.hash(name);
-        for (PartitionTimers partition : system.partitions) {
+        for (PartitionTimers partition : homes.partitions) {
             TimerHandle found = partition.find(name, hash);
             if (found != null) {
                 return found;
@@ -90,7 +90,7 @@ final class NamedTimers {
             if (before != null && before.isSameAs(command.spec())) {
                 return null;
             }
-            added = system.homeOf(command.spec().to(), null).add(command.spec(), command.due(), journal);
+            added = homes.homeOf(command.spec().to(), null).add(command.spec(), command.due(), journal);
         } else if (former != null && journal != null && TimerNames.isGenerated(command.name())) {
             former.home().cancel(former, journal);
             return null;

@@ -25,9 +25,7 @@ import io.kay.route.EncodedMessage;
  */
 public final class OutsideTimers extends TimerSetter {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Timers.class);
-    /** Changes count until the end, as the last snapshot keeps them. */
-    private static final Policy CHANGE = new Policy(true, true, true, LifeCycle.Phase.STOPPED);
+    private static final Logger LOG = LoggerFactory.getLogger(OutsideTimers.class);
     private static final Policy UNAWAITED = new Policy(false, true, true, LifeCycle.Phase.STOPPING);
 
     /** Set before the system is built. */
@@ -39,8 +37,8 @@ public final class OutsideTimers extends TimerSetter {
     /** Whether named timers have been sent to their homes. Under the lock of this object. */
     private boolean handedOver;
 
-    OutsideTimers(Timers system) {
-        super(system);
+    OutsideTimers(TimerHost system, TimerHomes homes, NamedTimers names) {
+        super(system, homes, names);
     }
 
     /** Has each message checked against the limit for messages from outside. */
@@ -60,7 +58,7 @@ public final class OutsideTimers extends TimerSetter {
             command(TimerCommand.set(spec, SystemTime.plus(system.ticks().time().now(), spec.interval())));
             return NOT_SET;
         }
-        if (system.partitions.isEmpty()) {
+        if (homes.partitions.isEmpty()) {
             return ClockTimer.start(system, spec);
         }
         if (!released) {
@@ -75,26 +73,14 @@ public final class OutsideTimers extends TimerSetter {
     }
 
     private Timer add(TimerSpec spec) {
-        PartitionTimers home = system.homeOf(spec.to(), null);
-        try (Entry entry = system.ingress.admit(CHANGE)) {
+        PartitionTimers home = homes.homeOf(spec.to(), null);
+        try (Entry entry = system.ingress.admit(TimerHost.CHANGE)) {
             synchronized (home) {
                 TimerHandle timer = home.add(spec, SystemTime.plus(system.ticks().time().uptime(), spec.interval()),
                         entry.isJournaled() ? entry : null);
                 home.start(timer);
                 return timer;
             }
-        }
-    }
-
-    void cancel(TimerHandle timer) {
-        try (Entry entry = system.ingress.admit(CHANGE)) {
-            if (entry.isJournaled()) {
-                timer.home().cancel(timer, entry);
-            } else {
-                timer.home().cancel(timer, false);
-            }
-        } catch (ActorSystemStoppedException e) {
-            LOG.debug("The system has stopped: timers no longer send", e);
         }
     }
 
@@ -105,17 +91,17 @@ public final class OutsideTimers extends TimerSetter {
 
     private void command(TimerCommand command) {
         if (released || !hold(() -> submit(command, UNAWAITED))) {
-            submit(command, CHANGE);
+            submit(command, TimerHost.CHANGE);
         }
     }
 
     private void submit(TimerCommand command, Policy policy) {
         try (Entry entry = system.ingress.admit(policy)) {
             int lane;
-            synchronized (system.names) { // a handover sees the timer, or this sees its home
-                lane = system.names.route(command);
+            synchronized (names) { // a handover sees the timer, or this sees its home
+                lane = names.route(command);
                 // A timer that has not been handed over yet is out of date.
-                TimerHandle added = system.names.apply(
+                TimerHandle added = names.apply(
                         lane == system.registry.lanes() ? command : TimerCommand.cancel(command.name()),
                         entry.isJournaled() ? entry : null, entry.isJournaled());
                 if (added != null) {
@@ -160,10 +146,10 @@ public final class OutsideTimers extends TimerSetter {
             return;
         }
         try {
-            for (String name : system.names.cancelledEarly()) {
+            for (String name : names.cancelledEarly()) {
                 submit(TimerCommand.cancel(name), UNAWAITED);
             }
-            for (PartitionTimers partition : system.partitions) {
+            for (PartitionTimers partition : homes.partitions) {
                 system.lifeCycle.whileRunning(partition::names).forEach(this::handOver);
             }
             handedOver = true;
@@ -173,9 +159,9 @@ public final class OutsideTimers extends TimerSetter {
     }
 
     private void handOver(String name) {
-        if (system.names.home(name) != system.registry.domain()) {
+        if (names.home(name) != system.registry.domain()) {
             system.lifeCycle
-                    .whileRunning(() -> Optional.ofNullable(system.names.find(name)).map(at -> at.home().read(at)))
+                    .whileRunning(() -> Optional.ofNullable(names.find(name)).map(at -> at.home().read(at)))
                     .ifPresent(timer -> submit(TimerCommand.set(timer.spec(), timer.due()), UNAWAITED));
         }
     }

@@ -36,7 +36,7 @@ public final class PartitionTimers {
     private static final int ROWS_PER_CANCEL = 32;
     private static final int ROWS_PER_TURN = 4096;
 
-    final Timers system;
+    final TimerHost system;
     final Mailbox mailbox;
     final Ticker ticker;
     final TimerTable[] tables;
@@ -48,7 +48,7 @@ public final class PartitionTimers {
     private volatile boolean untidy;
     private volatile boolean hadNames;
 
-    PartitionTimers(Timers system, Mailbox mailbox, ChunkStorage storage) {
+    PartitionTimers(TimerHost system, Mailbox mailbox, ChunkStorage storage) {
         this.system = system;
         this.mailbox = mailbox;
         this.ticker = system.ticks().of(mailbox);

@@ -58,8 +58,7 @@ record TimerByName(TimerSetter setter, String name) implements NamedTimer {
 
     @Override
     public Optional<Pending> pending() {
-        Timers system = setter.system;
-        return system.lifeCycle.whileRunning(() -> Optional.ofNullable(system.names.find(name))
+        return setter.system.lifeCycle.whileRunning(() -> Optional.ofNullable(setter.names.find(name))
                 .map(timer -> timer.home().read(timer))
                 .map(this::describe));
     }

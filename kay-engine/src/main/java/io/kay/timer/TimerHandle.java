@@ -1,6 +1,11 @@
 package io.kay.timer;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.ActorSystemStoppedException;
 import io.kay.Timer;
+import io.kay.door.Entry;
 
 /**
  * Names a timer. The engine keeps no handle beyond the turn that has set the timer.
@@ -9,9 +14,19 @@ import io.kay.Timer;
  */
 record TimerHandle(PartitionTimers home, long number, int row) implements Timer {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TimerHandle.class);
+
     @Override
     public void cancel() {
-        home.system.outside().cancel(this);
+        try (Entry entry = home.system.ingress.admit(TimerHost.CHANGE)) {
+            if (entry.isJournaled()) {
+                home.cancel(this, entry);
+            } else {
+                home.cancel(this, false);
+            }
+        } catch (ActorSystemStoppedException e) {
+            LOG.debug("The system has stopped: timers no longer send", e);
+        }
     }
 
     @Override

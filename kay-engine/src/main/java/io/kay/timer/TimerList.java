@@ -22,9 +22,9 @@ final class TimerList extends AbstractList<NamedTimer> implements RandomAccess {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Numbers(PartitionTimers home, long[] numbers) {}
 
-    TimerList(Timers system) {
-        setter = system.outside();
-        for (PartitionTimers partition : system.partitions) {
+    TimerList(TimerSetter setter) {
+        this.setter = setter;
+        for (PartitionTimers partition : setter.homes.partitions) {
             names.addAll(partition.names());
             for (int table = 0; table < PartitionTimers.NAMED; table++) {
                 long[] numbers = partition.numbers(table);

@@ -23,10 +23,14 @@ public abstract class TimerSetter {
     static final Timer NOT_SET = () -> {
     };
 
-    final Timers system;
+    final TimerHost system;
+    final TimerHomes homes;
+    final NamedTimers names;
 
-    TimerSetter(Timers system) {
+    TimerSetter(TimerHost system, TimerHomes homes, NamedTimers names) {
         this.system = system;
+        this.homes = homes;
+        this.names = names;
     }
 
     /** The message as it is now, followed by a key. Runs user code. */
@@ -61,7 +65,7 @@ public abstract class TimerSetter {
             }
             if (!system.registry.reaches(to, encoded.type()) || (key.length == 0 && name != null
                     && KeySuffix.isNamedBy(to))) {
-                system.routing.unrouted().unrouted(to, encoded.type(), () -> message);
+                system.ingress.routing().unrouted().unrouted(to, encoded.type(), () -> message);
                 return NOT_SET;
             }
             // A named timer may fire in another domain, where "here" means something else.

@@ -94,7 +94,7 @@ public final class Partition implements Asker {
         this.requests = new Requests(turn, new HandleAnswers(turn, services));
         this.passes = new Passes(turn, panics, requests, blocks, time, execution);
         this.ownTimers = timers.of(mailbox);
-        this.handlerTimers = new HandlerTimers(ownTimers, turn.time(), new TimerTurn(turn));
+        this.handlerTimers = new HandlerTimers(timers, ownTimers, turn.time(), new TimerTurn(turn));
         this.orphans = new OrphanSweep(ownTimers, store);
         this.firings = new Firings(turn, alarmPass, timers, ownTimers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);

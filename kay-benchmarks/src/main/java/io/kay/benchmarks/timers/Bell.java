@@ -1,7 +1,6 @@
 package io.kay.benchmarks.timers;
 
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 
 import io.kay.Actor;
 import io.kay.Message;
@@ -25,8 +24,10 @@ public abstract class Bell implements Actor<Bell> {
 
     @Receive
     void wind(Wind wind, World world) {
+        long random = id().bits();
         for (int i = 0; i < wind.timers(); i++) {
-            long delay = wind.nanos() + ThreadLocalRandom.current().nextLong(wind.spread() + 1);
+            random = random * 6364136223846793005L + 1442695040888963407L; // Knuth's generator for MMIX
+            long delay = wind.nanos() + (random >>> 16) % (wind.spread() + 1);
             world.sendAfter(Duration.ofNanos(delay), id(), new Ring(1));
         }
     }

@@ -17,7 +17,6 @@ import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
-import io.kay.benchmarks.harness.Spread;
 import io.kay.benchmarks.harness.Table;
 import io.kay.benchmarks.memory.Memory;
 import io.kay.engine.ActorSystemBuilder;
@@ -122,6 +121,7 @@ public final class TimerTables {
         for (int i = 0; i < scale.repeats(); i++) {
             pauses.add(system.snapshot().join().pause().toNanos() / MILLISECOND);
         }
-        return Spread.of(pauses).median();
+        pauses.sort(null);
+        return pauses.get(pauses.size() / 2);
     }
 }

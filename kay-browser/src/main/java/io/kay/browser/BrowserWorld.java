@@ -38,9 +38,12 @@ public final class BrowserWorld {
     private final PageMail mail;
     private final PageInput input;
     private final HandlerWorld world;
+    private final PageTicks ticks;
     private final ArrayDeque<PageBroadcast> broadcasts = new ArrayDeque<>();
     /** The call of a handler that has begun and not ended. After a trap of WebAssembly the next turn finds it. */
     private @Nullable Call running;
+    /** The same for the handler of an alarm. */
+    private @Nullable PageType firing;
 
     /**
      * A call of a handler.
@@ -61,11 +64,13 @@ public final class BrowserWorld {
     public BrowserWorld(PageProgram program, String argument, PageAddress address, PagePort port) {
         this.port = port;
         MessageTypes messages = program.messageTypes();
-        this.types = new PageTypes(program, address, messages);
+        PageClock clock = new PageClock(port);
+        this.types = new PageTypes(program, address, messages, clock);
         this.output = new PageOutput(port, address, messages);
         this.mail = new PageMail(port, types, messages, output, replies);
         this.input = new PageInput(mail, output, replies);
-        this.world = new HandlerWorld(port, mail, types, timers);
+        this.world = new HandlerWorld(port, mail, types, timers, clock);
+        this.ticks = new PageTicks(types.withAlarms(), mail, clock);
         run(entered -> program.start().start(entered, argument));
     }
 
@@ -143,27 +148,42 @@ public final class BrowserWorld {
      */
     public long turn() {
         if (running != null) {
-            failed(running,
-                    new IllegalStateException("The program was interrupted, by a division by zero or too many calls"
-                            + " inside each other"));
+            failed(running, trapped());
+        } else if (firing != null) {
+            alarmFailed(firing, trapped());
         }
         int left = MOST;
         long now = port.nanoTime();
         while (left > 0 && timers.run(now)) { // first, or actors that are always busy would hold them up
             left--;
         }
+        ticks.post();
         while (left > 0 && (step() || timers.run(port.nanoTime()))) {
             left--;
         }
         output.flush();
-        return left == 0 ? 0 : timers.next(port.nanoTime());
+        return left == 0 ? 0 : sooner(timers.next(port.nanoTime()), ticks.next());
     }
 
-    /** Handles one message. Returns false if none waits. */
+    private static long sooner(long one, long other) {
+        return one == PageTimers.NEVER || other == PageTimers.NEVER ? Math.max(one, other) : Math.min(one, other);
+    }
+
+    private static IllegalStateException trapped() {
+        return new IllegalStateException(
+                "The program was interrupted, by a division by zero or too many calls inside each other");
+    }
+
+    /** Handles one message or alarm. Returns false if none waits. */
     private boolean step() {
         PageBroadcast broadcast = broadcasts.peek();
         if (broadcast != null) {
             run(broadcast);
+            return true;
+        }
+        PageType due = ticks.findDue();
+        if (due != null) {
+            fire(due);
             return true;
         }
         Block block = mail.next();
@@ -171,6 +191,10 @@ public final class BrowserWorld {
             return false;
         }
         int at = PageInbox.take(block);
+        if (Envelope.tag(block, at) == PageMail.TICK) {
+            ticks.begin();
+            return true;
+        }
         MessageType message = mail.messages().of(Envelope.tag(block, at));
         long to = Envelope.recipient(block, at);
         byte kind = Envelope.kind(block, at);
@@ -244,6 +268,24 @@ public final class BrowserWorld {
         }
     }
 
+    private void fire(PageType type) {
+        firing = type;
+        world.enter();
+        try {
+            type.alarms().fire(world);
+            end(type);
+        } catch (Throwable thrown) { // also errors: the other actors continue
+            alarmFailed(type, thrown);
+        }
+    }
+
+    private void alarmFailed(PageType type, Throwable thrown) {
+        type.rollBack();
+        String alarm = type.alarms().skip();
+        end(type);
+        port.failed(type.definition().type().getName(), alarm, thrown.toString());
+    }
+
     private void begin(Call call) {
         running = call;
         world.enter();
@@ -251,6 +293,7 @@ public final class BrowserWorld {
 
     private void end(PageType type) {
         running = null;
+        firing = null;
         world.leave();
         type.leave();
         type.closeAbandoned(port);

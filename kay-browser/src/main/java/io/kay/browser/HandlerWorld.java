@@ -1,14 +1,18 @@
 package io.kay.browser;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collector;
 
+import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
+import io.kay.NamedTimer;
 import io.kay.Question;
 import io.kay.Reply;
 import io.kay.Spawning;
@@ -29,20 +33,25 @@ final class HandlerWorld implements World {
     private final PageMail mail;
     private final PageTypes types;
     private final PageTimers timers;
+    private final PageClock clock;
+    private final PageNamedTimers names;
     /** Number of the running call, 0 if none runs. */
     private long call;
     private long calls;
 
-    HandlerWorld(PagePort port, PageMail mail, PageTypes types, PageTimers timers) {
+    HandlerWorld(PagePort port, PageMail mail, PageTypes types, PageTimers timers, PageClock clock) {
         this.port = port;
         this.mail = mail;
         this.types = types;
         this.timers = timers;
+        this.clock = clock;
+        this.names = new PageNamedTimers(this, mail, types, timers);
     }
 
     /** A handler begins, or other code that may use this object. */
     void enter() {
         call = ++calls;
+        clock.release();
     }
 
     /** The handler has ended. */
@@ -153,6 +162,21 @@ final class HandlerWorld implements World {
         throw noKeys();
     }
 
+    @Override
+    public <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
+        throw noKeys();
+    }
+
+    @Override
+    public <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        throw noKeys();
+    }
+
+    @Override
+    public <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
+        throw noKeys();
+    }
+
     static UnsupportedOperationException noKeys() {
         return new UnsupportedOperationException(
                 "Only a server finds instances by key; ask one of its actors for the id");
@@ -184,10 +208,7 @@ final class HandlerWorld implements World {
     @Override
     public <A> Timer sendAfter(Duration delay, Id<A> to, Message<? super A> message) {
         requireHere();
-        if (delay.isNegative()) {
-            throw new IllegalArgumentException("delay is " + delay + "; use zero or more");
-        }
-        return timers.once(port.nanoTime() + nanos(delay), mail.later(to.bits(), message));
+        return timers.once(port.nanoTime() + delay(delay), mail.later(to.bits(), message));
     }
 
     @Override
@@ -202,10 +223,28 @@ final class HandlerWorld implements World {
 
     private Timer repeat(Duration period, PageTimers.Missed missed, long to, Object message) {
         requireHere();
+        return timers.repeated(port.nanoTime(), period(period), missed, mail.later(to, message),
+                () -> types.isGone(to));
+    }
+
+    @Override
+    public NamedTimer timer(String name) {
+        requireHere();
+        return names.named(name);
+    }
+
+    static long delay(Duration delay) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("delay is " + delay + "; use zero or more");
+        }
+        return nanos(delay);
+    }
+
+    static long period(Duration period) {
         if (period.isNegative() || period.isZero()) {
             throw new IllegalArgumentException("period is " + period + "; use more than zero");
         }
-        return timers.repeated(port.nanoTime(), nanos(period), missed, mail.later(to, message), () -> types.isGone(to));
+        return nanos(period);
     }
 
     /** As {@code io.kay.guard.Durations}, which uses more of the JDK than TeaVM has. */
@@ -239,5 +278,25 @@ final class HandlerWorld implements World {
     @Override
     public long nanoTime() {
         return port.nanoTime();
+    }
+
+    @Override
+    public Instant now() {
+        if (call == 0) {
+            clock.release();
+        }
+        return clock.now();
+    }
+
+    /** No handle reaches a page, so this is {@link Answer#none()}, whose answer is dropped. */
+    @Override
+    public <R> void answer(Answer<R> answer, R value) {
+        requireHere();
+        Objects.requireNonNull(value, "value");
+    }
+
+    @Override
+    public void refuse(Answer<?> answer, String reason) {
+        answer(Answer.none(), reason);
     }
 }

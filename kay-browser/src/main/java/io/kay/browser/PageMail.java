@@ -20,6 +20,8 @@ final class PageMail {
     static final int OUTSIDE = 1;
     /** The asker of a question of this page. */
     static final int INSIDE = 0;
+    /** The tag of a tick, which no message has. */
+    static final short TICK = -1;
 
     private final PagePort port;
     private final PageTypes types;
@@ -87,6 +89,17 @@ final class PageMail {
     Object frozen(Object message) {
         MessageType type = messages.of(message);
         return type.isMutable() ? type.untyped().read(encoded(type, message), 0) : message;
+    }
+
+    /** The bytes of a message, one in each char, to compare it with another. */
+    String content(Object message) {
+        MessageType type = messages.of(message);
+        Block block = Memory.block(type.bound(message));
+        char[] bytes = new char[type.untyped().write(message, block, 0)];
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (char) block.getByte(i);
+        }
+        return new String(bytes);
     }
 
     private static Block encoded(MessageType type, Object message) {
@@ -163,6 +176,14 @@ final class PageMail {
         int end = type.untyped().write(message, block, at + start);
         Envelope.write(block, at, end - at, type.tag(), kind, to, number, asker);
         block.append(end, Envelope.isSpawn(kind));
+    }
+
+    /** Puts a tick behind the messages that wait. */
+    void tick() {
+        int length = Envelope.size(Envelope.MESSAGE);
+        Block block = user.room(length);
+        Envelope.write(block, block.end(), length, TICK, Envelope.MESSAGE, 0, 0, INSIDE);
+        block.append(block.end() + length, false);
     }
 
     /** Copies a message from outside to an inbox of this page. */

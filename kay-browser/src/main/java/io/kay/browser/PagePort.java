@@ -16,6 +16,11 @@ public interface PagePort {
     /** {@return a clock in nanoseconds; only differences are meaningful} */
     long nanoTime();
 
+    /** {@return the wall clock, in milliseconds since 1970} Alarms and {@code World.now()} follow it. */
+    default long currentTimeMillis() {
+        return System.currentTimeMillis();
+    }
+
     /**
      * Reports a handler that threw. Its message is skipped, and the state is as before.
      *

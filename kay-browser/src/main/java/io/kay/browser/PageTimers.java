@@ -20,7 +20,7 @@ final class PageTimers {
     }
 
     /** An action, and when it is due. Those due at one time run in the order in which they were started. */
-    private static final class Due implements Comparable<Due>, Timer {
+    static final class Due implements Comparable<Due>, Timer {
 
         private final long order;
         private final long period;
@@ -48,6 +48,10 @@ final class PageTimers {
             cancelled = true;
         }
 
+        long at() {
+            return at;
+        }
+
         /** Sets when a repeated timer is due again. */
         void next(long now) {
             at += period;
@@ -58,12 +62,12 @@ final class PageTimers {
     }
 
     /** Runs an action once. */
-    Timer once(long at, Runnable action) {
+    Due once(long at, Runnable action) {
         return add(new Due(at, started++, 0, Missed.LEFT_OUT, action));
     }
 
     /** Runs an action repeatedly, first after one period, until it is in vain. */
-    Timer repeated(long now, long period, Missed missed, Runnable action, BooleanSupplier isVain) {
+    Due repeated(long now, long period, Missed missed, Runnable action, BooleanSupplier isVain) {
         Due[] timer = new Due[1];
         timer[0] = new Due(now + period, started++, period, missed, () -> {
             if (isVain.getAsBoolean()) {
@@ -75,7 +79,12 @@ final class PageTimers {
         return add(timer[0]);
     }
 
-    private Timer add(Due timer) {
+    /** Cancels a timer and frees it at once: one that is replaced again and again would fill the queue. */
+    void remove(Due timer) {
+        due.remove(timer);
+    }
+
+    private Due add(Due timer) {
         due.add(timer);
         return timer;
     }

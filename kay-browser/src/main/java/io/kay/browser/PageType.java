@@ -25,16 +25,19 @@ final class PageType {
     private final PageTails tails;
     private final PageInstances instances;
     private final Dispatcher dispatcher;
+    private final PageAlarms alarms;
     /** By tag of the message. */
     private final int[] handlers;
     private final int[] payload = new int[1];
     private final int[] row = new int[1];
 
-    PageType(ActorTypeDefinition<?> definition, long firstId, MessageTypes messages, PageObjects objects) {
+    PageType(ActorTypeDefinition<?> definition, long firstId, MessageTypes messages, PageObjects objects,
+            PageClock clock) {
         this.definition = definition;
         this.tails = new PageTails(definition.layout());
         this.instances = new PageInstances(definition.layout(), tails, firstId);
         this.dispatcher = definition.dispatcher(objects.of(definition.type()), tails);
+        this.alarms = new PageAlarms(definition, instances, dispatcher, clock);
         this.handlers = new int[messages.size()];
         Arrays.fill(handlers, NO_HANDLER);
         List<MessageCodec<?>> handled = definition.handled();
@@ -51,6 +54,10 @@ final class PageType {
         return instances;
     }
 
+    PageAlarms alarms() {
+        return alarms;
+    }
+
     boolean understands(MessageType message) {
         return handlers[message.tag()] != NO_HANDLER;
     }
@@ -59,11 +66,13 @@ final class PageType {
 
     void spawn(long id, MessageType message, Block block, int at, World world) {
         int born = instances.add(id);
+        alarms.renew(born);
         dispatcher.at(instances.chunk(born), instances.offset(born));
         dispatcher.spawn(handlers[message.tag()], block, at, world);
     }
 
     void receive(int recipient, MessageType message, Block block, int at, World world) {
+        alarms.renew(recipient);
         payload[0] = at;
         row[0] = recipient;
         if (dispatcher.receive(handlers[message.tag()], block, payload, row, instances, 0, 1, world) == 0) {
@@ -73,6 +82,7 @@ final class PageType {
 
     @Nullable
     Object answer(int recipient, MessageType message, Block block, int at, World world) {
+        alarms.renew(recipient);
         dispatcher.at(instances.chunk(recipient), instances.offset(recipient));
         return dispatcher.answer(handlers[message.tag()], message.untyped().read(block, at), world);
     }

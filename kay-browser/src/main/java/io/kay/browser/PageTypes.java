@@ -1,7 +1,9 @@
 package io.kay.browser;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,18 +27,22 @@ final class PageTypes {
     private final PageType[][] byNumber = new PageType[Id.MAX_TYPE + 1][];
     private final IdentityHashMap<Class<?>, Integer> numbers = new IdentityHashMap<>();
     private final IdentityHashMap<Class<?>, PageType> spawned = new IdentityHashMap<>();
+    private final List<PageType> withAlarms = new ArrayList<>();
     /** By number. */
     private final boolean[] isTrait = new boolean[Id.MAX_TYPE + 1];
     private int free = Id.MAX_TYPE;
 
-    PageTypes(PageProgram program, PageAddress address, MessageTypes messages) {
+    PageTypes(PageProgram program, PageAddress address, MessageTypes messages, PageClock clock) {
         this.address = address;
         Arrays.fill(byNumber, NOBODY);
         PageObjects objects = new PageObjects();
         program.start().provide(objects);
         for (ActorTypeDefinition<?> definition : program.types()) {
             int number = number(definition.type());
-            PageType type = new PageType(definition, address.firstId(number), messages, objects);
+            PageType type = new PageType(definition, address.firstId(number), messages, objects, clock);
+            if (!definition.alarms().isEmpty()) {
+                withAlarms.add(type);
+            }
             byNumber[number] = new PageType[] {type};
             for (MessageCodec<?> codec : definition.handled()) {
                 if (codec.kind() == MessageCodec.Kind.SPAWNING) {
@@ -66,6 +72,10 @@ final class PageTypes {
             }
             return free--;
         });
+    }
+
+    List<PageType> withAlarms() {
+        return withAlarms;
     }
 
     /** Whether an address belongs to this page, of this incarnation if it names one instance. */

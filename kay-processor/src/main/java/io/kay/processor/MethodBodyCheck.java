@@ -64,6 +64,7 @@ final class MethodBodyCheck implements TaskListener {
                 new UnrepeatableCallScanner(trees, scopedTypes, asynchronousCalls).check(path, this::warn);
             }
             new EscapeScanner(trees, scopedTypes, asynchronousCalls, this::refuse).scan(path, null);
+            new PageCallScanner(trees, mirrors, this::warn, this::refuse).scan(path, null);
             new KeyedSpawnScanner(trees, mirrors, this::refuse).scan(path, null);
         }
     }

@@ -23,7 +23,7 @@ class ConformanceTest {
     private static List<String> onServer(BiFunction<Machine, Trouble, List<String>> program) {
         Trouble trouble = new Trouble();
         try (ActorTestKit kay =
-                ActorTestKit.of(Probe.class, Echo.class).dependency(Trouble.class, trouble).inOrder()) {
+                ActorTestKit.of(Probe.class, Echo.class, Kettle.class).dependency(Trouble.class, trouble).inOrder()) {
             return program.apply(new ServerMachine(kay), trouble);
         }
     }
@@ -37,6 +37,7 @@ class ConformanceTest {
     void aPageOnAJvmDoesWhatAServerDoes() {
         assertThat(inPage((machine, trouble) -> new Scenario(machine, trouble).transcript()))
                 .hasSizeGreaterThanOrEqualTo(60)
+                .containsSubsequence("boil 30: boils@40", "once 20: tea@220", "kettles: 4", "kettles: 4", "kettles: 1")
                 .containsExactlyElementsOf(expected());
     }
 

@@ -22,6 +22,7 @@ import io.kay.message.Block;
 final class PageMachine implements Machine {
 
     private static final long MILLI = 1_000_000;
+    private static final long START_MILLIS = 1_800_000_000_000L;
 
     private final BrowserWorld world;
     private long now;
@@ -39,7 +40,8 @@ final class PageMachine implements Machine {
             }
         };
         PageProgram program =
-                new PageProgram(start, List.of(new Echo__ActorType(), new Probe__ActorType()), List.of(), List.of());
+                new PageProgram(start, List.of(new Echo__ActorType(), new Kettle__ActorType(), new Probe__ActorType()),
+                        List.of(), List.of());
         this.world = new BrowserWorld(program, "", PageAddress.alone(), new PagePort() {
             @Override
             public void send(Block frame) {
@@ -49,6 +51,11 @@ final class PageMachine implements Machine {
             @Override
             public long nanoTime() {
                 return now;
+            }
+
+            @Override
+            public long currentTimeMillis() {
+                return START_MILLIS + now / MILLI;
             }
 
             @Override

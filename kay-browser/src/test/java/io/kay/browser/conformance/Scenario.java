@@ -44,6 +44,7 @@ final class Scenario {
         lists();
         traits();
         mistakes();
+        transcript.addAll(new TimeScenario(machine).transcript());
         return transcript;
     }
 

@@ -15,6 +15,10 @@ import library.Tally;
 public class Tour {
 
     public static void main(String[] args) {
+        Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> {
+            thrown.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        });
         for (int i = 1; i < args.length; i++) {
             System.out.println(args[i] + " counted " + switch (args[i]) {
                 case "kit" -> kit();

@@ -75,6 +75,10 @@ public final class Answer<R> { // no record: a JSON mapper would let clients mak
 
     @Override
     public String toString() {
-        return isNone() ? "Answer[none]" : "Answer[" + high + ":" + low + "]";
+        int asker = (int) (low >>> Integer.SIZE); // AnswerHandles draws the bits
+        if (asker < 0) {
+            return "Answer[request " + (asker & Integer.MAX_VALUE) + " of " + new Id<>(high) + "]";
+        }
+        return isNone() ? "Answer[none]" : asker == 0 ? "Answer[nobody waits]" : "Answer[ask " + high + "]";
     }
 }

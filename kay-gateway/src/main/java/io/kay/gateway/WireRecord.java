@@ -47,8 +47,6 @@ public final class WireRecord {
     public static final int FRAME_BYTES = 64 << 10;
 
     public static final int HEADER = 16;
-    static final int QUESTION_HEADER = HEADER + Long.BYTES;
-    static final int ANSWER_HEADER = HEADER + 1;
 
     /** Outcome of a question: the value follows. */
     static final byte ANSWERED = 0;

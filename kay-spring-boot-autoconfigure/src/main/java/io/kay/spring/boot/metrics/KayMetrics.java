@@ -67,6 +67,13 @@ public final class KayMetrics implements MeterBinder {
         for (TypeView type : inspector.types()) {
             new TypeMeters(registry, type.name()).register();
         }
+        Gauge.builder("kay.timers", inspector, _ -> systems.each(Inspector::timerCount).sum())
+                .description("Timers that are set, with and without names")
+                .register(registry);
+        Gauge.builder("kay.timers.bytes", inspector, _ -> systems.each(Inspector::timerBytes).sum())
+                .description("Off-heap memory of timers")
+                .baseUnit(BaseUnits.BYTES)
+                .register(registry);
         if (inspector.persistence().isPresent()) {
             new PersistenceMeters(inspector, systems, registry).register();
         }

@@ -68,7 +68,8 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
         int _ = limit(query); // a bad request, and no failure of each domain
         if (query.cursor() != null) {
             throw new IllegalArgumentException(
-                    "A cursor belongs to one domain; use it at cluster/domains/{number}/types/{type}/instances");
+                    "A cursor belongs to one domain; use it at cluster/domains/{number}/types/{type}/instances"
+                            + " or cluster/domains/{number}/timers");
         }
         return cluster.views()
                 .many(cluster.domains(), domain -> new ViewRequest(domain, path, query, viewer), timeout(path, query));

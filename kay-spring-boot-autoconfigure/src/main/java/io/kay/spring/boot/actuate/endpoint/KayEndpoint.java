@@ -47,6 +47,7 @@ public class KayEndpoint {
     private final FieldOperations fields;
     private final QueueOperations queues;
     private final SnapshotOperations snapshots;
+    private final TimerOperations timers;
     private final Show showValues;
     private final Function<Engine, KayEndpoint> others;
     private final @Nullable ClusterOperations cluster;
@@ -83,6 +84,7 @@ public class KayEndpoint {
         this.fields = new FieldOperations(inspector, sanitizer, waiting);
         this.queues = new QueueOperations(inspector, sanitizer, waiting);
         this.snapshots = new SnapshotOperations(system, inspector, waiting);
+        this.timers = new TimerOperations(system, sanitizer);
         this.showValues = showValues;
         this.others = other -> new KayEndpoint(other, other.inspector(), sanitizingFunctions, showValues, timeout,
                 keys, null);
@@ -184,6 +186,26 @@ public class KayEndpoint {
      */
     public QueuesDescriptor queues(String type, int partition, @Nullable Integer messages, boolean showUnsanitized) {
         return queues.queues(requireType(type).name(), partition, messages, showUnsanitized);
+    }
+
+    /**
+     * A page of the timers of this domain.
+     *
+     * @param cursor null for the first page, then {@link TimersDescriptor#next()}
+     * @param limit maximum number of timers, 1 to {@value #MAX_LIMIT}; default {@value #DEFAULT_LIMIT}
+     */
+    public TimersDescriptor timers(@Nullable String cursor, @Nullable Integer limit, boolean showUnsanitized) {
+        return timers.page(cursor, limit, showUnsanitized);
+    }
+
+    /** One timer of this domain. */
+    public TimerDescriptor timer(String name, boolean showUnsanitized) {
+        return timers.one(name, showUnsanitized);
+    }
+
+    /** Cancels a timer of this domain, and returns what it was set to do. */
+    public TimerDescriptor cancelTimer(String name) {
+        return timers.cancel(name);
     }
 
     /** The unresolved panics. */

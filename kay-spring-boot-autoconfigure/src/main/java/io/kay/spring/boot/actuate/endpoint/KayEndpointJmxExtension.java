@@ -82,6 +82,24 @@ public class KayEndpointJmxExtension {
         return delegate.queues(type, partition, messages, showUnsanitized);
     }
 
+    /** A page of timers, see {@link KayEndpoint#timers}. */
+    @ReadOperation
+    public TimersDescriptor timers(@Nullable String cursor, @Nullable Integer limit) {
+        return delegate.timers(cursor, limit, showUnsanitized);
+    }
+
+    /** One timer. */
+    @ReadOperation
+    public TimerDescriptor timer(String name) {
+        return delegate.timer(name, showUnsanitized);
+    }
+
+    /** Cancels a timer. */
+    @WriteOperation
+    public TimerDescriptor cancelTimer(String name) {
+        return delegate.cancelTimer(name);
+    }
+
     /** The unresolved panics. */
     @ReadOperation
     public PanicsDescriptor panics() {

@@ -32,6 +32,8 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * <li>{@code /types/Car/statistics/speed?buckets=…}: statistics of a numeric field over all instances</li>
  * <li>{@code /types/Car/top/speed?k=…&order=…}: the instances with the highest or lowest values of a field</li>
  * <li>{@code /types/Car/partitions/0/queue?messages=…}: the messages queued for a partition</li>
+ * <li>{@code /timers?cursor=…&limit=…}: a page of timers; {@code /timers/report}: one, which a POST with the
+ * {@code action} cancel ends</li>
  * <li>{@code /panics}: the unresolved panics; {@code /panics/1}: the evidence of one. POST with an {@code action}
  * resolves that panic, or at {@code /panics} all, filtered by {@code type} and {@code exception} if given</li>
  * <li>{@code /snapshots}: the snapshots and the journal, POST takes a snapshot; {@code /snapshots/…}: one snapshot</li>
@@ -41,7 +43,7 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * <li>{@code /cluster/domains/1}, and below it all of the above, {@code /counts} and {@code /dead-letters}: the same for
  * any domain. Only the machine that runs it accepts a POST below it</li>
  * <li>{@code /cluster/panics}, {@code /cluster/dead-letters}, {@code /cluster/snapshots}, {@code /cluster/types},
- * {@code /cluster/types/Car} and its {@code /instances}: that view of each domain</li>
+ * {@code /cluster/timers}, {@code /cluster/types/Car} and its {@code /instances}: that view of each domain</li>
  * </ul>
  * A request that cannot be answered gets a status and, as JSON, a {@code title} and a {@code detail}. Values are shown
  * only to authorized users.
@@ -122,6 +124,12 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
                 delegate.requirePanic(number); // tells of an unknown panic before it tells of an unknown action
                 yield delegate.resolvePanic(number, PanicOperations.action(change.action));
             }
+            case Target.Timer(String name) -> {
+                if (!"cancel".equals(change.action)) {
+                    throw new IllegalArgumentException("action must be cancel");
+                }
+                yield delegate.cancelTimer(name);
+            }
             case Target.Cluster() -> delegate.changeCluster(change.action);
             case Target.Domain(int number) ->
                 delegate.requireCluster().changeDomain(number, change.action, change.machine);
@@ -130,7 +138,8 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             case Target.OfDomain(int number, Target below) -> write(delegate.domain(number), below, change);
             default -> throw KayEndpointException
                     .notFound("There is nothing to change at this path; try panics, panics/{number}, snapshots,"
-                            + " cluster, cluster/domains/{number}, cluster/machines/{name} or cluster/voters/{names}");
+                            + " timers/{name}, cluster, cluster/domains/{number}, cluster/machines/{name}"
+                            + " or cluster/voters/{names}");
         };
     }
 

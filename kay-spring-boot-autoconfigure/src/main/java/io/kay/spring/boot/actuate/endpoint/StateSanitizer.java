@@ -1,6 +1,5 @@
 package io.kay.spring.boot.actuate.endpoint;
 
-import io.kay.Answer;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -16,6 +15,7 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.Sanitizer;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 
+import io.kay.Answer;
 import io.kay.Excerpt;
 import io.kay.Id;
 import io.kay.InspectionException;
@@ -44,6 +44,12 @@ final class StateSanitizer {
 
     InstanceDescriptor describe(String type, Instance<?> instance, boolean showValues) {
         return new InstanceDescriptor(instance.id().toString(), sanitize(type, instance.state(), showValues));
+    }
+
+    /** A name that the application chose may contain a key; a generated one does not. */
+    @Nullable
+    Object timerName(String name, boolean showValues) {
+        return name.startsWith("#") ? name : sanitized("timer.name", name, showValues);
     }
 
     PanicDescriptor describe(Panic panic, boolean showValues) {

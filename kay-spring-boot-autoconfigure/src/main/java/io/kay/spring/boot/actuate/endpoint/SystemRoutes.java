@@ -25,6 +25,8 @@ final class SystemRoutes {
                 delegate.top(type, field, query.kNumber(), query.orderName(), query.secondsNumber(), show);
             case Target.Queue(String type, String partition) ->
                 delegate.queues(type, number(partition), query.messagesNumber(), show);
+            case Target.Timers() -> delegate.timers(query.cursor(), query.limitNumber(), show);
+            case Target.Timer(String name) -> delegate.timer(name, show);
             case Target.Panics() -> delegate.panics(show);
             case Target.Panic(long number) -> delegate.panic(number, show);
             case Target.Snapshots() -> delegate.snapshots();
@@ -48,7 +50,7 @@ final class SystemRoutes {
     private static KayEndpointException nothingToRead() {
         return KayEndpointException.notFound("There is nothing at this path; try types, types/{type},"
                 + " types/{type}/instances, types/{type}/instances/{id}, types/{type}/instances/{id}/watch,"
-                + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field},"
+                + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field}, timers,"
                 + " types/{type}/partitions/{n}/queue, panics, panics/{number}, snapshots, snapshots/{name}, cluster,"
                 + " cluster/panics, cluster/dead-letters, cluster/types/{type}/instances or cluster/domains/{number}");
     }

@@ -31,6 +31,10 @@ sealed interface Target {
 
     record Queue(String type, String partition) implements OfType {}
 
+    record Timers() implements Target {}
+
+    record Timer(String name) implements Target {}
+
     record Panics() implements Target {}
 
     /** A panic; 0 if the path holds no number of a panic. */
@@ -88,6 +92,8 @@ sealed interface Target {
                 case 2 -> new Snapshot(path[1]);
                 default -> new Nothing();
             };
+            case "timers" -> path.length == 1 ? new Timers()
+                    : new Timer(String.join("/", Arrays.copyOfRange(path, 1, path.length)));
             case "counts" -> path.length == 1 ? new Counts() : new Nothing();
             case "dead-letters" -> path.length == 1 ? new DeadLetters() : new Nothing();
             case "cluster" -> path.length == 1 ? new Cluster() : ofCluster(path);
@@ -104,7 +110,7 @@ sealed interface Target {
         }
         if (!path[1].equals("domains")) {
             return switch (parse(Arrays.copyOfRange(path, 1, path.length))) {
-                case Types _,Type _,Instances _,Panics _,DeadLetters _,Snapshots _ -> new OfAll();
+                case Types _,Type _,Instances _,Panics _,DeadLetters _,Snapshots _,Timers _ -> new OfAll();
                 default -> new Nothing();
             };
         }

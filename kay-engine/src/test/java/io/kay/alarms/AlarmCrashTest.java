@@ -1,0 +1,101 @@
+package io.kay.alarms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.Fate;
+import io.kay.Id;
+import io.kay.JournalSettings;
+import io.kay.JournalSync;
+import io.kay.SnapshotSettings;
+import io.kay.alarms.Sleeper.Call;
+import io.kay.alarms.Sleeper.InRows;
+import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+/** A real process with a journal ends during or after the handler of an alarm. */
+@FromTier(Tier.CI)
+@Timeout(120)
+class AlarmCrashTest {
+    @TempDir private Path directory;
+    private final List<String> replayed = new CopyOnWriteArrayList<>();
+
+    /** Each message sets an alarm. */
+    private static Engine start(Path directory, List<String> calls, Runnable onAlarm) {
+        return Sleeper.builder(InRows.class, (call, self, world) -> {
+            calls.add(call + " " + world.now());
+            if (call == Call.MESSAGE) {
+                self.once().after(Duration.ofMillis(5));
+            } else if (call == Call.ONCE) {
+                onAlarm.run();
+            }
+            return Fate.LIVE;
+        })
+                .snapshots(SnapshotSettings.in(directory.resolve("state")))
+                .journal(JournalSettings.of(JournalSync.ALWAYS))
+                .start();
+    }
+
+    static final class Child {
+        private Child() {}
+
+        /** Arguments: the directory, and how to end. */
+        public static void main(String[] args) throws IOException {
+            List<String> calls = new CopyOnWriteArrayList<>();
+            Semaphore fired = new Semaphore(0);
+            Engine system =
+                    start(Path.of(args[0]), calls, args[1].equals("exit") ? () -> System.exit(0) : fired::release);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> system.stop(Duration.ofDays(1))));
+            Id<InRows> id = system.spawn(new InRows.Born());
+            for (int i = 0; i < 5; i++) {
+                system.send(id, new Sleeper.Poke());
+                fired.acquireUninterruptibly();
+            }
+            system.ask(id, new Sleeper.Calls()).join();
+            Files.write(Path.of(args[0], "calls"), calls);
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    /** Returns the number of calls that the state holds after a restart. */
+    private long restartAfter(String end) throws Exception {
+        Path output = directory.resolve("output");
+        Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Child.class.getName(),
+                directory.toString(), end).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        try {
+            assertThat(child.waitFor()).as("%s", Files.readString(output)).isZero();
+        } finally {
+            child.destroyForcibly();
+        }
+        try (Engine system = start(directory, replayed, () -> {
+        })) {
+            return system.collect(system.all(InRows.class), new Sleeper.Calls(), Collectors.summingLong(n -> n)).join();
+        }
+    }
+
+    @Test
+    void aReplayFiresEachAlarmWhereAndWhenItFired() throws Exception {
+        assertThat(restartAfter("halt")).isEqualTo(11);
+        assertThat(replayed).isEqualTo(Files.readAllLines(directory.resolve("calls")));
+    }
+
+    @Test
+    void aHandlerThatExitsIsUndoneAndNotCalledAgain() throws Exception {
+        assertThat(restartAfter("exit")).isEqualTo(2);
+        assertThat(replayed).isEmpty();
+    }
+}

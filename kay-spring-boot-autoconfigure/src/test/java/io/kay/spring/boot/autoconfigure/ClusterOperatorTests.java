@@ -59,6 +59,7 @@ class ClusterOperatorTests {
             instancesOfAllAreListedAsBothMachinesAllow();
             keysLeadToAnyMachine();
             deadLettersOfAllAreListed();
+            timersOfAllAreListed();
             badRequestsSayWhatIsWrong();
             theVotersChange();
             aDrainedMachineIsLiveButNotReady();
@@ -104,6 +105,16 @@ class ClusterOperatorTests {
             assertThat(text(letters, "/deadLetters/0/message")).isEqualTo(Explode.class.getName());
             assertThat(text(entry(first.json(CLUSTER), "number", third), "/deadLetters")).isEqualTo("1");
         });
+    }
+
+    private void timersOfAllAreListed() throws Exception {
+        third.system().sendAfter(Duration.ofDays(1), cars.get(2), new Crash());
+
+        eventually(() -> assertThat(text(entry(first.json(CLUSTER + "/timers"), "domain", third), "/timers/0/message"))
+                .isEqualTo(Crash.class.getName()));
+        String name = third.system().timers().getFirst().name().replace("#", "%23");
+        answers(third.post(domainOf(third) + "/timers/" + name, "{\"action\": \"cancel\"}"), 200, "Crash");
+        assertThat(third.system().timers()).isEmpty();
     }
 
     private void badRequestsSayWhatIsWrong() throws Exception {

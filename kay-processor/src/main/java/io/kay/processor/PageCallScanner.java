@@ -49,7 +49,7 @@ final class PageCallScanner extends TreePathScanner<@Nullable Void, @Nullable Vo
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
         if (inPage && trees.getElement(getCurrentPath()) instanceof ExecutableElement method
-                && OWNERS.contains(method.getEnclosingElement().toString())) {
+                && OWNERS.contains(String.valueOf(method.getEnclosingElement()))) {
             method.getParameters()
                     .stream()
                     .map(parameter -> mirrors.types().erasure(parameter.asType()).toString())

@@ -94,7 +94,7 @@ public final class DueTimers {
             }
             TimerTable table;
             while (left > 0 && (table = mostOverdue(tick)) != null) {
-                int row = table.first();
+                int row = table.firstToFire(timeOf(tick, table));
                 if (table.rows.number(row) >= firstNew) {
                     return null;
                 }

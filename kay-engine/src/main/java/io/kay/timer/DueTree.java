@@ -1,9 +1,9 @@
 package io.kay.timer;
 
+import static io.kay.timer.SystemTime.NEVER;
+
 import io.kay.store.ChunkStorage;
 import io.kay.store.Words;
-
-import static io.kay.timer.SystemTime.NEVER;
 
 /**
  * A tournament tree of times. Node 1 is the root, and node n has the earlier time of nodes 2n and 2n + 1. One thread at
@@ -31,6 +31,29 @@ final class DueTree {
             node = 2 * node + Long.signum(nodes.get(2 * node) - earliest); // no branch, which would be mispredicted
         }
         return node - leaves;
+    }
+
+    /**
+     * Finds the leaves up to a time, which is not before the earliest, level by level.
+     *
+     * @return their number; if that is more than half the length of the arrays, the search was given up
+     */
+    int leavesUntil(long time, int[] found, int[] spare) {
+        int count = 1;
+        found[0] = 0;
+        for (int level = 2; level <= leaves && 2 * count <= found.length; level *= 2) {
+            int children = 2 * count;
+            for (int i = 0; i < children; i++) {
+                int child = 2 * found[i / 2] + i % 2;
+                spare[i] = child | (int) ((time - nodes.get(level + child)) >> 63); // -1 if it is later
+            }
+            count = 0;
+            for (int i = 0; i < children; i++) {
+                found[count] = spare[i];
+                count += ~spare[i] >>> 31;
+            }
+        }
+        return count;
     }
 
     long get(int leaf) {

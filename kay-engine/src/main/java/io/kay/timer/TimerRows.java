@@ -147,6 +147,35 @@ final class TimerRows {
         return earliest;
     }
 
+    /** A bit for each started timer of a group that is due by a time. */
+    int dueInGroup(int group, long time) {
+        int first = group * GROUP;
+        MemorySegment chunk = rows.chunk(first * WORDS);
+        long offset = rows.offset(first * WORDS);
+        int bits = 0;
+        for (int i = 0; i < Math.min(GROUP, count - first); i++) {
+            long due = chunk.get(RowAccess.LONG, offset + (long) i * WORDS * Long.BYTES);
+            bits |= (int) (~(due | (time - due)) >>> 63) << i;
+        }
+        return bits;
+    }
+
+    /** Reads a word from each cache line of a group. */
+    long prefetchGroup(int group) {
+        MemorySegment chunk = rows.chunk(group * Words.GROUP);
+        long offset = rows.offset(group * Words.GROUP);
+        long sum = 0;
+        for (int word = 0; word < Words.GROUP; word += 2 * WORDS) {
+            sum += chunk.get(RowAccess.LONG, offset + (long) word * Long.BYTES);
+        }
+        return sum;
+    }
+
+    long prefetchBody(int row) {
+        int body = body(row);
+        return body < bodyEnd ? bodies.get(body) : 0;
+    }
+
     long to(int row) {
         return rows.get(row * WORDS + TO);
     }

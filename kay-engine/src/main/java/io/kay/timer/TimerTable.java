@@ -1,10 +1,12 @@
 package io.kay.timer;
 
-import io.kay.store.ChunkStorage;
-
 import static io.kay.timer.SystemTime.NEVER;
 import static io.kay.timer.TimerRows.FREE;
 import static io.kay.timer.TimerRows.GROUP;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.store.ChunkStorage;
 
 /**
  * Timers that follow one clock, outside the heap. Rows are appended in the order of their numbers, so a binary search
@@ -19,11 +21,14 @@ final class TimerTable {
     static final int NONE = -1;
     /** Fewer free words are not worth a compaction. */
     private static final int MIN_FREE_WORDS = 512;
+    /** A table of this size stays in the caches. */
+    private static final int CACHED_ROWS = 1024;
 
     final TimerRows rows;
     private final DueTree tree;
     private final NameIndex names;
     private final boolean named;
+    private @Nullable DuePrefetch prefetch;
     private int live;
     private long liveWords;
     private int ending;
@@ -173,13 +178,21 @@ final class TimerTable {
     /** The row of the timer that fires next. There must be one. */
     int first() {
         if (first == NONE) {
-            long earliest = earliest();
-            first = tree.first() * GROUP;
-            while (rows.due(first) != earliest) {
-                first++;
-            }
+            int group = tree.first();
+            first = group * GROUP + Integer.numberOfTrailingZeros(rows.dueInGroup(group, earliest()));
         }
         return first;
+    }
+
+    /** As {@link #first}, for a timer that is due and about to fire. */
+    int firstToFire(long now) {
+        if (rows.count() > CACHED_ROWS) {
+            if (prefetch == null) {
+                prefetch = new DuePrefetch();
+            }
+            prefetch.beforeFiring(tree, rows, now);
+        }
+        return first();
     }
 
     int find(String name, int hash) {

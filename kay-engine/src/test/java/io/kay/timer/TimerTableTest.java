@@ -1,5 +1,8 @@
 package io.kay.timer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.util.Comparator;
 import java.util.Random;
 import java.util.TreeSet;
@@ -9,9 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.store.ChunkStorage;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class TimerTableTest {
 
@@ -59,7 +59,7 @@ class TimerTableTest {
                 }
                 table.compact(random.nextInt(5));
                 if (!byTime.isEmpty()) {
-                    assertThat(table.rows.number(table.first())).isEqualTo(byTime.first().number);
+                    assertThat(table.rows.number(table.firstToFire(20))).isEqualTo(byTime.first().number);
                 }
             }
         }

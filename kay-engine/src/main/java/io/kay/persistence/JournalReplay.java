@@ -200,13 +200,13 @@ public final class JournalReplay implements AutoCloseable {
         });
         sendBirth();
         endStage(pace);
-        pace.awaitOffloaded(0);
         ingress.publishAll();
+        pace.awaitOffloaded(0);
         LOG.info("{} messages from the journal were replayed", messages);
     }
 
     private void beginStage(Content content, Moment moment, Pace pace) {
-        if (content != Content.EVENT || last != Content.EVENT) { // events know which of them can share a stage
+        if (content != Content.EVENT || !lastTimed) { // events know what they must wait for
             endStage(pace);
         }
         ingress.replayAt(moment);

@@ -1,6 +1,9 @@
 package io.kay.replay;
 
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
@@ -8,17 +11,26 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.UserCode;
 import io.kay.message.Envelope;
+import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Routing;
 import io.kay.state.StateBefore;
 import io.kay.state.StateField;
+import io.kay.state.StateLayout;
 import io.kay.store.InstanceStore;
 
 /** Tells apart the calls of one handler that have the same instance and cause, such as those of a burst of messages. */
 final class Checksums {
 
     private Checksums() {}
+
+    /** What the checksums of a call depend on. A build that has all of it computes the same. */
+    static List<Integer> schemas(StateLayout layout, MessageCodec<?> message) {
+        List<Integer> schemas = new ArrayList<>(List.of(message.schema().hashCode()));
+        layout.fields().forEach(field -> schemas.add(Objects.hash(field.name(), FieldValue.shape(field))));
+        return schemas;
+    }
 
     /** Of a message as its codec writes it, so without a key or a stamp. Zero if its user code throws. */
     static int of(Routing routing, Object message) {

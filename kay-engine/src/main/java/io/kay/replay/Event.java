@@ -7,8 +7,12 @@ import io.kay.ResumeAction;
 /** What a journal records besides messages. */
 sealed interface Event {
 
-    /** A partition got a tick. Without a snapshot, the next start may have another number of partitions. */
-    record Ticked(int type, int partition, int partitions, boolean paused) implements Event {}
+    /**
+     * A partition got a tick. Without a snapshot, the next start may have another number of partitions.
+     *
+     * @param busy whether it only brought the time to handlers that had not come to rest
+     */
+    record Ticked(int type, int partition, int partitions, boolean paused, boolean busy) implements Event {}
 
     /**
      * Offloaded work brought its result, or a handler's question timed out.
@@ -26,7 +30,8 @@ sealed interface Event {
      * @param first whether no other call like it came before. If one may have, the checksums tell them apart
      * @param message checksum of the message
      * @param state checksum of the state before the call
+     * @param schemas hashes of the message class and the fields that the checksums cover
      * @param left the fields that it had changed
      */
-    record Failure(Call call, boolean first, int message, int state, List<FieldValue> left) {}
+    record Failure(Call call, boolean first, int message, int state, List<Integer> schemas, List<FieldValue> left) {}
 }

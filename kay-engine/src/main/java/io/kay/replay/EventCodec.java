@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.kay.JournalException;
 import io.kay.ResumeAction;
@@ -54,6 +55,7 @@ final class EventCodec {
                 out.writeInt(tick.partition());
                 out.writeInt(tick.partitions());
                 out.writeBoolean(tick.paused());
+                out.writeBoolean(tick.busy());
             }
             case Replied reply -> {
                 out.writeByte(REPLIED);
@@ -74,6 +76,10 @@ final class EventCodec {
         out.writeBoolean(failure.first());
         out.writeInt(failure.message());
         out.writeInt(failure.state());
+        out.writeInt(failure.schemas().size());
+        for (int schema : failure.schemas()) {
+            out.writeInt(schema);
+        }
         out.writeInt(failure.left().size());
         for (FieldValue value : failure.left()) {
             out.writeUTF(value.name());
@@ -91,15 +97,17 @@ final class EventCodec {
         out.writeLong(call.cause().uptime());
     }
 
-    static Event read(Block record) {
+    /** Reads an event, and gives the present names to message classes that had others. */
+    static Event read(Block record, Map<String, String> renamed) {
         byte[] body = new byte[Envelope.length(record, 0) - BODY];
         record.copyTo(BODY, body, 0, body.length);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
             return switch (in.readByte()) {
-                case TICKED -> new Ticked(in.readInt(), in.readInt(), in.readInt(), in.readBoolean());
-                case REPLIED -> new Replied(call(in), in.readInt(), in.readBoolean());
+                case TICKED -> new Ticked(in.readInt(), in.readInt(), in.readInt(), in.readBoolean(), in.readBoolean());
+                case REPLIED -> new Replied(call(in, renamed), in.readInt(), in.readBoolean());
                 case RESOLVED -> new Resolved(
-                        new Failure(call(in), in.readBoolean(), in.readInt(), in.readInt(), values(in)),
+                        new Failure(call(in, renamed), in.readBoolean(), in.readInt(), in.readInt(), ints(in),
+                                values(in)),
                         ResumeAction.valueOf(in.readUTF()));
                 default -> throw new IOException("its class " + body[0] + " is unknown");
             };
@@ -109,8 +117,20 @@ final class EventCodec {
         }
     }
 
-    private static Call call(DataInputStream in) throws IOException {
-        return new Call(in.readInt(), in.readLong(), in.readUTF(), new Moment(in.readLong(), in.readLong()));
+    private static Call call(DataInputStream in, Map<String, String> renamed) throws IOException {
+        int type = in.readInt();
+        long instance = in.readLong();
+        String subject = in.readUTF();
+        return new Call(type, instance, renamed.getOrDefault(subject, subject),
+                new Moment(in.readLong(), in.readLong()));
+    }
+
+    private static List<Integer> ints(DataInputStream in) throws IOException {
+        List<Integer> ints = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            ints.add(in.readInt());
+        }
+        return ints;
     }
 
     private static List<FieldValue> values(DataInputStream in) throws IOException {

@@ -3,6 +3,7 @@ package io.kay.replay;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.ActorSystemStoppedException;
 import io.kay.JournalException;
 import io.kay.door.Entry;
 import io.kay.door.Ingress;
@@ -33,11 +34,25 @@ final class EventLog implements Ticks.Recorder {
         return ingress.log().isOn();
     }
 
-    /** Waits for no disk: whatever is acknowledged later makes the tick durable too. */
     @Override
     public boolean tick(Mailbox to, boolean paused) {
+        return tick(to, paused, false);
+    }
+
+    @Override
+    public void bringTime(Mailbox to) {
+        try {
+            var _ = tick(to, false, true);
+        } catch (ActorSystemStoppedException e) {
+            LOG.trace("Nothing fires while the system stops", e);
+        }
+    }
+
+    /** Waits for no disk: whatever is acknowledged later makes the tick durable too. */
+    private boolean tick(Mailbox to, boolean paused, boolean busy) {
         RegisteredType<?> type = to.type();
-        Block record = EventCodec.write(new Event.Ticked(type.number(), to.index(), type.mailboxes().size(), paused));
+        Block record =
+                EventCodec.write(new Event.Ticked(type.number(), to.index(), type.mailboxes().size(), paused, busy));
         try (Entry entry = ingress.admit(Policy.ENGINE, 0)) {
             entry.appendEvent(record);
             ticks.put(to, new Tick(entry.moment().now(), entry.moment().uptime(), paused));

@@ -2,8 +2,10 @@ package io.kay.replay;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.door.Ingress;
 import io.kay.message.Block;
+import io.kay.message.MessageType;
 import io.kay.message.Moment;
 import io.kay.panic.Panics;
 import io.kay.route.Mailbox;
@@ -34,6 +37,8 @@ public final class Events {
     private final Partitions partitions;
     private final Ticks ticks;
     private final Moment cut;
+    /** The present names of message classes, by former ones. */
+    private final Map<String, String> renamed = new HashMap<>();
     private final EventLog log;
     private final Replies replies;
     private final Resolutions resolutions;
@@ -55,6 +60,11 @@ public final class Events {
         this.log = new EventLog(ingress, ticks);
         this.replies = new Replies(log);
         this.resolutions = new Resolutions(ingress.routing(), panics, resolver, log, cut);
+        for (MessageType type : partitions.registry().messages().all()) {
+            String name = type.codec().type().getName();
+            renamed.put(name, name);
+            type.codec().formerNames().forEach(former -> renamed.putIfAbsent(former, name));
+        }
     }
 
     /** The time of records that have none. */
@@ -82,7 +92,7 @@ public final class Events {
      * @throws SnapshotException if this build cannot repeat it
      */
     public void foresee(Block record) {
-        Event event = EventCodec.read(record);
+        Event event = EventCodec.read(record, renamed);
         if (event instanceof Event.Replied reply) {
             replies.foresee(reply);
         } else if (event instanceof Event.Resolved resolution) {
@@ -108,7 +118,8 @@ public final class Events {
     public void replay(Block record, Moment moment, boolean follows, Pace pace) {
         Moment first = follows ? firstTick : null;
         firstTick = null;
-        switch (EventCodec.read(record)) {
+        switch (EventCodec.read(record, renamed)) {
+            case Event.Ticked tick when tick.busy() -> tick(tick, moment); // they may not rest without it
             case Event.Ticked tick -> {
                 if (first == null || moment.uptime() - first.uptime() > TOGETHER_NANOS || ticked.contains(tick)) {
                     pace.rest();

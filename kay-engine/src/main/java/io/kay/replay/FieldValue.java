@@ -44,7 +44,7 @@ record FieldValue(String name, int shape, byte[] bytes) {
         return changes;
     }
 
-    private static int shape(StateField field) {
+    static int shape(StateField field) {
         return Objects.hash(field.kind().name(), field.size(), field.constants(), field.elementBytes(),
                 field.element().stream().map(part -> Objects.hash(part.name(), part.offset(), shape(part))).toList());
     }

@@ -49,7 +49,7 @@ final class Replies {
 
             @Override
             public Awaited expect(PendingReply<?> reply) {
-                Call call = Call.of(partition.turn(), reply.asker(), reply.what());
+                Call call = Call.of(partition.turn(), reply.asker(), reply.subject());
                 ordinal = call.equals(last) ? ordinal + 1 : 0;
                 last = call;
                 Pending pending = new Pending(partition, reply, new Replied(call, ordinal, !reply.isOffloaded()));

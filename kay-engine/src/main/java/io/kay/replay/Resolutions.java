@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.ResumeAction;
 import io.kay.SnapshotException;
+import io.kay.message.MessageCodec;
 import io.kay.message.Moment;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
@@ -44,11 +45,18 @@ final class Resolutions {
     private final List<OfPartition> partitions = new ArrayList<>();
     /** The recorded failures that the replay has yet to meet, by {@link Call#anyInstance}. Under this object's lock. */
     private final Map<Call, List<Failure>> expected = new LinkedHashMap<>();
+    /**
+     * The records that the replay has reached and not yet carried out. One panic may pause the partition of another
+     * before that is met; it is then resolved as soon as it is.
+     */
+    private final Map<Failure, Due> due = new ConcurrentHashMap<>();
     /** The ids in those failures that handlers gave out after the snapshot. Complete before the first turn. */
     private final Set<Long> lostIds = new HashSet<>();
     private volatile boolean replaying = true; // cleared by the thread that replays, read by the workers
     /** Calls with later causes began after the snapshot. */
     private final Moment cut;
+
+    private record Due(ResumeAction action, Moment moment) {}
 
     Resolutions(Routing routing, Panics panics, PanicResolver resolver, EventLog log, Moment cut) {
         this.routing = routing;
@@ -80,7 +88,23 @@ final class Resolutions {
                 .allMatch(store -> store.keys() == null && store.find(id) == InstanceStore.NONE)) {
             lostIds.add(id);
         }
+        if ((!failure.first() || lostIds.contains(id)) && event.action() != ResumeAction.RETRY_MESSAGE) {
+            ofType(failure.call()).forEach(each -> requireRecognisable(failure, each.turn));
+        }
         expected.computeIfAbsent(failure.call().anyInstance(), _ -> new ArrayList<>()).add(failure);
+    }
+
+    /** Otherwise the handler would run, and might do what was skipped. */
+    private static void requireRecognisable(Failure failure, TurnState turn) {
+        for (MessageCodec<?> handled : turn.type().definition().handled()) {
+            if (handled.type().getName().equals(failure.call().subject())
+                    && !Checksums.schemas(turn.store().layout(), handled).containsAll(failure.schemas())) {
+                throw new SnapshotException("The journal says that one of several " + failure.call().subject()
+                        + " to " + turn.type().name() + " was skipped after a panic. That class or the state has"
+                        + " changed, so it is not known which. Start the version that wrote the journal again and stop"
+                        + " it, then upgrade");
+            }
+        }
     }
 
     private static void requireFit(FieldValue value, TurnState turn) {
@@ -112,15 +136,10 @@ final class Resolutions {
 
     /** The replay has reached a record. */
     void replay(Resolved event, Moment moment) {
-        forget(event.failure());
-        AtomicBoolean found = new AtomicBoolean(); // volatile: the first partition that sets it has the panic
-        ofType(event.failure().call())
-                .forEach(each -> Pace.inTurn(each.partition, () -> each.resolve(event, moment, found)));
-    }
-
-    private synchronized void forget(Failure failure) {
-        expected.computeIfPresent(failure.call().anyInstance(),
-                (_, all) -> all.remove(failure) && all.isEmpty() ? null : all);
+        due.put(event.failure(), new Due(event.action(), moment));
+        for (OfPartition each : ofType(event.failure().call())) {
+            Pace.inTurn(each.partition, () -> each.resolve(event.failure()));
+        }
     }
 
     private synchronized List<Failure> candidates(Call call, boolean restored) {
@@ -135,13 +154,15 @@ final class Resolutions {
     }
 
     private synchronized boolean take(Failure failure) {
-        boolean there = candidates(failure.call(), false).contains(failure);
-        forget(failure);
-        return there;
+        List<Failure> alike = expected.get(failure.call().anyInstance());
+        return alike != null && alike.remove(failure);
     }
 
     void finish() {
         replaying = false;
+        if (!due.isEmpty() && !panics.all().isEmpty()) {
+            return; // their calls wait behind a panic that is still open
+        }
         for (OfPartition each : partitions) {
             if (each.intercepts) {
                 Pace.inTurn(each.partition,
@@ -168,7 +189,11 @@ final class Resolutions {
         @Override
         public void panicked(PanicCase panic) {
             failures.put(panic, repeated == null ? failure(panic.evidence()) : repeated);
+            Failure recorded = repeated;
             repeated = null;
+            if (recorded != null && due.containsKey(recorded)) {
+                Pace.inTurn(partition, () -> resolve(recorded));
+            }
         }
 
         private Failure failure(PanicEvidence evidence) {
@@ -179,12 +204,14 @@ final class Resolutions {
             int row = store.find(evidence.instance().bits());
             StateBefore state = evidence.state();
             if (state == null || row == InstanceStore.NONE) {
-                return new Failure(call, true, 0, 0, List.of());
+                return new Failure(call, true, 0, 0, List.of(), List.of());
             }
             StateBefore.Image before = state.image();
             boolean first = evidence.kind() != PanicEvidence.Kind.MESSAGE || turn.cause().isFirstCall();
             return new Failure(call, first, message == null ? 0 : Checksums.of(routing, evidence.message()),
-                    Checksums.of(store, row, before), FieldValue.changes(store, row, before));
+                    Checksums.of(store, row, before),
+                    message == null ? List.of() : Checksums.schemas(store.layout(), message.type().codec()),
+                    FieldValue.changes(store, row, before));
         }
 
         @Override
@@ -194,8 +221,8 @@ final class Resolutions {
             }
             Failure known = failures.computeIfAbsent(panic, open -> failure(open.evidence())); // if memory was short
             EventLog.Appended appended = log.append(new Resolved(new Failure(known.call(), known.first(),
-                    known.message(), known.state(), action == ResumeAction.SKIP_MESSAGE ? known.left() : List.of()),
-                    action));
+                    known.message(), known.state(), known.schemas(),
+                    action == ResumeAction.SKIP_MESSAGE ? known.left() : List.of()), action));
             if (!replaying) { // else the rest of the replay would see the present time
                 turn.cause().enter(appended.moment(), turn.runner());
             }
@@ -233,22 +260,35 @@ final class Resolutions {
             return recorded.instance() == replayed.instance() || lostIds.contains(recorded.instance());
         }
 
-        private void resolve(Resolved event, Moment moment, AtomicBoolean found) {
-            Call call = event.failure().call();
+        private void resolve(Failure recorded) {
+            Due resolution = due.get(recorded);
+            if (resolution == null) { // another partition had the panic
+                return;
+            }
             for (PanicCase open : panics.open()) {
-                Failure failure = failures.get(open);
-                boolean meant = failure != null && (open.evidence().cause() instanceof ReplayedPanic
-                        ? failure.equals(event.failure())
-                        : failure.call().subject().equals(call.subject()) && mayBe(call, failure.call()));
-                if (meant && panics.isOpen(open.panic()) && found.compareAndSet(false, true)) {
-                    turn.cause().enter(moment, turn.runner());
-                    resolver.replay(open, event.action());
+                if (isMeant(open, recorded) && due.remove(recorded, resolution)) {
+                    if (!(open.evidence().cause() instanceof ReplayedPanic)) {
+                        take(recorded);
+                    }
+                    turn.cause().enter(resolution.moment(), turn.runner());
+                    resolver.replay(open, resolution.action());
                     return;
                 }
             }
-            if (event.action() == ResumeAction.KILL_INSTANCE) {
-                kill(call.instance());
+            if (resolution.action() == ResumeAction.KILL_INSTANCE && !partition.isPaused()) {
+                kill(recorded.call().instance());
             }
+        }
+
+        /** A call that was not recognised, or a function of a reply, may have thrown again by itself. */
+        private boolean isMeant(PanicCase open, Failure recorded) {
+            Failure failure = failures.get(open);
+            if (failure == null || !panics.isOpen(open.panic())) {
+                return false;
+            }
+            return open.evidence().cause() instanceof ReplayedPanic ? failure.equals(recorded)
+                    : failure.call().subject().equals(recorded.call().subject())
+                            && mayBe(recorded.call(), failure.call());
         }
 
         /** The panic was on something that no replay repeats, such as a question to many. */

@@ -81,6 +81,11 @@ public final class PendingReply<R> implements Reply<R> {
         return awaited;
     }
 
+    /** As {@link #what}, with the full name of the class. */
+    public String subject() {
+        return question == null ? what() : question.getName();
+    }
+
     public boolean isOffloaded() {
         return question == null;
     }

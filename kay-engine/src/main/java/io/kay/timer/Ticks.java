@@ -36,6 +36,9 @@ public final class Ticks {
          * @return false if that is impossible now; the clock tries again
          */
         boolean tick(Mailbox to, boolean paused);
+
+        /** The same for {@link Ticks#bringTime}. Called by the owner of the partition. */
+        void bringTime(Mailbox to);
     }
 
     Ticks(Ingress ingress, Clock clock) {
@@ -78,6 +81,13 @@ public final class Ticks {
     void start() {
         time.start();
         tickers.forEach(Ticker::wake);
+    }
+
+    /** Moves the recorded time of a partition by a tick, unless the journal is being replayed. */
+    public void bringTime(Mailbox to) {
+        if (time.isStarted() && !time.source().isVirtual() && recorder != null) {
+            recorder.bringTime(to);
+        }
     }
 
     /** Sends a tick of the clock. Returns false if it must be retried. */

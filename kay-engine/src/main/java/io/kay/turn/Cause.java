@@ -19,6 +19,8 @@ public final class Cause {
      */
     private static final int MOST_RETURNS = 16;
     private static final int REMEMBERED = 32;
+    private static final int STALE_TURNS = 16;
+    private static final long STALE_NANOS = 10_000_000;
 
     private final PartitionTime time;
     private final Counters counters;
@@ -31,6 +33,9 @@ public final class Cause {
     private Moment newest = new Moment(0, 0);
     private boolean restored;
     private int returns;
+    /** Since when the time has stood still, by the worker's clock, and the turns with messages since. */
+    private long standingSince;
+    private int standingTurns;
     /** The calls that had ended when the current cause came; -1 if it may have been here before. */
     private long callsBefore = -1;
 
@@ -63,11 +68,26 @@ public final class Cause {
         time.advance(moment.now(), moment.uptime());
         if (moment.isAfter(newest)) {
             newest = moment;
+            standingSince = runner.now();
+            standingTurns = 0;
         }
         Moment entered = moment.equals(newest) || returns++ < MOST_RETURNS ? moment : newest;
         current = entered;
         callsBefore = remember(entered.uptime()) ? calls() : -1;
         runner.outbox().moment(entered);
+    }
+
+    /**
+     * A turn has handled messages. Returns whether the partition needs a tick to learn the time: handlers that only send
+     * to each other would see it stand still for ever.
+     */
+    boolean needsTime(Runner runner) {
+        if (current == null || ++standingTurns < STALE_TURNS || runner.now() - standingSince < STALE_NANOS) {
+            return false;
+        }
+        standingSince = runner.now();
+        standingTurns = 0;
+        return true;
     }
 
     /** Returns whether the cause is known to be new. */

@@ -192,6 +192,9 @@ public final class Partition implements Asker {
             budget.took(handled, nanos);
         }
         gate.handled(handled, runner.completions());
+        if (handled > 0 && turn.cause().needsTime(runner)) {
+            timers.ticks().bringTime(mailbox);
+        }
         if (handled == 0 && gate.isUnderWay()) {
             runner.waits();
         }

@@ -68,7 +68,8 @@ public abstract class Desk implements Actor<Desk> {
         return lines(system, number).stream().map(Line::note).toList();
     }
 
-    static void passGate() {
+    private static void passGate() {
+        Outside.gate.countDown();
         try {
             Outside.gate.await();
         } catch (InterruptedException e) {
@@ -110,6 +111,7 @@ public abstract class Desk implements Actor<Desk> {
         write(risks(), world);
         risks(risks() + 1);
         if (risks() == risk.failing() + 1) {
+            passGate();
             failIfBroken();
         }
         write(100, world);
@@ -118,6 +120,15 @@ public abstract class Desk implements Actor<Desk> {
     @Receive
     void later(Later later, World world) {
         world.sendAfter(Duration.ofMillis(2), id(), new Note(later.value()));
+    }
+
+    @Receive
+    void spin(Spin spin, World world) {
+        if (world.now().isBefore(spin.until())) {
+            world.send(id(), spin);
+        } else {
+            write(0, world);
+        }
     }
 
     @Receive
@@ -135,7 +146,6 @@ public abstract class Desk implements Actor<Desk> {
     void work(Work work, World world) {
         long result = work.result();
         world.offload(() -> {
-            Outside.gate.countDown();
             passGate();
             return result;
         }).thenSend(id(), Note::new);
@@ -175,6 +185,8 @@ public abstract class Desk implements Actor<Desk> {
     public record Risk(int failing) implements Message<Desk> {}
 
     public record Later(long value) implements Message<Desk> {}
+
+    public record Spin(Instant until) implements Message<Desk> {}
 
     public record Ring() implements Message<Desk> {}
 

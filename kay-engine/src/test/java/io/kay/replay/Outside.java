@@ -9,7 +9,7 @@ final class Outside {
     static volatile boolean broken;
     /** Visits do not answer. */
     static volatile boolean silent;
-    /** Offloaded work counts it down, and waits for it. */
+    /** Offloaded work and handlers that may throw count it down, and wait for it. */
     static volatile CountDownLatch gate = new CountDownLatch(0);
 
     private Outside() {}

@@ -10,6 +10,7 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -39,6 +40,7 @@ import io.kay.ResumeAction;
 import io.kay.dispatch.Dispatcher;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.QuietProbe;
 import io.kay.file.Copies;
 
 /** A replay ends where the run did. Without a last snapshot, a stop leaves the directory as a crash does. */
@@ -206,6 +208,38 @@ class ReplayTest {
             logs();
         }
         assertSameAfterTwoCrashes();
+    }
+
+    /** With one worker, the first panic of the replay pauses the other partition before its call. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void simultaneousPanicsStayResolvedInEitherOrder(int firstPartition) {
+        Outside.gate = new CountDownLatch(2);
+        Outside.broken = true;
+        system.send(system.all(Desk.class), new Desk.Risk(0));
+        await().until(() -> reported.get() == 2);
+        Outside.broken = false;
+        system.resume(panic -> panic.partition() == firstPartition, ResumeAction.SKIP_MESSAGE).join();
+        resume(ResumeAction.SKIP_MESSAGE);
+        var before = IntStream.range(0, DESKS).mapToObj(desk -> Desk.notes(system, desk)).toList();
+        builder.workers(1);
+
+        crash();
+
+        assertThat(IntStream.range(0, DESKS).mapToObj(desk -> Desk.notes(system, desk))).isEqualTo(before);
+    }
+
+    @Test
+    void timePassesForHandlersThatOnlySendToThemselves() {
+        Id<Desk> desk = system.find(Desk.at(0)).join().orElseThrow();
+        system.send(desk, new Desk.Spin(Instant.now().plusMillis(50)));
+
+        await().until(() -> QuietProbe.turns(system) >= 0); // a question would bring the time
+
+        awaitNote(0, 0);
+        system.send(desk, new Desk.Note(1));
+        crash();
+        assertThat(Desk.notes(system, 0)).containsExactly(0L, 1L);
     }
 
     @Test

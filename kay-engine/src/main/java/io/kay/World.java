@@ -362,7 +362,10 @@ public interface World {
      */
     Reply<Void> offload(Runnable work);
 
-    /** {@return the system's clock in nanoseconds; only differences are meaningful} */
+    /**
+     * {@return the system's clock in nanoseconds; only differences are meaningful} With a journal it stands still within
+     * a handler, as {@link #now} does.
+     */
     long nanoTime();
 
     /**

@@ -223,8 +223,13 @@ final class Resolutions {
             EventLog.Appended appended = log.append(new Resolved(new Failure(known.call(), known.first(),
                     known.message(), known.state(), known.schemas(),
                     action == ResumeAction.SKIP_MESSAGE ? known.left() : List.of()), action));
-            if (!replaying) { // else the rest of the replay would see the present time
+            if (replaying) { // the rest of the replay must not see the present time
+                return appended.ticket();
+            }
+            if (partition.isPaused() || !turn.hasUnread()) {
                 turn.cause().enter(appended.moment(), turn.runner());
+            } else {
+                turn.cause().follow(appended.moment(), turn.runner());
             }
             return appended.ticket();
         }

@@ -71,7 +71,12 @@ public final class Cause {
             standingSince = runner.now();
             standingTurns = 0;
         }
-        Moment entered = moment.equals(newest) || returns++ < MOST_RETURNS ? moment : newest;
+        follow(moment.equals(newest) || returns++ < MOST_RETURNS ? moment : newest, runner);
+    }
+
+    /** As {@link #enter}, for a record that overtakes messages. The time stays, so that they see their own. */
+    public void follow(Moment entered, Runner runner) {
+        restored = false;
         current = entered;
         callsBefore = remember(entered.uptime()) ? calls() : -1;
         runner.outbox().moment(entered);

@@ -109,6 +109,11 @@ public final class TurnState {
         }
     }
 
+    /** Whether user messages wait, other than those for paused instances. */
+    public boolean hasUnread() {
+        return !user.isEmpty();
+    }
+
     public Cause cause() {
         return cause;
     }

@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
 import io.kay.JournalException;
+import io.kay.JournalSettings;
+import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.NamedTimer;
 import io.kay.Panic;
@@ -97,6 +99,17 @@ class ReplayTest {
         assertThat(reported).hasValue(panics);
     }
 
+    private List<List<Long>> notes() {
+        return IntStream.range(0, DESKS).mapToObj(desk -> Desk.notes(system, desk)).toList();
+    }
+
+    private void awaitRest() {
+        await().until(() -> {
+            long turns = QuietProbe.turns(system);
+            return turns >= 0 && QuietProbe.turns(system) == turns;
+        });
+    }
+
     private void awaitNote(int desk, long note) {
         await().until(() -> Desk.notes(system, desk).contains(note));
     }
@@ -122,7 +135,10 @@ class ReplayTest {
             system.send(Desk.at(desk), new Desk.Ring());
             awaitNote(desk, Desk.ALARM);
         }
+        var before = notes();
         builder.partitions(partitions);
+        crash();
+        assertThat(notes()).isEqualTo(before);
         assertSameAfterTwoCrashes();
     }
 
@@ -159,6 +175,7 @@ class ReplayTest {
         for (int desk = 1; desk < DESKS; desk++) {
             system.send(Desk.at(0), new Desk.Note(desk));
             system.send(Desk.at(0), new Desk.Pass(desk));
+            awaitRest();
             long sent = Desk.lines(system, 0).getLast().nanoTime();
             assertThat(Desk.lines(system, desk).getFirst().nanoTime()).isGreaterThanOrEqualTo(sent);
         }
@@ -189,6 +206,7 @@ class ReplayTest {
         if (snapshotBetween) {
             system.snapshot().join();
         }
+        awaitRest(); // a resume that overtakes messages is a race
         resume(action);
         system.findOrSpawn(new Desk.Open(0)).join();
         assertSameAfterTwoCrashes();
@@ -199,11 +217,13 @@ class ReplayTest {
     void panicsOfAlarmsBirthsChainsAndBroadcastsStayResolved(ResumeAction action) {
         system.send(Desk.at(3), new Desk.Risk(-1));
         system.send(Desk.at(3), new Desk.Risk(-1));
+        awaitRest();
         for (Runnable sending : List.<Runnable>of(() -> system.send(Desk.at(0), new Desk.Ring()),
                 () -> system.send(new Desk.Open(DESKS), new Desk.Note(1)),
                 () -> system.send(Desk.at(1), new Desk.Pass(2)),
                 () -> system.send(system.all(Desk.class), new Desk.Risk(2)))) {
             panicBy(sending);
+            awaitRest();
             resume(action);
             logs();
         }
@@ -221,12 +241,12 @@ class ReplayTest {
         Outside.broken = false;
         system.resume(panic -> panic.partition() == firstPartition, ResumeAction.SKIP_MESSAGE).join();
         resume(ResumeAction.SKIP_MESSAGE);
-        var before = IntStream.range(0, DESKS).mapToObj(desk -> Desk.notes(system, desk)).toList();
+        var before = notes();
         builder.workers(1);
 
         crash();
 
-        assertThat(IntStream.range(0, DESKS).mapToObj(desk -> Desk.notes(system, desk))).isEqualTo(before);
+        assertThat(notes()).isEqualTo(before);
     }
 
     @Test
@@ -234,7 +254,7 @@ class ReplayTest {
         Id<Desk> desk = system.find(Desk.at(0)).join().orElseThrow();
         system.send(desk, new Desk.Spin(Instant.now().plusMillis(50)));
 
-        await().until(() -> QuietProbe.turns(system) >= 0); // a question would bring the time
+        awaitRest(); // a question would bring the time
 
         awaitNote(0, 0);
         system.send(desk, new Desk.Note(1));
@@ -318,7 +338,7 @@ class ReplayTest {
 
     @Test
     void firingsAndResolutionsWaitWhileTheJournalRefuses() throws IOException {
-        builder.panicScope(PanicScope.INSTANCE);
+        builder.panicScope(PanicScope.INSTANCE).journal(JournalSettings.of(JournalSync.OFF).fileBytes(8 << 20));
         crash();
         panicBy(() -> system.send(Desk.at(1), new Desk.Risk(0)));
         Id<Desk> desk = system.find(Desk.at(0)).join().orElseThrow();

@@ -310,9 +310,7 @@ public final class JournalReplay implements AutoCloseable {
 
     /** Null if the message is discarded. */
     private StoredMessages.@Nullable Letter read(JournalTables tables, Block block, int offset) {
-        return Objects.requireNonNull(files.get(tables))
-                .readAddressed(block, offset,
-                        TimerCommand.is(Envelope.kind(block, offset)) ? "a timer in the journal" : "the journal");
+        return Objects.requireNonNull(files.get(tables)).readAddressed(block, offset, "a record");
     }
 
     private void timer(JournalTables tables, Block block, int offset) {

@@ -25,6 +25,7 @@ import io.kay.route.RegisteredType;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SchemaMigration;
 import io.kay.snapshot.SnapshotReader;
+import io.kay.timer.TimerCommand;
 
 /**
  * Reads the messages of one snapshot or journal file for this build. Each is taken as it is, converted, discarded or
@@ -296,7 +297,13 @@ public final class StoredMessages {
         StoredClass stored = storedClass(Envelope.tag(block, offset));
         if (!discards(stored)) {
             long to = Envelope.recipient(block, offset);
-            throw new SnapshotException(problem + ". One is stored in " + place
+            String timer = switch (Envelope.kind(block, offset)) {
+                case Envelope.SET_NAMED_TIMER -> " that sets the timer \"" + TimerCommand.name(block, offset) + "\"";
+                case Envelope.SET_TIMER -> " that sets a timer";
+                case Envelope.CANCEL_TIMER -> " that cancels a timer";
+                default -> "";
+            };
+            throw new SnapshotException(problem + ". One is stored in " + place + timer
                     + (KeySuffix.isNamedBy(to) ? "" : ", for " + new Id<>(to)) + ". " + stored.remedy()
                     + ". Start the version that wrote the " + file + " again if they must be handled first");
         }

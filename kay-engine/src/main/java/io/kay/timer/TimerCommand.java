@@ -78,7 +78,8 @@ public record TimerCommand(byte kind, TimerSpec spec, long due, int type, int pa
                 block.getInt(offset + PARTITION), block.getLong(offset + NUMBER));
     }
 
-    private static String name(Block block, int offset) {
+    /** The name in the envelope of a named command. */
+    public static String name(Block block, int offset) {
         byte[] name = new byte[Byte.toUnsignedInt(block.getByte(offset + NAME_LENGTH))];
         block.copyTo(offset + NAME, name, 0, name.length);
         return new String(name, StandardCharsets.UTF_8);

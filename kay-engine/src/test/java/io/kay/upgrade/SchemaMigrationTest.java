@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.Answer;
 import io.kay.Id;
+import io.kay.KeyAddress;
 import io.kay.Message;
 import io.kay.SnapshotException;
 import io.kay.annotation.ActorTrait;
@@ -95,6 +96,16 @@ class SchemaMigrationTest {
     void aRemovedConstantIsRefusedWhereItIsUsed() {
         assertThatThrownBy(() -> convert(narrow(new Line((short) 1, Size.M)), Wide.class))
                 .hasMessage("size has one of the removed constants [M]");
+    }
+
+    record Addressed(KeyAddress<Parcels.First> box, int n) implements Message<Nobody> {}
+
+    record Readdressed(long n, KeyAddress<Parcels.Second> box) implements Message<Nobody> {}
+
+    @Test
+    void anAddressKeepsItsKey() {
+        assertConverts(new Addressed(new KeyAddress<>(Parcels.First.class, "A"), 1),
+                new Readdressed(1, new KeyAddress<>(Parcels.Second.class, "A")));
     }
 
     record Pair(int a, int b) implements Message<Nobody> {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 
 import org.junit.jupiter.api.AutoClose;
@@ -24,6 +25,8 @@ import io.kay.upgrade.Parcels.Third;
 
 /** Two domains are upgraded while one has not confirmed the messages of the other. */
 class StoredFramesTest {
+
+    private static final int TIMERS = 8;
 
     @TempDir private Path directory;
     @AutoClose private final Depot before = new Depot();
@@ -60,12 +63,25 @@ class StoredFramesTest {
         far = new Id<>(box.bits());
         before.settle();
 
+        Id<First> near;
+        do {
+            near = domains[0].findOrSpawn(new First.Pack("K" + code++, 1)).join();
+        } while (Id.domain(near.bits()) == 1);
+        var _ = domains[1].ask(near, new First.Price(1));
+        before.settle();
+
         before.simulation.network().cutOneWay(0, 1);
+        domains[0].send(near, new First.Offer(5)); // the receiver checks the bytes of this answer too
+        before.settle();
         domains[0].send(box, new Scan(1));
         domains[0].send(box, First.SHIP);
         domains[0].send(domains[0].actors(First.class).key(pack.code()), First.SHIP);
         domains[0].send(pack, First.SHIP);
         domains[0].send(box, new Scan(2));
+        for (int i = 0; i < TIMERS; i++) {
+            domains[0].timer("pick-up " + i).sendAfter(Duration.ofSeconds(1), box, First.SHIP);
+        }
+        assertThat(domains[0].timers()).as("the others are on the way to their home").hasSizeLessThan(TIMERS);
         before.settle();
         before.saveAndStop(domains[0]);
         before.saveAndStop(domains[1]);
@@ -87,14 +103,24 @@ class StoredFramesTest {
     }
 
     @Test
+    void namedTimersReachTheirHomeConverted() {
+        start(after, Second.class);
+        after.log.handled.clear();
+
+        after.advance(Duration.ofSeconds(2));
+
+        assertThat(after.log.handled).hasSize(TIMERS).containsOnly(Second.SHIP);
+    }
+
+    @Test
     void aRefusalNamesTheReceiver() {
-        assertThatThrownBy(builder(after, Third.class, 0)::build).isInstanceOf(SnapshotException.class)
+        assertThatThrownBy(builder(after, Third.class, 0, "Price")::build).isInstanceOf(SnapshotException.class)
                 .hasMessageContainingAll("an unconfirmed frame to domain 1", "kay.snapshot.discard-messages");
     }
 
     @Test
     void discardedMessagesLeaveNoGapInTheStream() {
-        start(after, Third.class, "Ship", "Pack");
+        start(after, Third.class, "Ship", "Pack", "Price");
         sendAnother();
 
         assertThat(after.log.handled).containsExactly(new Scan(1), new Scan(2), new Scan(3));

@@ -15,12 +15,14 @@ import io.kay.route.DeadLetters;
 import io.kay.route.EncodedMessage;
 
 /**
- * Ends the handler calls of one partition that failed because a value did not fit. That is no panic: any client could pause
+ * Ends the handler calls of one partition that failed because a value did not fit, or a request id was taken.
+ * That is no panic: any client could pause
  * the system with a long text, and no retry would succeed. Owner only.
  */
 final class ExceededLimits {
 
     private static final Logger LOG = LoggerFactory.getLogger(LimitExceededException.class);
+    private static final Logger CONFLICTS = LoggerFactory.getLogger(RequestConflictException.class);
 
     private final TurnState turn;
     private final DeadLetters deadLetters;
@@ -65,9 +67,14 @@ final class ExceededLimits {
             deadLetters.dead(turn.type().name(), instance, null, handled.type(),
                     EncodedMessage.open(handled.letter(Envelope.MESSAGE, instance)), Envelope.size(Envelope.MESSAGE));
         }
-        limit.report(others -> LOG.warn("{} {} refused {} and is rolled back, as were {} others since the last report",
-                turn.type().name(), new Id<>(instance), handled.type().codec().type().getName(), others,
-                Text.loggable(exceeded)));
+        if (!(exceeded instanceof RequestConflictException)) {
+            limit.report(others -> LOG.warn("{} {} refused {} and is rolled back, as were {} others since the last report",
+                    turn.type().name(), new Id<>(instance), handled.type().codec().type().getName(), others,
+                    Text.loggable(exceeded)));
+        } else if (!asked) {
+            limit.report(others -> CONFLICTS.warn("{} {} refused a message, and {} others since the last report: {}",
+                    turn.type().name(), new Id<>(instance), others, Text.message(exceeded)));
+        }
         return refusal(exceeded);
     }
 }

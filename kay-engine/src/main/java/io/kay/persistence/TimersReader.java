@@ -88,9 +88,18 @@ final class TimersReader {
             return;
         }
         StoredMessages.Letter letter = messages.readAddressed(EncodedMessage.open(spec.letter()), 0,
-                spec.name() == null ? "a timer" : "the timer \"" + spec.name() + "\"");
+                place(timer, former));
         if (letter != null) {
             timers.restore(timer.with(letter.message()), former);
         }
+    }
+
+    /** Generates a name only for a class that has changed, as there may be millions of timers. */
+    private String place(StoredTimer timer, @Nullable PartitionTimers former) {
+        String name = timer.spec().name();
+        if (name == null && former != null && !messages.storedClass(timer.spec().tag()).isUnchanged()) {
+            name = former.name(timer.number());
+        }
+        return name == null ? "a timer" : "the timer \"" + name + "\"";
     }
 }

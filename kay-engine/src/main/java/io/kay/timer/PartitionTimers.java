@@ -71,7 +71,8 @@ public final class PartitionTimers {
         return (last | TABLE_MASK) + 1 + table;
     }
 
-    String name(long number) {
+    /** The name under which an unnamed timer is listed. */
+    public String name(long number) {
         return new TimerNames.Generated(system.registry.domain(), mailbox.type().number(), mailbox.index(), number)
                 .toString();
     }

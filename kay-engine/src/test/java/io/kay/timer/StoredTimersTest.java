@@ -18,10 +18,12 @@ import io.kay.JournalSync;
 import io.kay.NamedTimer;
 import io.kay.SnapshotSettings;
 import io.kay.Timer;
+import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Copies;
 import io.kay.link.DomainIdentity;
+import io.kay.route.GuestType;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
 import io.kay.timer.Clockwork.Hear;
@@ -203,6 +205,42 @@ class StoredTimersTest {
             simulation.network().join(second.gate(), second.streams());
 
             assertThat(heardAfter(ofMinutes(70))).isEqualTo(12L);
+        }
+    }
+
+    @Test
+    void aTickThatWaitsKeepsItsPlaceAlsoInASnapshot() {
+        try (Engine system = start(at(Duration.ZERO))) {
+            system.timer("a").sendAfter(ofHours(1), one, new Hear(2));
+        }
+        try (Engine system = at(ofHours(1)).build()) {
+            system.send(one, new Hear(1));
+            system.start();
+            system.send(one, new Hear(3));
+            system.stop(Duration.ZERO);
+        }
+
+        try (Engine system = at(ofHours(2)).start()) {
+            assertThat(system.restored().orElseThrow().messages()).isEqualTo(2);
+            assertThat(heardAfter(Duration.ZERO)).isEqualTo(123L);
+        }
+    }
+
+    @Test
+    void aSystemWithoutActorTypesSendsLaterToAnotherDomain() {
+        try (Engine first = domain(0);
+                Engine empty = simulation.drive(new ActorSystemBuilder().domain(new DomainIdentity(1, 1, 1, Map.of()))
+                        .guests(List.of(new GuestType(Clockwork.class, ActorTypeDefinitions.of(Clockwork.class).handled()))))
+                        .start()) {
+            simulation.network().join(first.gate(), first.streams());
+            one = first.findOrSpawn(new Make("one")).join();
+            simulation.network().join(empty.gate(), empty.streams());
+
+            Timer timer = empty.sendEvery(ofHours(1), one, new Hear(1));
+            heardAfter(ofHours(2));
+            timer.cancel();
+
+            assertThat(heardAfter(ofHours(2))).isEqualTo(11L);
         }
     }
 

@@ -138,8 +138,8 @@ public final class ChunkStorage implements AutoCloseable {
         return allocate(bytes, false);
     }
 
-    /** Like {@link #allocate(long)}, for instances: leaves room for messages and copies. */
-    MemorySegment allocateForInstances(long bytes) {
+    /** Like {@link #allocate(long)}, for instances and timers: leaves room for messages and copies. */
+    public MemorySegment allocateForInstances(long bytes) {
         return allocate(bytes, true);
     }
 

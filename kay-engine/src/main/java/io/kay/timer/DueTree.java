@@ -2,8 +2,10 @@ package io.kay.timer;
 
 import static io.kay.timer.SystemTime.NEVER;
 
+import java.lang.foreign.MemorySegment;
+
+import io.kay.state.RowAccess;
 import io.kay.store.ChunkStorage;
-import io.kay.store.Words;
 
 /**
  * A tournament tree of times. Node 1 is the root, and node n has the earlier time of nodes 2n and 2n + 1. One thread at
@@ -11,24 +13,36 @@ import io.kay.store.Words;
  */
 final class DueTree {
 
-    private final Words nodes;
+    private static final int MIN_LEAVES = 16;
+
+    private final ChunkStorage storage;
+    /** In one piece, as a search reads many nodes. No snapshot contains them. */
+    private MemorySegment nodes = MemorySegment.NULL;
     /** A power of two, or 0. Also the node of the first leaf. */
     private int leaves;
 
     DueTree(ChunkStorage storage) {
-        nodes = new Words(storage);
+        this.storage = storage;
+    }
+
+    private long time(int node) {
+        return nodes.get(RowAccess.LONG, (long) node * Long.BYTES);
+    }
+
+    private void time(int node, long time) {
+        nodes.set(RowAccess.LONG, (long) node * Long.BYTES, time);
     }
 
     long earliest() {
-        return leaves == 0 ? NEVER : nodes.get(1);
+        return leaves == 0 ? NEVER : time(1);
     }
 
     /** The first leaf with the earliest time. */
     int first() {
         long earliest = earliest();
         int node = 1;
-        while (node < leaves) {
-            node = 2 * node + Long.signum(nodes.get(2 * node) - earliest); // no branch, which would be mispredicted
+        for (int levels = Integer.numberOfTrailingZeros(leaves); levels > 0; levels--) {
+            node = 2 * node + (int) ((earliest - time(2 * node)) >>> 63); // a branch would be mispredicted
         }
         return node - leaves;
     }
@@ -45,7 +59,7 @@ final class DueTree {
             int children = 2 * count;
             for (int i = 0; i < children; i++) {
                 int child = 2 * found[i / 2] + i % 2;
-                spare[i] = child | (int) ((time - nodes.get(level + child)) >> 63); // -1 if it is later
+                spare[i] = child | (int) ((time - time(level + child)) >> 63); // -1 if it is later
             }
             count = 0;
             for (int i = 0; i < children; i++) {
@@ -57,14 +71,15 @@ final class DueTree {
     }
 
     long get(int leaf) {
-        return nodes.get(leaves + leaf);
+        return time(leaves + leaf);
     }
 
     void set(int leaf, long time) {
         long earliest = time;
-        for (int node = leaves + leaf; node > 0 && nodes.get(node) != earliest; node >>>= 1) {
-            nodes.set(node, earliest);
-            earliest = Math.min(earliest, nodes.get(node ^ 1));
+        for (int node = leaves + leaf; node > 0 && time(node) != earliest; node >>>= 1) {
+            time(node, earliest);
+            long gain = time(node ^ 1) - earliest;
+            earliest += gain & (gain >> 63); // the minimum, without a branch
         }
     }
 
@@ -74,24 +89,34 @@ final class DueTree {
         }
     }
 
-    /** Keeps a number of leaves. Shrinking needs no memory. */
-    void resize(int count) {
-        int size = count == 0 ? 0 : Integer.highestOneBit(2 * count - 1);
+    /** Releases the leaves from a number on, which must have no times. */
+    void trim(int count) {
+        try {
+            resize(count);
+        } catch (OutOfMemoryError _) { // the larger tree serves as well
+        }
+    }
+
+    private void resize(int count) {
+        int size = Math.max(MIN_LEAVES, Integer.highestOneBit(2 * count - 1));
         if (size == leaves) {
             return;
         }
-        int kept = Math.min(size, leaves);
-        nodes.ensure(2L * size);
-        nodes.copy(leaves, size, kept);
-        nodes.fill(size + kept, 2 * size, NEVER);
-        leaves = size;
-        for (int node = size - 1; node > 0; node--) {
-            nodes.set(node, Math.min(nodes.get(2 * node), nodes.get(2 * node + 1)));
+        MemorySegment before = nodes;
+        nodes = storage.allocateForInstances(2L * size * Long.BYTES);
+        for (int leaf = 0; leaf < size; leaf++) {
+            time(size + leaf, leaf < leaves ? before.getAtIndex(RowAccess.LONG, (long) leaves + leaf) : NEVER);
         }
-        nodes.trim(2 * size);
+        for (int node = size - 1; node > 0; node--) {
+            time(node, Math.min(time(2 * node), time(2 * node + 1)));
+        }
+        if (leaves > 0) {
+            storage.release(before);
+        }
+        leaves = size;
     }
 
     long bytes() {
-        return nodes.bytes();
+        return nodes.byteSize();
     }
 }

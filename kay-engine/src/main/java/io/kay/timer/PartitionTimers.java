@@ -44,9 +44,10 @@ public final class PartitionTimers {
     private long unnamedDue = SystemTime.NEVER;
     private long namedDue = SystemTime.NEVER;
     private long shortestPeriod = SystemTime.NEVER;
-    /** Volatile, as is the next: written under the lock, read without it to spare the lock. */
+    /** Volatile, as are the next: written under the lock, read without it to spare the lock. */
     private volatile boolean untidy;
     private volatile boolean hadNames;
+    private volatile boolean used;
 
     PartitionTimers(TimerHost system, Mailbox mailbox, ChunkStorage storage) {
         this.system = system;
@@ -54,6 +55,11 @@ public final class PartitionTimers {
         this.ticker = system.ticks().of(mailbox);
         this.tables = new TimerTable[] {new TimerTable(storage, false), new TimerTable(storage, false),
                 new TimerTable(storage, true)};
+    }
+
+    /** Whether it has ever had a timer. */
+    public boolean isUsed() {
+        return used;
     }
 
     static int tableOf(long number) {
@@ -103,6 +109,9 @@ public final class PartitionTimers {
     private TimerHandle insert(TimerSpec spec, long number, long due) {
         if (spec.name() != null) {
             hadNames = true;
+        }
+        if (!used) {
+            used = true;
         }
         return new TimerHandle(this, number, table(number).add(spec, number, due));
     }

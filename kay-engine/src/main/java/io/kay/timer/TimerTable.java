@@ -274,7 +274,7 @@ final class TimerTable {
 
     private void truncate(int count, int bodyWords) {
         rows.truncate(count, bodyWords);
-        tree.resize(Math.ceilDiv(count, GROUP));
+        tree.trim(Math.ceilDiv(count, GROUP));
         names.trim();
         read = 0;
         written = 0;

@@ -26,6 +26,7 @@ import io.kay.route.Operation;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 import io.kay.store.InstanceStore;
+import io.kay.timer.PartitionTime;
 import io.kay.timer.PartitionTimers;
 import io.kay.timer.Tick;
 
@@ -38,6 +39,8 @@ final class MessageLoop {
     private final Counters counters;
     private final Passes passes;
     private final Firings firings;
+    private final PartitionTime time;
+    private final boolean hasAlarms;
     private final PanicRecorder recorder;
     private final BirthWaitlist waitlist;
     private final PendingReplies replies;
@@ -73,6 +76,8 @@ final class MessageLoop {
         this.counters = turn.counters();
         this.passes = passes;
         this.firings = firings;
+        this.time = turn.time();
+        this.hasAlarms = !type.definition().alarms().isEmpty();
         this.recorder = passes.panics();
         this.waitlist = waitlist;
         this.replies = replies;
@@ -121,7 +126,7 @@ final class MessageLoop {
             try {
                 while (!waits && block.readOffset() < block.end() && from.isCurrent(block) && !isWanted()
                         && continues(from, atMost)) {
-                    turn.time().expire();
+                    time.expire();
                     int count = batch.decode(block, block.readOffset(), isPlain() ? left : 1);
                     if (count > 0) {
                         receive(from, block, count);
@@ -291,7 +296,9 @@ final class MessageLoop {
         Dispatcher dispatcher = turn.dispatcher();
         int end;
         dispatcher.reached(first);
-        turn.alarms().renew(batch.rows, first, to);
+        if (hasAlarms) {
+            turn.alarms().renew(batch.rows, first, to);
+        }
         try {
             end = dispatcher.receive(batch.handler(first), block, batch.payloads, batch.rows, store, first, to,
                     turn.world());
@@ -382,7 +389,9 @@ final class MessageLoop {
             return;
         }
         store.touch(row);
-        turn.alarms().renew(row);
+        if (hasAlarms) {
+            turn.alarms().renew(row);
+        }
         Dispatcher dispatcher = turn.dispatcher();
         dispatcher.at(store.chunk(row), store.offset(row));
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));

@@ -72,6 +72,10 @@ public final class Partition implements Asker {
     private boolean untidy;
     /** Whether a turn has waited for the JIT's preparation. */
     private boolean prepared;
+    /** These spare the turns of other partitions the work for alarms, for timers and for the journal's clock. */
+    private final boolean hasAlarms;
+    private boolean setsTimers;
+    private boolean recorded;
 
     Partition(Mailbox mailbox, PartitionServices services) {
         this.mailbox = mailbox;
@@ -93,6 +97,7 @@ public final class Partition implements Asker {
         this.alarmPass = new AlarmPass(turn, panics);
         this.requests = new Requests(turn, new HandleAnswers(turn, services));
         this.passes = new Passes(turn, panics, requests, blocks, time, execution);
+        this.hasAlarms = !type.definition().alarms().isEmpty();
         this.ownTimers = timers.of(mailbox);
         this.handlerTimers = new HandlerTimers(timers, ownTimers, turn.time(), new TimerTurn(turn));
         this.orphans = new OrphanSweep(ownTimers, store);
@@ -102,6 +107,7 @@ public final class Partition implements Asker {
 
     /** Sets the dispatcher, which calls the handlers. Called before the first turn. */
     public void begin(Dispatcher dispatcher) {
+        recorded = timers.ticks().isRecorded();
         turn.begin(execution.dispatcher(turn, dispatcher));
         firings.announceAlarms();
     }
@@ -148,6 +154,7 @@ public final class Partition implements Asker {
 
     /** Sets the timers of its handlers. */
     public HandlerTimers timers() {
+        setsTimers = true;
         return handlerTimers;
     }
 
@@ -170,17 +177,18 @@ public final class Partition implements Asker {
         }
         gate.fetch(runner); // also while user messages are pending: they are counted then
         if (!mailbox.isPaused()) {
-            alarmPass.fireRetries();
+            if (hasAlarms) {
+                alarmPass.fireRetries();
+            }
             passes.resumeSuspended();
             loop.handle(turn.user(), Math.min(runner.turnMessages(), budget.calls()));
         }
         turn.dispatcher().leave();
         waitlist.endTurn();
         untidy = store.tidy();
-        untidy |= orphans.step();
-        untidy |= ownTimers.compact();
-        untidy |= turn.alarms().indexLoaded();
-        firings.announceAlarms();
+        if (hasAlarms || ownTimers.isUsed()) {
+            tidyTimersAndAlarms();
+        }
         if (store.hasAbandoned()) {
             runner.completions().announce(store::closeAbandoned);
         }
@@ -192,7 +200,7 @@ public final class Partition implements Asker {
             budget.took(handled, nanos);
         }
         gate.handled(handled, runner.completions());
-        if (handled > 0 && turn.cause().needsTime(runner)) {
+        if (recorded && handled > 0 && turn.cause().needsTime(runner)) {
             timers.ticks().bringTime(mailbox);
         }
         if (handled == 0 && gate.isUnderWay()) {
@@ -202,9 +210,18 @@ public final class Partition implements Asker {
         counters.publish(store.count(), store.bytes());
     }
 
+    private void tidyTimersAndAlarms() {
+        untidy |= orphans.step();
+        untidy |= ownTimers.compact();
+        untidy |= turn.alarms().indexLoaded();
+        firings.announceAlarms();
+    }
+
     /** The last part of a turn, after its messages are flushed: releases ownership of the partition. */
     public void leave(Runner runner) {
-        handlerTimers.start();
+        if (setsTimers) {
+            handlerTimers.start();
+        }
         if (runner.runsNext(mailbox)) {
             return; // stays scheduled: it sent something to itself
         }

@@ -3,7 +3,6 @@ package io.kay.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +38,6 @@ import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
-import io.kay.inspect.Inspector;
 import io.kay.inspect.Order;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.reactive.ReactiveInspector;
@@ -60,6 +58,7 @@ class DurationParametersTest {
     private static final Set<String> FOR_USERS =
             Set.of("io.kay", "io.kay.engine", "io.kay.inspect", "io.kay.reactive", "io.kay.test");
     private static final Set<String> RESULTS = Set.of("io.kay.SlowCall", "io.kay.Snapshot", "io.kay.JournalStatistics",
+            "io.kay.NamedTimer$Pending",
             "io.kay.inspect.QueueView", "io.kay.inspect.WatchedMessage", "io.kay.inspect.TypeView$Counters");
 
     private static final Clerk.Office OFFICE = new Clerk.Office();
@@ -78,6 +77,12 @@ class DurationParametersTest {
             CALLS.put(system + ".stop", time -> another().stop(time));
         }
         CALLS.put("io.kay.engine.Engine.stopInBackground", time -> another().stopInBackground(time).join());
+        CALLS.put("io.kay.NamedTimer.sendAfter",
+                time -> SYSTEM.timer("edge").sendAfter(time, clerk, new Clerk.Count()).cancel());
+        CALLS.put("io.kay.NamedTimer.sendEvery",
+                time -> SYSTEM.timer("edge").sendEvery(time, clerk, new Clerk.Count()).cancel());
+        CALLS.put("io.kay.NamedTimer.sendAtFixedRate",
+                time -> SYSTEM.timer("edge").sendAtFixedRate(time, clerk, new Clerk.Count()).cancel());
         CALLS.put("io.kay.World.ask", time -> inHandler(
                 world -> world.ask(clerk, new Clerk.Total(), time).thenSend(clerk, _ -> new Clerk.Count())));
         CALLS.put("io.kay.World.sendAfter",

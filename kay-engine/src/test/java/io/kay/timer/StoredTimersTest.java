@@ -230,7 +230,8 @@ class StoredTimersTest {
     void aSystemWithoutActorTypesSendsLaterToAnotherDomain() {
         try (Engine first = domain(0);
                 Engine empty = simulation.drive(new ActorSystemBuilder().domain(new DomainIdentity(1, 1, 1, Map.of()))
-                        .guests(List.of(new GuestType(Clockwork.class, ActorTypeDefinitions.of(Clockwork.class).handled()))))
+                        .guests(List.of(new GuestType(Clockwork.class, "",
+                                ActorTypeDefinitions.of(Clockwork.class).handled()))))
                         .start()) {
             simulation.network().join(first.gate(), first.streams());
             one = first.findOrSpawn(new Make("one")).join();

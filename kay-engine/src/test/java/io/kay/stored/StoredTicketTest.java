@@ -1,0 +1,68 @@
+package io.kay.stored;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.KeyAddress;
+import io.kay.SnapshotSettings;
+import io.kay.file.Copies;
+import io.kay.test.ActorTestKit;
+
+/** Alarms, idle times, requests, answer handles and texts in a snapshot. */
+class StoredTicketTest {
+
+    private static final KeyAddress<Ticket> TICKET = new KeyAddress<>(Ticket.class, "one");
+
+    @TempDir private Path directory;
+
+    private ActorTestKit start() {
+        return ActorTestKit.of(Ticket.class)
+                .settings(builder -> builder.partitions(1)
+                        .askTimeout(Duration.ofDays(1))
+                        .snapshots(SnapshotSettings.in(directory)))
+                .inOrder();
+    }
+
+    /** This test wrote the stored snapshot. */
+    @Test
+    void aSnapshotOfThisBuildOpens() {
+        try (ActorTestKit kit = start()) {
+            kit.findOrSpawn(new Ticket.Open("one"));
+            assertThat(kit.ask(TICKET, new Ticket.Note("a", "süß"))).isEqualTo(1);
+            assertThat(kit.ask(TICKET, new Ticket.Note("b", "süß"))).isEqualTo(2);
+            var _ = kit.system().ask(TICKET, new Ticket.Await("c"));
+            kit.run();
+        }
+
+        check();
+    }
+
+    @Test
+    void theStoredSnapshotOfFormat3Opens() {
+        Copies.copy(Stored.ROOT.resolve("ticket/format-3"), directory);
+
+        check();
+    }
+
+    private void check() {
+        try (ActorTestKit kit = start()) {
+            assertThat(kit.ask(TICKET, new Ticket.Note("a", "süß"))).isEqualTo(1);
+            CompletableFuture<Integer> repeated = kit.system().ask(TICKET, new Ticket.Await("c"));
+            kit.advance(Duration.ofMinutes(59));
+            assertThat(repeated).isNotDone();
+
+            kit.advance(Duration.ofMinutes(1));
+
+            assertThat(repeated).isCompletedWithValue(3);
+            assertThat(kit.ask(TICKET, new Ticket.Show())).isEqualTo("süß süß awaited {süß=2}");
+            kit.advance(Duration.ofDays(3));
+            assertThat(kit.count(Ticket.class)).isZero();
+        }
+    }
+}

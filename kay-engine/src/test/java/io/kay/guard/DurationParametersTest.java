@@ -83,6 +83,13 @@ class DurationParametersTest {
                 time -> SYSTEM.timer("edge").sendEvery(time, clerk, new Clerk.Count()).cancel());
         CALLS.put("io.kay.NamedTimer.sendAtFixedRate",
                 time -> SYSTEM.timer("edge").sendAtFixedRate(time, clerk, new Clerk.Count()).cancel());
+        CALLS.put("io.kay.Alarm.after", time -> {
+            try (ActorTestKit kay = ActorTestKit.of(Waker.class).inOrder()) {
+                kay.spawn(new Waker.Sleep(time));
+                kay.advance(Duration.ofSeconds(1));
+                assertThat(kay.count(Waker.class)).isEqualTo(time.getSeconds() > 0 ? 1 : 0);
+            }
+        });
         CALLS.put("io.kay.World.ask", time -> inHandler(
                 world -> world.ask(clerk, new Clerk.Total(), time).thenSend(clerk, _ -> new Clerk.Count())));
         CALLS.put("io.kay.World.sendAfter",

@@ -134,7 +134,7 @@ public final class StoredMessages {
         return answers;
     }
 
-    public StoredKeys keys() {
+    StoredKeys keys() {
         return keys;
     }
 
@@ -222,8 +222,7 @@ public final class StoredMessages {
     }
 
     /** Discards or refuses a message that nobody can handle, and returns null. */
-    @Nullable
-    Letter unhandled(Letter letter) {
+    private @Nullable Letter unhandled(Letter letter) {
         StoredClass stored = storedClass(Envelope.tag(letter.block(), letter.offset()));
         discardOrRefuse(letter.block(), letter.offset(), letter.place(),
                 contains(stored) + " for a recipient that no longer has a handler for them");

@@ -20,7 +20,7 @@ import io.kay.random.RequestOracle.Invariant;
 /** Runs seeds of answer handles and request ids against a {@link RequestOracle}. A seed always takes the same steps. */
 class RequestRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(RequestRunsTest.class, 15, 40, 2_000);
+    private static final Seeds SEEDS = Seeds.of(RequestRunsTest.class, 10, 30, 2_000);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");

@@ -46,12 +46,13 @@ class SchemaMigrationTest {
 
     record All(boolean a, byte b, short c, char d, int e, long f, float g, double h, String text, BigDecimal decimal,
             Id<Nobody> id, Instant instant, Duration duration, LocalDate date, UUID uuid, Answer<Long> answer,
-            Size size, List<String> list, List<Nothing> padded, Map<String, Long> map, Optional<String> option) {}
+            Size size, List<String> list, List<List<Nothing>> padded, Map<String, Long> map,
+            Optional<String> option) {}
 
     private static final All ALL = new All(true, (byte) -2, (short) 3, 'ß', 5, 6, 7.5f, 8.5, "ノート",
             new BigDecimal("-1234.50"), new Id<>(9), Instant.ofEpochSecond(10, 11), Duration.ofSeconds(12, 13),
             LocalDate.ofEpochDay(14), new UUID(15, 16), Answer.ofBits(17, 18), Size.L, List.of("a", ""),
-            List.of(new Nothing(), new Nothing()), Map.of("k", 19L), Optional.of("o"));
+            List.of(List.of(new Nothing()), List.of(new Nothing())), Map.of("k", 19L), Optional.of("o"));
 
     record Two(All dropped, All kept, int last) implements Message<Nobody> {}
 

@@ -46,6 +46,7 @@
         <module>kay-spring-boot-starter</module>
         <module>demo-app</module>
         <module>kay-benchmarks</module>
+        <module>samples/shop</module>
         <module>samples/telemetry</module>
     </modules>
 

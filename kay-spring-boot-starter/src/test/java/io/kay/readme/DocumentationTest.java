@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,23 @@ class DocumentationTest {
     @MethodSource("files")
     void javaCompiles(Path file, @TempDir Path folder) throws IOException {
         Documentation.compile(Documentation.blocks(file, "java"), folder);
+    }
+
+    @Test
+    void excerptsOfTheShopAreInItsSources() throws IOException {
+        StringBuilder sources = new StringBuilder();
+        for (String folder : List.of("samples/shop/src/main", "samples/shop/version-2")) {
+            try (Stream<Path> files = Files.walk(Documentation.root().resolve(folder))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    sources.append(Files.readString(file));
+                }
+            }
+        }
+
+        assertThat(Documentation.blocks(Documentation.root().resolve("docs/time-and-requests.md"), "java shop"))
+                .isNotEmpty()
+                .flatMap(block -> Pattern.compile("//.*|\n\n").splitAsStream(block).toList())
+                .allSatisfy(excerpt -> assertThat(sources).containsIgnoringWhitespaces(excerpt));
     }
 
     @ParameterizedTest

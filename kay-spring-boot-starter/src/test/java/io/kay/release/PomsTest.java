@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Maven Central asks of a pom, and what users expect of the artefacts together. */
 class PomsTest {
@@ -29,7 +30,7 @@ class PomsTest {
     void everythingIsPublishedButApplicationsBenchmarksAndFixtures() {
         assertThat(Pom.all()).map(Pom::artifact)
                 .filteredOn(artifact -> Pom.published().stream().noneMatch(pom -> pom.artifact().equals(artifact)))
-                .containsExactlyInAnyOrder("demo-app", "kay-benchmarks", "kay-fixtures", "telemetry");
+                .containsExactlyInAnyOrder("demo-app", "kay-benchmarks", "kay-fixtures", "shop", "telemetry");
     }
 
     @ParameterizedTest
@@ -88,9 +89,10 @@ class PomsTest {
     }
 
     /** Its folder can be copied: it inherits nothing from here. */
-    @Test
-    void theSampleUsesTheSameKayAndTheSameSpringBoot() {
-        Pom sample = Pom.of("samples/telemetry");
+    @ParameterizedTest
+    @ValueSource(strings = {"samples/shop", "samples/telemetry"})
+    void theSampleUsesTheSameKayAndTheSameSpringBoot(String folder) {
+        Pom sample = Pom.of(folder);
 
         assertThat(sample.text("parent", "artifactId")).isEqualTo("spring-boot-starter-parent");
         assertThat(sample.text("parent", "version")).isEqualTo(Pom.parent().property("spring-boot.version"));

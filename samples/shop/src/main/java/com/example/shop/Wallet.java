@@ -1,0 +1,44 @@
+package com.example.shop;
+
+import java.util.List;
+
+import io.kay.*;
+import io.kay.annotation.*;
+
+@ActorType
+public abstract class Wallet implements Actor<Wallet> {
+
+    public record Open(@Key String customer) implements KeyedSpawning<Wallet> {}
+    public record Deposit(@RequestId(keep = "24h") String request, int cents) implements Question<Wallet, Long> {}
+    public record Pay(List<Cart.Line> lines, Answer<Receipt> answer) implements Message<Wallet> {}
+    public record Read() implements Question<Wallet, Long> {}
+    public record Receipt(List<Cart.Line> lines, long paid, long balance) {}
+
+    protected abstract @Key @MaxLength(40) String customer();
+    protected abstract long balance();
+    protected abstract void balance(long value);
+
+    @Spawn void open(Open open) {}
+
+    @Receive long deposit(Deposit deposit) {
+        if (deposit.cents() < 1) {
+            throw new RefusedException("cents must be 1 or more, and is " + deposit.cents());
+        }
+        balance(balance() + deposit.cents());
+        return balance();
+    }
+
+    @Receive void pay(Pay pay, World world) {
+        long total = pay.lines().stream().mapToLong(line -> (long) line.count() * line.cents()).sum();
+        if (total > balance()) {
+            String reason = "The wallet has " + balance() + " of " + total + " cents; deposit the rest";
+            world.send(new Cart.Open(customer()), new Cart.Unpaid(pay.lines(), reason, pay.answer()));
+            return;
+        }
+        balance(balance() - total);
+        pay.lines().forEach(line -> world.send(line.product(), new Product.Sell(line.count())));
+        world.answer(pay.answer(), new Receipt(pay.lines(), total, balance()));
+    }
+
+    @Receive long read(Read question) { return balance(); }
+}

@@ -1,0 +1,92 @@
+package com.example.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+
+import org.junit.jupiter.api.Test;
+
+import com.example.shop.Product.Stock;
+import io.kay.Id;
+import io.kay.test.ActorTestKit;
+import io.kay.test.ActorTestKitBuilder;
+
+/** The actors alone, in virtual time and in many orders. */
+class CartTests {
+
+    private static final Cart.Open CART = new Cart.Open("ann");
+    private static final Wallet.Open WALLET = new Wallet.Open("ann");
+
+    private final ActorTestKitBuilder shop = ActorTestKit.of(Cart.class, Product.class, Wallet.class)
+            .dependency(Duration.class, Duration.ofMinutes(30));
+
+    private static Id<Product> addThreePears(ActorTestKit kay) {
+        Id<Product> pear = kay.findOrSpawn(new Product.Offer("pear", 50, 10));
+        kay.ask(CART, new Cart.Add("add", pear, 3));
+        return pear;
+    }
+
+    private static void assertStock(ActorTestKit kay, Id<Product> product, long available, long held, long sold) {
+        assertThat(kay.ask(product, new Product.Read())).extracting(Stock::available, Stock::held, Stock::sold)
+                .containsExactly(available, held, sold);
+    }
+
+    @Test
+    void anUntouchedCartFreesItsStockAndLaterDies() {
+        shop.seeds(20, kay -> {
+            Id<Product> pear = addThreePears(kay);
+            kay.advance(Duration.ofMinutes(29));
+            kay.ask(CART, new Cart.Add("more", pear, 1));
+            kay.advance(Duration.ofMinutes(29));
+            assertStock(kay, pear, 6, 4, 0);
+
+            kay.advance(Duration.ofMinutes(2));
+            assertStock(kay, pear, 10, 0, 0);
+            assertThat(kay.count(Cart.class)).isOne();
+
+            kay.advance(Duration.ofHours(26));
+            assertThat(kay.count(Cart.class)).isZero();
+        });
+    }
+
+    @Test
+    void aCheckoutThatIsRepeatedWhileItRunsIsPaidOnce() {
+        shop.seeds(100, kay -> {
+            Id<Product> pear = addThreePears(kay);
+            kay.ask(WALLET, new Wallet.Deposit("deposit", 500));
+
+            var first = kay.system().ask(CART, new Cart.Checkout("pay"));
+            var second = kay.system().ask(CART, new Cart.Checkout("pay"));
+
+            assertThat(second.join()).isEqualTo(first.join());
+            kay.run();
+            assertThat(kay.ask(WALLET, new Wallet.Read())).isEqualTo(350);
+            assertStock(kay, pear, 7, 0, 3);
+        });
+    }
+
+    @Test
+    void aRefusedCheckoutStaysRefusedAndKeepsTheCart() {
+        shop.seeds(20, kay -> {
+            addThreePears(kay);
+            assertThatThrownBy(() -> kay.ask(CART, new Cart.Checkout("pay"))).hasMessageContaining("0 of 150");
+
+            kay.ask(WALLET, new Wallet.Deposit("deposit", 500));
+
+            assertThatThrownBy(() -> kay.ask(CART, new Cart.Checkout("pay"))).hasMessageContaining("0 of 150");
+            assertThat(kay.ask(CART, new Cart.Checkout("pay again")).paid()).isEqualTo(150);
+        });
+    }
+
+    @Test
+    void moreThanIsAvailableIsRefused() {
+        shop.seeds(20, kay -> {
+            Id<Product> pear = addThreePears(kay);
+
+            assertThatThrownBy(() -> kay.ask(CART, new Cart.Add("more", pear, 8))).hasMessageContaining("Only 7");
+            assertThatThrownBy(() -> kay.ask(CART, new Cart.Add("less", pear, -1))).hasMessageContaining("1 to 1000");
+            assertStock(kay, pear, 7, 3, 0);
+        });
+    }
+}

@@ -1,0 +1,121 @@
+package com.example.shop;
+
+import static com.example.shop.ShopProcess.EVENTUALLY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Kills the shop while customers buy, and compares its books with what it has told them. */
+@Timeout(1200)
+class CrashTests {
+
+    private static final int KILLS = "true".equals(System.getenv("CI")) ? 20 : 2;
+    private static final int CENTS = 100;
+
+    private final Map<String, Integer> offered = new ConcurrentHashMap<>();
+    private final Queue<Customer> buyers = new ConcurrentLinkedQueue<>();
+    /** They race for the last pieces of a product. */
+    private final Queue<Customer> rivals = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger visits = new AtomicInteger();
+    private volatile boolean open = true;
+
+    @AutoClose private final ShopProcess shop;
+
+    CrashTests(@TempDir Path folder) {
+        shop = new ShopProcess(folder);
+    }
+
+    @Test
+    void killsLoseNoMoneyAndNoStock() throws IOException {
+        killUnderLoad();
+
+        EVENTUALLY.untilAsserted(() -> assertThat(offered).allSatisfy((sku, pieces) -> {
+            JsonNode stock = shop.get("/products/" + sku);
+            assertThat(stock.get("held").asLong()).as("%s held after all carts expired", sku).isZero();
+            assertThat(stock.get("available").asInt() + stock.get("sold").asInt()).as(sku).isEqualTo(pieces);
+        }));
+        assertThat(buyers).allSatisfy(buyer -> {
+            assertThat(buyer.contradicted()).isEmpty();
+            assertThat(buyer.balance()).as(buyer.name).isEqualTo(buyer.deposited - buyer.paid);
+        });
+        // A replay may decide a race otherwise, so for rivals only the sums hold.
+        int contradicted = rivals.stream().mapToInt(rival -> rival.contradicted().size()).sum();
+        assertThat(spent(buyers)).isPositive().isEqualTo(CENTS * sold("pear"));
+        assertThat(spent(rivals)).isPositive().isEqualTo(CENTS * sold("rare"));
+        System.out.printf("%d kills. Contradicted: 0 of %d outcomes without a race, %d of %d of rivals%n", KILLS,
+                requests(buyers), contradicted, requests(rivals));
+    }
+
+    private void killUnderLoad() throws IOException {
+        start(0);
+        List<CompletableFuture<Void>> clients = IntStream.range(0, 12)
+                .mapToObj(client -> CompletableFuture.runAsync(() -> buy(client), Thread.ofVirtual()::start))
+                .toList();
+        try {
+            for (int kill = 1; kill <= KILLS; kill++) {
+                int enough = visits.get() + 200;
+                EVENTUALLY.until(() -> visits.get() >= enough || clients.stream().anyMatch(CompletableFuture::isDone));
+                shop.kill();
+                start(kill);
+            }
+        } finally {
+            open = false;
+        }
+        clients.forEach(CompletableFuture::join);
+    }
+
+    /** Some processes take snapshots under load; the journal of the others is replayed more than once. */
+    private void start(int kills) throws IOException {
+        shop.start("--shop.hold=5s", "--kay.snapshot.interval=" + (kills % 3 == 1 ? "1s" : "1h"));
+    }
+
+    private void buy(int client) {
+        boolean rival = client % 2 == 0;
+        for (int number = 0; open; number++) {
+            Customer customer = new Customer(shop, "customer-" + client + "-" + number);
+            (rival ? rivals : buyers).add(customer);
+            for (int visit = 0; visit < 4; visit++) {
+                customer.visit(rival ? offer("rare-" + visits.get() / 20, 8) : offer("pear", 1_000_000));
+                visits.incrementAndGet();
+            }
+        }
+    }
+
+    private String offer(String sku, int pieces) {
+        if (!offered.containsKey(sku)) {
+            String json = "{\"sku\": \"%s\", \"cents\": %d, \"stock\": %d}".formatted(sku, CENTS, pieces);
+            assertThat(shop.post("/products", sku, json).status()).isIn(200, 409);
+            offered.put(sku, pieces);
+        }
+        return sku;
+    }
+
+    private long sold(String prefix) {
+        return offered.keySet().stream().filter(sku -> sku.startsWith(prefix))
+                .mapToLong(sku -> shop.get("/products/" + sku).get("sold").asLong()).sum();
+    }
+
+    private static long spent(Collection<Customer> customers) {
+        return customers.stream().mapToLong(customer -> customer.deposited - customer.balance()).sum();
+    }
+
+    private static int requests(Collection<Customer> customers) {
+        return customers.stream().mapToInt(customer -> customer.requests.size()).sum();
+    }
+}

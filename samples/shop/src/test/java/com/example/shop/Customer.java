@@ -1,0 +1,59 @@
+package com.example.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+import com.example.shop.ShopProcess.Outcome;
+
+/** Shops at random, and remembers what the shop said to each request. */
+final class Customer {
+
+    record Request(String path, String key, String json, Outcome outcome) {}
+
+    final String name;
+    final List<Request> requests = new ArrayList<>();
+    long deposited;
+    long paid;
+
+    private final ShopProcess shop;
+    private final Random random;
+
+    Customer(ShopProcess shop, String name) {
+        this.shop = shop;
+        this.name = name;
+        this.random = new Random(name.hashCode());
+    }
+
+    /** The money often does not suffice, and some carts are left to expire. */
+    void visit(String sku) {
+        int cents = 1 + random.nextInt(400);
+        assertThat(post("/wallets/" + name + "/deposits", "{\"cents\": " + cents + "}").status()).isEqualTo(200);
+        deposited += cents;
+        post("/carts/" + name + "/items?sku=" + sku + "&count=" + (1 + random.nextInt(3)), "");
+        if (random.nextInt(4) > 0) {
+            paid += post("/carts/" + name + "/checkout", "").body().path("paid").asLong(0);
+        }
+    }
+
+    long balance() {
+        return shop.get("/wallets/" + name).asLong();
+    }
+
+    /** Repeats all requests, and returns those that have another outcome now. */
+    List<Request> contradicted() {
+        return requests.stream()
+                .filter(request -> !shop.post(request.path(), request.key(), request.json()).equals(request.outcome()))
+                .toList();
+    }
+
+    private Outcome post(String path, String json) {
+        String key = "request-" + requests.size();
+        Outcome outcome = shop.post(path, key, json);
+        assertThat(outcome.status()).as("%s: %s", path, outcome).isIn(200, 422);
+        requests.add(new Request(path, key, json, outcome));
+        return outcome;
+    }
+}

@@ -1,0 +1,104 @@
+package com.example.shop;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.awaitility.core.ConditionFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The shop as a process of its own, and a client that repeats each request until it has an outcome. */
+final class ShopProcess implements AutoCloseable {
+
+    record Outcome(int status, JsonNode body) {}
+
+    static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofMinutes(3))
+            .pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50))
+            .pollInSameThread().dontCatchUncaughtExceptions();
+
+    private static final Pattern PORT = Pattern.compile("Tomcat started on port (\\d+) ");
+
+    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Path folder;
+    private Process process;
+    private volatile String address;
+
+    ShopProcess(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Classes in this folder replace those of the shop. */
+    Path classes() {
+        return folder.resolve("classes");
+    }
+
+    void start(String... settings) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+                "-cp", classes() + File.pathSeparator + System.getProperty("java.class.path"),
+                ShopApplication.class.getName(), "--server.port=0", "--server.address=127.0.0.1",
+                "--kay.snapshot.directory=" + folder.resolve("data")));
+        command.addAll(List.of(settings));
+        Path log = folder.resolve("shop.log");
+        process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        address = EVENTUALLY.until(() -> {
+            if (!process.isAlive()) {
+                throw new IllegalStateException("The shop did not start:\n" + Files.readString(log));
+            }
+            Matcher port = PORT.matcher(Files.readString(log));
+            return port.find() ? "http://127.0.0.1:" + port.group(1) : null;
+        }, Objects::nonNull);
+    }
+
+    void kill() {
+        address = null;
+        process.destroyForcibly().onExit().join();
+    }
+
+    void stop() {
+        address = null;
+        process.destroy();
+        process.onExit().join();
+    }
+
+    JsonNode get(String path) {
+        return call(path, HttpRequest.newBuilder()).body();
+    }
+
+    Outcome post(String path, String key, String json) {
+        return call(path, HttpRequest.newBuilder().header("Idempotency-Key", key)
+                .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(json)));
+    }
+
+    private Outcome call(String path, HttpRequest.Builder request) {
+        return EVENTUALLY.ignoreExceptionsInstanceOf(IOException.class).until(() -> {
+            String server = address;
+            if (server == null) {
+                throw new IOException("The shop is down");
+            }
+            HttpResponse<String> response = client.send(request.uri(URI.create(server + path)).build(),
+                    HttpResponse.BodyHandlers.ofString());
+            return new Outcome(response.statusCode(), JsonMapper.shared().readTree(response.body()));
+        }, outcome -> outcome.status() != 503 && outcome.status() != 504);
+    }
+
+    @Override
+    public void close() {
+        kill();
+        client.shutdownNow();
+    }
+}

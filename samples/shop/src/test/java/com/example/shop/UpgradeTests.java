@@ -1,0 +1,53 @@
+package com.example.shop;
+
+import static com.example.shop.ShopProcess.EVENTUALLY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import javax.tools.ToolProvider;
+
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import com.example.shop.ShopProcess.Outcome;
+
+@Timeout(600)
+class UpgradeTests {
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSecondVersionHasTheCartsRequestsAndTimerOfTheFirst(boolean killed, @TempDir Path folder)
+            throws IOException {
+        try (ShopProcess shop = new ShopProcess(folder)) {
+            shop.start();
+            EVENTUALLY.until(() -> shop.get("/actuator/kay/timers").toString().contains("restock"));
+            shop.post("/products", "1", "{\"sku\": \"pear\", \"cents\": 50, \"stock\": 10}");
+            shop.post("/wallets/ann/deposits", "2", "{\"cents\": 500}");
+            Outcome added = shop.post("/carts/ann/items?sku=pear&count=3", "3", "");
+            if (killed) {
+                shop.kill();
+            } else {
+                shop.stop();
+            }
+
+            compileSecondVersion(shop.classes());
+            shop.start();
+
+            assertThat(shop.post("/carts/ann/items?sku=pear&count=3", "3", "")).isEqualTo(added);
+            assertThat(shop.post("/carts/ann/checkout", "4", "").body().get("balance").asLong()).isEqualTo(350);
+            EVENTUALLY.untilAsserted(() -> assertThat(shop.get("/products/pear").toString())
+                    .isEqualTo("{\"available\":7,\"held\":0,\"sold\":3,\"revenue\":150}"));
+            assertThat(shop.get("/actuator/kay/timers").toString()).containsOnlyOnce("\"restock\"");
+        }
+    }
+
+    private static void compileSecondVersion(Path classes) {
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-parameters", "-d", classes.toString(),
+                "-processor", "io.kay.processor.KayProcessor", "version-2/Product.java",
+                "src/main/java/com/example/shop/ShopApplication.java")).isZero();
+    }
+}

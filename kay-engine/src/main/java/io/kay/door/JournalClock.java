@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.lifecycle.Outputs;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Moment;
 
@@ -21,7 +22,8 @@ public final class JournalClock {
 
     private final TimeSource time;
     private final Supplier<Moment> clocks;
-    private final BooleanSupplier causes;
+    private final Outputs outputs;
+    private final BooleanSupplier idle;
     /** Volatile: set under the lock of the outbox, taken under that of the journal. */
     private final AtomicBoolean stage = new AtomicBoolean();
     private @Nullable Moment moment;
@@ -30,18 +32,19 @@ public final class JournalClock {
     /**
      * The clock of one journal.
      *
-     * @param causes whether something has happened since its last call that may cause the next message
+     * @param idle whether all workers sleep
      */
-    public JournalClock(TimeSource time, Supplier<Moment> clocks, BooleanSupplier causes) {
+    public JournalClock(TimeSource time, Supplier<Moment> clocks, Outputs outputs, BooleanSupplier idle) {
         this.time = time;
         this.clocks = clocks;
-        this.causes = causes;
+        this.outputs = outputs;
+        this.idle = idle;
     }
 
-    /** The moment of something that arrives now. */
+    /** The moment of what arrives now. Sleeping workers begin none: all messages would, until one has woken up. */
     Moment arrival(boolean held) {
-        boolean caused = causes.getAsBoolean();
-        if (caused) {
+        boolean caused = outputs.take();
+        if (caused || idle.getAsBoolean()) {
             stage.set(true);
         }
         long age = time.nanoTime() - readAt;

@@ -55,11 +55,11 @@ import io.kay.reply.PendingAsks;
 import io.kay.reply.PendingReplies;
 import io.kay.reply.Results;
 import io.kay.route.DeadLetters;
+import io.kay.route.GuestIncarnations;
 import io.kay.route.GuestType;
 import io.kay.route.MisdirectedMessages;
 import io.kay.route.Operations;
 import io.kay.route.OtherDomains;
-import io.kay.route.GuestIncarnations;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
@@ -303,7 +303,7 @@ final class Assembly {
     }
 
     private IngressJournal journal(Persistence persistence, RecordedTimes times) {
-        JournalClock clock = new JournalClock(execution, times::now, () -> outputs.take() || workers.isIdle());
+        JournalClock clock = new JournalClock(execution, times::now, outputs, workers::isIdle);
         IngressJournal journal = new IngressJournal(settings.name(), partitions, persistence.directory(),
                 persistence.journalSettings(), persistence.journal(), times, clock::beginsStage);
         ingress.confirmBy(journal.journal(), clock, streams);

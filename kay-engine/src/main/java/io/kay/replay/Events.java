@@ -74,7 +74,9 @@ public final class Events {
 
     /** Has the uptime continue from that of the last record. */
     public void reached(Moment last) {
-        ticks.time().reached(last.uptime());
+        if (last.uptime() > ticks.time().uptime()) {
+            ticks.time().reached(last.uptime());
+        }
     }
 
     /** Connects clock and partitions, if there is a journal to write or to replay. Before the system is built. */

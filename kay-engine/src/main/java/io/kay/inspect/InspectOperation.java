@@ -7,7 +7,7 @@ import io.kay.route.Operation;
 import io.kay.turn.Completions;
 import io.kay.turn.Partition;
 
-/** Looks at a partition, ordered with its messages. */
+/** Looks at a partition on the thread of its owner. */
 record InspectOperation<V>(Partition partition, CompletableFuture<V> result,
         Function<Partition, V> looking) implements Operation {
 
@@ -17,7 +17,7 @@ record InspectOperation<V>(Partition partition, CompletableFuture<V> result,
         try {
             V seen = looking.apply(partition);
             completions.afterTurn(() -> result.complete(seen));
-        } catch (Throwable thrown) { // everything: inspecting a system must not panic it
+        } catch (Throwable thrown) { // everything, even a heap OutOfMemoryError: inspecting a system must not panic it
             completions.afterTurn(() -> result.completeExceptionally(thrown));
         }
     }

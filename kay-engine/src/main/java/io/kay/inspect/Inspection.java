@@ -40,7 +40,6 @@ import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.store.SlotScan;
 import io.kay.timer.Timers;
-import io.kay.turn.Completions;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
 import io.kay.turn.QueuedMessages;
@@ -140,12 +139,20 @@ public final class Inspection {
     }
 
     /** The partitions of an actor type, in order. */
-    List<PartitionState> partitions(ActorTypeDefinition<?> type) {
+    List<PartitionView> partitions(ActorTypeDefinition<?> type) {
         return registered(type).mailboxes()
                 .stream()
-                .map(mailbox -> new PartitionState(!mailbox.isIdle(), mailbox.messages(),
-                        mailbox.user().bytes() + mailbox.essential().bytes(), oldestAge(mailbox), mailbox.counters()))
+                .map(mailbox -> new PartitionView(mailbox.index(), !mailbox.isIdle(), counters(mailbox)))
                 .toList();
+    }
+
+    private TypeView.Counters counters(Mailbox mailbox) {
+        long messages = mailbox.messages();
+        long bytes = mailbox.user().bytes() + mailbox.essential().bytes();
+        Counters counters = mailbox.counters();
+        return new TypeView.Counters(counters.instances(), messages, bytes, Duration.ofNanos(oldestAge(mailbox)),
+                counters.handled(), counters.dead(), counters.rejected(), counters.refusedBirths(), counters.panics(),
+                counters.storeBytes(), counters.turns(), Duration.ofNanos(counters.turnNanos()));
     }
 
     /** The owner updates the time only after a turn. Messages of a running turn have waited at least since it began. */
@@ -172,29 +179,17 @@ public final class Inspection {
         return slowCalls.count(type.name());
     }
 
-    /**
-     * The state of a partition that any thread may read.
-     *
-     * @param scheduled whether the partition waits for a worker or is being run
-     * @param oldestNanos age of the oldest queued message, 0 if there is none
-     */
-    record PartitionState(boolean scheduled, long inboxMessages, long inboxBytes, long oldestNanos,
-            Counters counters) {}
-
     private long age(long since) {
         return since == 0 ? 0 : Math.max(0, time.nanoTime() - since);
     }
 
     /** The workers, in order. */
-    List<WorkerState> workers() {
+    List<WorkerView> workers() {
         return workers.all()
                 .stream()
-                .map(worker -> new WorkerState(worker.name(), worker.isParked(), worker.turns()))
+                .map(worker -> new WorkerView(worker.name(), worker.isParked(), worker.turns()))
                 .toList();
     }
-
-    /** The state of a worker that any thread may read. */
-    record WorkerState(String name, boolean parked, long turns) {}
 
     /** Messages sent to ids that belong to no actor type. */
     long deadToNobody() {
@@ -250,7 +245,7 @@ public final class Inspection {
     private <V> CompletableFuture<V> lookAt(Partition partition, Object what, Predicate<Partition> isBorn,
             Function<Partition, V> looking) {
         CompletableFuture<CompletableFuture<V>> sight =
-                results.of("a look at " + what, List.of(partition.mailbox()));
+                result("a look at " + what, partition);
         look(partition, sight, owner -> {
             if (isBorn.test(owner) || owner.mailbox().isPaused()) {
                 return CompletableFuture.completedFuture(looking.apply(owner));
@@ -279,15 +274,8 @@ public final class Inspection {
             future.completeExceptionally(lifeCycle.stopped());
             return;
         }
-        partition.mailbox().execute(() -> {
-            Completions completions = partition.turn().completions();
-            try {
-                V seen = looking.apply(partition);
-                completions.afterTurn(() -> future.complete(seen));
-            } catch (Throwable thrown) { // everything, even a heap OutOfMemoryError: only this look fails
-                completions.afterTurn(() -> future.completeExceptionally(thrown));
-            }
-        }, future::completeExceptionally);
+        InspectOperation<V> look = new InspectOperation<>(partition, future, looking);
+        partition.mailbox().execute(look::run, look::abandon);
         if (lifeCycle.isStopped()) {
             future.completeExceptionally(lifeCycle.stopped()); // there may be no thread left to run or abandon it
         }

@@ -1,7 +1,6 @@
 package io.kay.inspect;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +18,6 @@ import io.kay.Snapshot;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Durations;
-import io.kay.inspect.Inspection.PartitionState;
 import io.kay.inspect.TypeView.Counters;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.persistence.Snapshots;
@@ -131,25 +129,12 @@ public final class Inspector {
 
     private TypeView view(ActorTypeDefinition<?> type) {
         KeyDefinition key = type.key();
-        List<PartitionView> partitions = new ArrayList<>();
-        Counters sum = Counters.NONE;
-        for (PartitionState partition : inspection.partitions(type)) {
-            Counters counters = counters(partition);
-            partitions.add(new PartitionView(partitions.size(), partition.scheduled(), counters));
-            sum = sum.plus(counters);
-        }
+        List<PartitionView> partitions = inspection.partitions(type);
+        Counters sum = partitions.stream().map(PartitionView::counters).reduce(Counters.NONE, Counters::plus);
         return new TypeView(type.name(), type.type().getName(), type.traits().stream().map(Class::getName).toList(),
                 type.handled().stream().map(codec -> codec.type().getName()).toList(),
                 type.layout().fields().stream().map(field -> field.name() + ": " + field.kind()).toList(),
                 key == null ? null : key.name(), type.layout().stride(), sum, partitions);
-    }
-
-    private static Counters counters(PartitionState partition) {
-        var counters = partition.counters();
-        return new Counters(counters.instances(), partition.inboxMessages(), partition.inboxBytes(),
-                Duration.ofNanos(partition.oldestNanos()), counters.handled(), counters.dead(), counters.rejected(),
-                counters.refusedBirths(), counters.panics(), counters.storeBytes(), counters.turns(),
-                Duration.ofNanos(counters.turnNanos()));
     }
 
     /**
@@ -173,10 +158,7 @@ public final class Inspector {
 
     /** {@return the workers} */
     public List<WorkerView> workers() {
-        return inspection.workers()
-                .stream()
-                .map(worker -> new WorkerView(worker.name(), worker.parked(), worker.turns()))
-                .toList();
+        return inspection.workers();
     }
 
     /**

@@ -18,4 +18,19 @@ public final class Interrupts {
             }
         }
     }
+
+    /** Waits until a thread has ended, so that an interrupt cannot leave it behind. The caller stays interrupted. */
+    public static void join(Thread thread) {
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
 }

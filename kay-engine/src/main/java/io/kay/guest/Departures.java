@@ -1,12 +1,17 @@
 package io.kay.guest;
 
+import java.util.function.Consumer;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.Id;
+import io.kay.guard.Interrupts;
 import io.kay.guest.Guest.Asked;
 import io.kay.guest.Guest.Receiver;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.Inbox;
 import io.kay.link.Bell;
-import io.kay.link.Threads;
 import io.kay.message.Block;
 import io.kay.message.BrowserCodec;
 import io.kay.message.Envelope;
@@ -14,9 +19,6 @@ import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
-import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes what the server sends to guests from their two inboxes, and hands it to their receivers. One thread does that for
@@ -162,7 +164,7 @@ final class Departures implements AutoCloseable {
         }
         if (running) {
             bell.ring();
-            Threads.join(thread);
+            Interrupts.join(thread);
         }
     }
 }

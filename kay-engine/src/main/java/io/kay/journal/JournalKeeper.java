@@ -5,6 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.guard.Durations;
+import io.kay.guard.Interrupts;
 
 /** The thread of a journal, which looks after its files periodically. */
 final class JournalKeeper {
@@ -42,16 +43,6 @@ final class JournalKeeper {
     void stop() {
         stopped = true;
         wake();
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.join(thread);
     }
 }

@@ -34,6 +34,7 @@ import io.kay.cluster.transport.Network;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
+import io.kay.guard.Interrupts;
 import io.kay.inbox.BlockPool;
 import io.kay.link.LinkView;
 import io.kay.message.MessageTypes;
@@ -209,13 +210,12 @@ final class MachineHost implements ClusterProvider.Host {
         if (ending == null) {
             return;
         }
-        boolean interrupted = Thread.interrupted();
         try {
-            ending.run();
+            var _ = Interrupts.setAside(() -> {
+                ending.run();
+                return true;
+            });
         } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
             endParts();
         }
     }

@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.cluster.transport.Handshake.Greeted;
+import io.kay.guard.Interrupts;
 import io.kay.link.Bell;
 import io.kay.link.DomainStreams;
 import io.kay.link.Domains;
@@ -21,7 +22,6 @@ import io.kay.link.Incoming;
 import io.kay.link.LinkView;
 import io.kay.link.Machine;
 import io.kay.link.Outgoing;
-import io.kay.link.Threads;
 
 /** Keeps this machine connected with another one. Its thread connects, writes, and connects again. */
 final class Link implements AutoCloseable {
@@ -284,6 +284,6 @@ final class Link implements AutoCloseable {
 
     /** Waits until the threads of a closed link have ended. */
     void join() {
-        Threads.join(thread);
+        Interrupts.join(thread);
     }
 }

@@ -3,6 +3,7 @@ package io.kay.cluster.transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.guard.Interrupts;
 import io.kay.inbox.BlockPool;
 import io.kay.link.Bell;
 import io.kay.link.Domains;
@@ -12,7 +13,6 @@ import io.kay.link.Frame.Messages;
 import io.kay.link.Frame.OfStream;
 import io.kay.link.Outbound;
 import io.kay.link.PeerMessages;
-import io.kay.link.Threads;
 import io.kay.message.Block;
 
 /** Connects the domains that run on this machine, through the same streams as all others but without a socket. */
@@ -121,6 +121,6 @@ final class LocalLink implements AutoCloseable {
 
     /** Waits until the thread of a closed link has ended. */
     void join() {
-        Threads.join(thread);
+        Interrupts.join(thread);
     }
 }

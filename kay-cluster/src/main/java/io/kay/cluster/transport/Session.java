@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.guard.Interrupts;
 import io.kay.link.Bell;
 import io.kay.link.Exchange;
 import io.kay.link.Frame;
@@ -16,7 +17,6 @@ import io.kay.link.Frame.Heartbeat;
 import io.kay.link.Frame.OfStream;
 import io.kay.link.MalformedFrameException;
 import io.kay.link.Outbound;
-import io.kay.link.Threads;
 
 /** Carries frames over one connection until it ends: the link's thread writes, another one reads. */
 final class Session implements AutoCloseable {
@@ -91,7 +91,7 @@ final class Session implements AutoCloseable {
             LOG.warn("The link to {} is closed, as a frame could not be sent", peer, e);
         } finally {
             close();
-            Threads.join(reader);
+            Interrupts.join(reader);
         }
         return !refused;
     }

@@ -133,11 +133,6 @@ public final class EncodedMessage {
                         type.untyped().read(block, offset + Envelope.size(Envelope.kind(block, offset))));
     }
 
-    /** The message of a {@link #letter}; the type is the current one of its class. */
-    public static EncodedMessage in(byte[] letter, MessageType type) {
-        return at(type, open(letter), 0);
-    }
-
     /** A letter as a block that starts with its envelope. */
     public static Block open(byte[] letter) {
         return new Block(MemorySegment.ofArray(letter));

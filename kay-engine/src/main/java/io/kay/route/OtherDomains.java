@@ -1,15 +1,17 @@
 package io.kay.route;
 
-import io.kay.Id;
-import io.kay.inbox.Inbox;
-import io.kay.lifecycle.Outputs;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.inbox.Inbox;
+import io.kay.lifecycle.Outputs;
 
 /**
  * The other domains, as the senders of this one see them. Each domain of a cluster has a place with two inboxes, which a
@@ -86,11 +88,6 @@ public final class OtherDomains {
     /** How many domains of a cluster there can be at a time. */
     int most() {
         return most;
-    }
-
-    /** Whether the system is a domain of a cluster. */
-    public boolean isCluster() {
-        return most > 0;
     }
 
     /** Number of places, including the one of the guests. */

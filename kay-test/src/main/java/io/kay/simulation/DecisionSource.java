@@ -22,10 +22,6 @@ final class DecisionSource {
         return new DecisionSource(null);
     }
 
-    boolean isInOrder() {
-        return random == null;
-    }
-
     /** A number from 0 (inclusive) to the limit (exclusive). */
     int below(int limit) {
         return random == null || limit == 1 ? 0 : random.nextInt(limit);

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,6 +33,23 @@ import io.kay.cluster.ClusterEntry.RollBackDomain;
 import io.kay.cluster.ClusterEntry.SnapshotFailed;
 import io.kay.cluster.ClusterEntry.SnapshotStep;
 import io.kay.cluster.ClusterEntry.Up;
+import io.kay.cluster.HostEntry.Arrive;
+import io.kay.cluster.HostEntry.Blocked;
+import io.kay.cluster.HostEntry.CallOff;
+import io.kay.cluster.HostEntry.Ready;
+import io.kay.cluster.HostEntry.Released;
+import io.kay.cluster.HostEntry.Stored;
+import io.kay.cluster.OperatorEntry.Assign;
+import io.kay.cluster.OperatorEntry.ChangeVoters;
+import io.kay.cluster.OperatorEntry.Drain;
+import io.kay.cluster.OperatorEntry.GiveUp;
+import io.kay.cluster.table.DomainFacts;
+import io.kay.cluster.table.DomainFacts.Knowledge;
+import io.kay.cluster.table.DomainFacts.Transfer;
+import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.StateMark;
+import io.kay.cluster.table.StoredDomain;
+import io.kay.cluster.table.StoredDomain.Other;
 import io.kay.file.FileFormat;
 
 /** Internal: the binary form of entries and tables, as it is sent to other machines and kept on disk. */
@@ -46,11 +64,11 @@ public final class ClusterCodec {
 
     private ClusterCodec() {}
 
-    interface Part<T> {
+    private interface Part<T> {
         void write(T value, DataOutputStream out) throws IOException;
     }
 
-    interface Source<T> {
+    private interface Source<T> {
         T read(DataInputStream in) throws IOException;
     }
 
@@ -69,7 +87,7 @@ public final class ClusterCodec {
 
     /** Throws {@link IllegalArgumentException} if the bytes are no table, or one of a newer version. */
     public static ClusterTable table(byte[] bytes) {
-        return read(bytes, in -> bytes[0] == OLDEST ? readTable(in) : readTable(in).with(FactsCodec.readFacts(in)));
+        return read(bytes, in -> bytes[0] == OLDEST ? readTable(in) : readTable(in).with(readFacts(in)));
     }
 
     /** Throws {@link ClusterException} if a table or an entry that is stored in this file has a newer version. */
@@ -110,8 +128,6 @@ public final class ClusterCodec {
 
     private static void writeEntry(ClusterEntry entry, DataOutputStream out) throws IOException {
         switch (entry) {
-            case HostEntry host -> FactsCodec.write(host, out);
-            case OperatorEntry operator -> FactsCodec.write(operator, out);
             case Join join -> writeJoin(join, out);
             case Up up -> ofMachine(1, up.machine(), up.incarnation(), out);
             case Leave leave -> ofMachine(2, leave.machine(), leave.incarnation(), out);
@@ -137,6 +153,41 @@ public final class ClusterCodec {
                 out.writeInt(one.domain());
                 out.writeBoolean(one.done());
             }
+            case Arrive arrive -> {
+                out.writeByte(15);
+                writeArrive(arrive, out);
+            }
+            case Stored stored -> {
+                out.writeByte(16);
+                out.writeInt(stored.domain());
+                writeMark(stored.mark(), out);
+            }
+            case Released released -> {
+                ofDomain(17, released.domain(), released.epoch(), released.by(), out);
+                out.writeBoolean(released.saved());
+                writeMark(released.mark(), out);
+            }
+            case Ready ready -> ofDomain(18, ready.domain(), ready.epoch(), ready.by(), out);
+            case Blocked blocked -> ofDomain(19, blocked.domain(), blocked.epoch(), blocked.reason(), out);
+            case CallOff off -> {
+                ofDomain(20, off.domain(), off.epoch(), off.target(), out);
+                out.writeUTF(off.reason());
+            }
+            case Assign assign -> ofDomain(21, assign.domain(), assign.epoch(), assign.to(), out);
+            case ChangeVoters change -> {
+                out.writeByte(22);
+                writeNames(change.from(), out);
+                writeNames(change.to(), out);
+            }
+            case Drain drain -> {
+                out.writeByte(23);
+                out.writeUTF(drain.machine());
+            }
+            case GiveUp giveUp -> {
+                out.writeByte(24);
+                out.writeInt(giveUp.domain());
+                out.writeInt(giveUp.epoch());
+            }
         }
     }
 
@@ -154,7 +205,17 @@ public final class ClusterCodec {
             case 12 -> new SnapshotFailed(in.readLong(), in.readUTF());
             case 13 -> new RollBack(in.readUTF(), in.readLong());
             case 14 -> new RollBackDomain(in.readUTF(), in.readLong(), in.readInt(), in.readBoolean());
-            default -> FactsCodec.readEntry(kind, in);
+            case 15 -> readArrive(in);
+            case 16 -> new Stored(in.readInt(), readMark(in));
+            case 17 -> new Released(in.readInt(), in.readInt(), in.readUTF(), in.readBoolean(), readMark(in));
+            case 18 -> new Ready(in.readInt(), in.readInt(), in.readUTF());
+            case 19 -> new Blocked(in.readInt(), in.readInt(), in.readUTF());
+            case 20 -> new CallOff(in.readInt(), in.readInt(), in.readUTF(), in.readUTF());
+            case 21 -> new Assign(in.readInt(), in.readInt(), in.readUTF());
+            case 22 -> new ChangeVoters(readNames(in), readNames(in));
+            case 23 -> new Drain(in.readUTF());
+            case 24 -> new GiveUp(in.readInt(), in.readInt());
+            default -> throw new IllegalArgumentException("No entry has the kind " + kind);
         };
     }
 
@@ -174,7 +235,7 @@ public final class ClusterCodec {
         out.writeLong(incarnation);
     }
 
-    static void ofDomain(int kind, int domain, int epoch, String machine, DataOutputStream out)
+    private static void ofDomain(int kind, int domain, int epoch, String machine, DataOutputStream out)
             throws IOException {
         out.writeByte(kind);
         out.writeInt(domain);
@@ -192,30 +253,30 @@ public final class ClusterCodec {
         ofMachine(0, join.machine(), join.incarnation(), out);
         out.writeUTF(join.host());
         out.writeInt(join.port());
-        writeAll(join.voters(), out, (voter, to) -> to.writeUTF(voter));
+        writeNames(join.voters(), out);
         writeNumbers(join.numbers(), out);
         out.writeInt(join.domain());
         out.writeInt(join.domainIncarnation());
     }
 
     private static Join readJoin(DataInputStream in) throws IOException {
-        return new Join(in.readUTF(), in.readLong(), in.readUTF(), in.readInt(), readAll(in, from -> from.readUTF()),
+        return new Join(in.readUTF(), in.readLong(), in.readUTF(), in.readInt(), readNames(in),
                 readNumbers(in), in.readInt(), in.readInt());
     }
 
     private static void writeTable(ClusterTable table, DataOutputStream out) throws IOException {
         out.writeLong(table.version());
-        writeAll(table.voters(), out, (voter, to) -> to.writeUTF(voter));
+        writeNames(table.voters(), out);
         writeAll(table.machines().values(), out, ClusterCodec::writeMachine);
         writeAll(table.domains().values(), out, ClusterCodec::writeDomain);
         writeNumbers(table.numbers(), out);
         writeSnapshots(table.snapshots(), out);
-        FactsCodec.write(table.facts(), out);
+        writeFacts(table.facts(), out);
     }
 
     private static ClusterTable readTable(DataInputStream in) throws IOException {
         long version = in.readLong();
-        List<String> voters = readAll(in, from -> from.readUTF());
+        List<String> voters = readNames(in);
         SortedMap<String, ClusterMachine> machines = new TreeMap<>();
         readAll(in, ClusterCodec::readMachine).forEach(machine -> machines.put(machine.name(), machine));
         SortedMap<Integer, ClusterDomain> domains = new TreeMap<>();
@@ -286,7 +347,7 @@ public final class ClusterCodec {
         return new ClusterSnapshot.Part(ClusterSnapshot.Step.valueOf(in.readUTF()), in.readLong());
     }
 
-    static void writeNumbers(AgreedNumbers numbers, DataOutputStream out) throws IOException {
+    private static void writeNumbers(AgreedNumbers numbers, DataOutputStream out) throws IOException {
         for (Map<String, Integer> byName : List.of(numbers.types(), numbers.traits())) {
             writeAll(byName.entrySet(), out, (named, to) -> {
                 to.writeUTF(named.getKey());
@@ -295,7 +356,7 @@ public final class ClusterCodec {
         }
     }
 
-    static AgreedNumbers readNumbers(DataInputStream in) throws IOException {
+    private static AgreedNumbers readNumbers(DataInputStream in) throws IOException {
         return new AgreedNumbers(readByName(in), readByName(in));
     }
 
@@ -303,13 +364,13 @@ public final class ClusterCodec {
         return readMap(in, from -> Map.entry(from.readUTF(), from.readInt()));
     }
 
-    static <K, V> SortedMap<K, V> readMap(DataInputStream in, Source<Map.Entry<K, V>> source) throws IOException {
+    private static <K, V> SortedMap<K, V> readMap(DataInputStream in, Source<Map.Entry<K, V>> source) throws IOException {
         SortedMap<K, V> map = new TreeMap<>();
         readAll(in, source).forEach(entry -> map.put(entry.getKey(), entry.getValue()));
         return map;
     }
 
-    static <T> void writeAll(Collection<? extends T> values, DataOutputStream out, Part<T> part)
+    private static <T> void writeAll(Collection<? extends T> values, DataOutputStream out, Part<T> part)
             throws IOException {
         out.writeInt(values.size());
         for (T value : values) {
@@ -318,7 +379,7 @@ public final class ClusterCodec {
     }
 
     /** Every value takes a byte or more, so a wrong count ends with the bytes instead of the memory. */
-    static <T> List<T> readAll(DataInputStream in, Source<T> source) throws IOException {
+    private static <T> List<T> readAll(DataInputStream in, Source<T> source) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > in.available()) {
             throw new IllegalArgumentException("There cannot be " + count + " of them");
@@ -328,5 +389,130 @@ public final class ClusterCodec {
             values.add(source.read(in));
         }
         return values;
+    }
+
+    /** From format 3 on. */
+    private static void writeFacts(ClusterFacts facts, DataOutputStream out) throws IOException {
+        out.writeLong(facts.id());
+        out.writeBoolean(facts.rebuilt());
+        writeAll(facts.founders().values(), out, ClusterCodec::writeArrive);
+        writeAll(facts.domains().entrySet(), out, (domain, to) -> {
+            to.writeInt(domain.getKey());
+            writeDomainFacts(domain.getValue(), to);
+        });
+        writeNames(facts.drained(), out);
+        writeNames(facts.voterSettings().applied(), out);
+        writeAll(facts.voterSettings().started().entrySet(), out, (machine, to) -> {
+            to.writeUTF(machine.getKey());
+            writeNames(machine.getValue(), to);
+        });
+    }
+
+    private static ClusterFacts readFacts(DataInputStream in) throws IOException {
+        long id = in.readLong();
+        boolean rebuilt = in.readBoolean();
+        SortedMap<String, Arrive> founders = new TreeMap<>();
+        readAll(in, ClusterCodec::readArrive).forEach(founder -> founders.put(founder.machine(), founder));
+        return new ClusterFacts(id, rebuilt, founders, readMap(in, from -> Map.entry(from.readInt(), readDomainFacts(from))),
+                Set.copyOf(readNames(in)),
+                new VoterSettings(readNames(in), readMap(in, from -> Map.entry(from.readUTF(), readNames(from)))));
+    }
+
+    private static void writeDomainFacts(DomainFacts facts, DataOutputStream out) throws IOException {
+        out.writeUTF(facts.origin());
+        out.writeUTF(facts.knowledge().name());
+        writeMark(facts.mark(), out);
+        out.writeUTF(facts.obstacle());
+        out.writeBoolean(facts.transfer().settles());
+        out.writeBoolean(facts.transfer().ready());
+        out.writeUTF(facts.transfer().failedOn());
+        out.writeUTF(facts.transfer().failure());
+    }
+
+    private static DomainFacts readDomainFacts(DataInputStream in) throws IOException {
+        return new DomainFacts(in.readUTF(), Knowledge.valueOf(in.readUTF()), readMark(in), in.readUTF(),
+                new Transfer(in.readBoolean(), in.readBoolean(), in.readUTF(), in.readUTF()));
+    }
+
+    private static void writeArrive(Arrive arrive, DataOutputStream out) throws IOException {
+        out.writeUTF(arrive.machine());
+        out.writeLong(arrive.incarnation());
+        out.writeUTF(arrive.host());
+        out.writeInt(arrive.port());
+        writeNames(arrive.voters(), out);
+        writeNumbers(arrive.names(), out);
+        out.writeUTF(arrive.root());
+        writeAll(arrive.folders(), out, ClusterCodec::writeFolder);
+        out.writeUTF(arrive.acceptLoss());
+        out.writeInt(arrive.incarnationFloor());
+    }
+
+    private static Arrive readArrive(DataInputStream in) throws IOException {
+        return new Arrive(in.readUTF(), in.readLong(), in.readUTF(), in.readInt(), readNames(in), readNumbers(in),
+                in.readUTF(), readAll(in, ClusterCodec::readFolder), in.readUTF(), in.readInt());
+    }
+
+    private static void writeFolder(DomainFolder folder, DataOutputStream out) throws IOException {
+        out.writeInt(folder.number());
+        writeAll(folder.label().stream().toList(), out, ClusterCodec::writeLabel);
+        out.writeLong(folder.snapshot());
+        out.writeBoolean(folder.journal());
+    }
+
+    private static DomainFolder readFolder(DataInputStream in) throws IOException {
+        return new DomainFolder(in.readInt(), readAll(in, ClusterCodec::readLabel).stream().findFirst(), in.readLong(),
+                in.readBoolean());
+    }
+
+    private static void writeLabel(StoredDomain label, DataOutputStream out) throws IOException {
+        out.writeInt(label.number());
+        out.writeUTF(label.home());
+        out.writeInt(label.incarnation());
+        writeNumbers(AgreedNumbers.of(label), out);
+        out.writeLong(label.cluster());
+        out.writeUTF(label.origin());
+        writeMark(label.mark(), out);
+        out.writeInt(label.sharesKeysSince());
+        writeAll(label.others(), out, ClusterCodec::writeOther);
+    }
+
+    private static StoredDomain readLabel(DataInputStream in) throws IOException {
+        int number = in.readInt();
+        String home = in.readUTF();
+        int incarnation = in.readInt();
+        AgreedNumbers numbers = readNumbers(in);
+        return new StoredDomain(number, home, incarnation, numbers.types(), numbers.traits(), in.readLong(),
+                in.readUTF(), readMark(in), in.readInt(), readAll(in, ClusterCodec::readOther));
+    }
+
+    private static void writeOther(Other other, DataOutputStream out) throws IOException {
+        out.writeInt(other.number());
+        out.writeUTF(other.home());
+        out.writeInt(other.epoch());
+        out.writeInt(other.incarnation());
+        out.writeInt(other.sharesKeysSince());
+        out.writeBoolean(other.lost());
+    }
+
+    private static Other readOther(DataInputStream in) throws IOException {
+        return new Other(in.readInt(), in.readUTF(), in.readInt(), in.readInt(), in.readInt(), in.readBoolean());
+    }
+
+    private static void writeMark(StateMark mark, DataOutputStream out) throws IOException {
+        out.writeInt(mark.epoch());
+        out.writeLong(mark.snapshot());
+        out.writeBoolean(mark.journal());
+    }
+
+    private static StateMark readMark(DataInputStream in) throws IOException {
+        return new StateMark(in.readInt(), in.readLong(), in.readBoolean());
+    }
+
+    private static void writeNames(Collection<String> names, DataOutputStream out) throws IOException {
+        writeAll(names, out, (name, to) -> to.writeUTF(name));
+    }
+
+    private static List<String> readNames(DataInputStream in) throws IOException {
+        return readAll(in, from -> from.readUTF());
     }
 }

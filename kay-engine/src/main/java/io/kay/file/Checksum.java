@@ -12,9 +12,11 @@ public final class Checksum {
 
     private Checksum() {}
 
-    public static int of(ByteBuffer bytes) {
+    public static int of(ByteBuffer... parts) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes);
+        for (ByteBuffer part : parts) {
+            crc.update(part);
+        }
         return (int) crc.getValue();
     }
 

@@ -10,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -188,10 +187,8 @@ public final class IdFile implements IdMarks {
     }
 
     private static int crc(ByteBuffer record, int count) {
-        CRC32C crc = new CRC32C();
-        crc.update(record.slice(0, CRC_AT));
-        crc.update(record.slice(CRC_AT + Integer.BYTES, TYPES_AT + count * TYPE_BYTES - CRC_AT - Integer.BYTES));
-        return (int) crc.getValue();
+        return Checksum.of(record.slice(0, CRC_AT),
+                record.slice(CRC_AT + Integer.BYTES, TYPES_AT + count * TYPE_BYTES - CRC_AT - Integer.BYTES));
     }
 
     /** What earlier processes noted; empty if there is no file. */

@@ -11,6 +11,7 @@ import java.util.zip.CRC32C;
 
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
+import io.kay.file.Checksum;
 import io.kay.file.FileFormat;
 
 /**
@@ -97,11 +98,8 @@ final class JournalFormat {
 
     /** The checksum of a whole header, whatever its checksum field contains. */
     static int headerCrc(ByteBuffer header) {
-        CRC32C crc = new CRC32C();
-        crc.update(header.slice(0, HEADER_CRC));
-        crc.update(new byte[Integer.BYTES]);
-        crc.update(header.slice(HEADER_CRC + Integer.BYTES, header.capacity() - HEADER_CRC - Integer.BYTES));
-        return (int) crc.getValue();
+        return Checksum.of(header.slice(0, HEADER_CRC), ByteBuffer.allocate(Integer.BYTES),
+                header.slice(HEADER_CRC + Integer.BYTES, header.capacity() - HEADER_CRC - Integer.BYTES));
     }
 
     /**

@@ -1,8 +1,6 @@
 package io.kay.gateway;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,10 +42,6 @@ record BrowserSchema(List<WireMessage> messages, long hash) {
     private static long hash(List<WireMessage> messages) {
         ByteBuffer hashes = ByteBuffer.allocate(Long.BYTES * messages.size());
         messages.forEach(message -> hashes.putLong(message.hash));
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(hashes.array())).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
-        }
+        return ByteBuffer.wrap(Secrets.sha256(hashes.array())).getLong();
     }
 }

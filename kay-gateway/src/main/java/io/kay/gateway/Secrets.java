@@ -52,9 +52,13 @@ final class Secrets<T> {
     }
 
     static ByteBuffer hash(String token) {
+        byte[] hash = sha256(token.getBytes(StandardCharsets.UTF_8));
+        return ByteBuffer.wrap(hash).asReadOnlyBuffer();
+    }
+
+    static byte[] sha256(byte[] bytes) {
         try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-            return ByteBuffer.wrap(hash).asReadOnlyBuffer();
+            return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every Java has SHA-256", e);
         }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
@@ -25,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.Consensus;
+import io.kay.file.Checksum;
 import io.kay.file.FileFormat;
 
 /**
@@ -102,13 +102,7 @@ final class FileStore implements RaftStore {
     private static boolean isIntactAs(int version, byte[] bytes) {
         ByteBuffer copy = ByteBuffer.wrap(bytes.clone()).putInt(Integer.BYTES, version);
         int end = bytes.length - Integer.BYTES;
-        return copy.getInt(end) == checksum(copy.limit(end));
-    }
-
-    private static int checksum(ByteBuffer bytes) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes);
-        return (int) checksum.getValue();
+        return copy.getInt(end) == Checksum.of(copy.limit(end));
     }
 
     private void decode(Decoder in) {
@@ -131,7 +125,7 @@ final class FileStore implements RaftStore {
         Encoder out = new Encoder().int32(MAGIC).int32(VERSION).text(machine).int64(token);
         out.group(group).configuration(configuration).int32(term).optional(vote, out::member);
         out.optional(snapshot, out::chunk).list(log.values(), out::entry);
-        return out.int32(checksum(ByteBuffer.wrap(out.toBytes()))).toBytes();
+        return out.int32(Checksum.of(ByteBuffer.wrap(out.toBytes()))).toBytes();
     }
 
     private Stream<byte[]> replicaBytes() {

@@ -1,11 +1,8 @@
 package io.kay.state;
 
 import java.lang.foreign.MemorySegment;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -16,9 +13,9 @@ public final class RowImage {
 
     private final StateLayout layout;
     private final byte[] row;
-    private final Map<StateField, byte[]> contents;
+    private final List<byte[]> contents;
 
-    private RowImage(StateLayout layout, byte[] row, Map<StateField, byte[]> contents) {
+    private RowImage(StateLayout layout, byte[] row, List<byte[]> contents) {
         this.layout = layout;
         this.row = row;
         this.contents = contents;
@@ -26,25 +23,13 @@ public final class RowImage {
 
     /** The current state. */
     public static RowImage of(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
-        byte[] bytes = layout.copy(chunk, row);
-        Map<StateField, byte[]> contents = new HashMap<>();
-        for (StateField field : layout.growing()) {
-            if (field.kind().hasTail()) {
-                contents.put(field, tails.content(chunk, row, field));
-            }
-        }
-        return new RowImage(layout, bytes, contents);
+        return new RowImage(layout, layout.copy(chunk, row),
+                growing(layout).map(field -> tails.content(chunk, row, field)).toList());
     }
 
     /** The state of an instance that has not been born yet. */
     public static RowImage blank(StateLayout layout) {
-        Map<StateField, byte[]> contents = new HashMap<>();
-        for (StateField field : layout.growing()) {
-            if (field.kind().hasTail()) {
-                contents.put(field, new byte[0]);
-            }
-        }
-        return new RowImage(layout, new byte[layout.stride()], contents);
+        return new RowImage(layout, new byte[layout.stride()], growing(layout).map(_ -> new byte[0]).toList());
     }
 
     /** The bytes of the row. */
@@ -54,7 +39,7 @@ public final class RowImage {
 
     /** The contents of growing values, in the order of their fields. */
     public List<byte[]> contents() {
-        return growing(layout).map(field -> Objects.requireNonNull(contents.get(field)).clone()).toList();
+        return contents.stream().map(byte[]::clone).toList();
     }
 
     /**
@@ -63,21 +48,20 @@ public final class RowImage {
      * @param contents as returned by {@link #contents()}
      */
     public static RowImage of(StateLayout layout, byte[] row, List<byte[]> contents) {
-        Map<StateField, byte[]> byField = new HashMap<>();
         Iterator<byte[]> next = contents.iterator();
-        growing(layout).forEach(field -> byField.put(field, next.next()));
-        return new RowImage(layout, row, byField);
+        return new RowImage(layout, row, growing(layout).map(_ -> next.next()).toList());
     }
 
-    private static Stream<StateField> growing(StateLayout layout) {
+    static Stream<StateField> growing(StateLayout layout) {
         return layout.growing().stream().filter(field -> field.kind().hasTail());
     }
 
     /** Restores the state into the row of its instance. An image has no companions, so it gives up its own. */
     public void restore(MemorySegment chunk, long at, Tails tails) {
+        Iterator<byte[]> next = contents.iterator();
         for (StateField field : layout.fields()) {
             if (field.kind().hasTail()) {
-                tails.content(chunk, at, field, Objects.requireNonNull(contents.get(field)));
+                tails.content(chunk, at, field, next.next());
             } else if (field.kind() == FieldKind.EXTERNAL) {
                 tails.companion(chunk, at, field.offset(), null);
             } else {

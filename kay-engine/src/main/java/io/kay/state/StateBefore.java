@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,15 +57,11 @@ public final class StateBefore {
     /** An image of what is known now, for any thread. Later changes do not affect it. */
     public Image image() {
         List<TailUndo.@Nullable Image> contents = new ArrayList<>();
-        growing(layout).forEach(field -> {
+        RowImage.growing(layout).forEach(field -> {
             TailUndo undo = undos.get(field.offset());
             contents.add(undo == null ? null : undo.image());
         });
         return new Image(layout, row, contents, companions);
-    }
-
-    private static Stream<StateField> growing(StateLayout layout) {
-        return layout.growing().stream().filter(field -> field.kind().hasTail());
     }
 
     /** A state relative to the one that the instance had when the image was taken. Immutable. */

@@ -18,10 +18,16 @@ public abstract class ValueLayout {
     /** For a {@code double} at any offset. */
     public static final OfDouble JAVA_DOUBLE_UNALIGNED = new OfDouble();
 
-    private ValueLayout() {}
+    private final int size;
+
+    private ValueLayout(int size) {
+        this.size = size;
+    }
 
     /** Bytes of a value. */
-    abstract int size();
+    final int size() {
+        return size;
+    }
 
     /** Copies a value from an offset to an element of an array. */
     abstract void load(MemorySegment source, long from, Object target, int index);
@@ -31,11 +37,8 @@ public abstract class ValueLayout {
 
     /** The layout of a {@code byte}. */
     public static final class OfByte extends ValueLayout {
-        private OfByte() {}
-
-        @Override
-        int size() {
-            return Byte.BYTES;
+        private OfByte() {
+            super(Byte.BYTES);
         }
 
         @Override
@@ -51,11 +54,8 @@ public abstract class ValueLayout {
 
     /** The layout of a {@code short}. */
     public static final class OfShort extends ValueLayout {
-        private OfShort() {}
-
-        @Override
-        int size() {
-            return Short.BYTES;
+        private OfShort() {
+            super(Short.BYTES);
         }
 
         @Override
@@ -71,11 +71,8 @@ public abstract class ValueLayout {
 
     /** The layout of a {@code char}. */
     public static final class OfChar extends ValueLayout {
-        private OfChar() {}
-
-        @Override
-        int size() {
-            return Character.BYTES;
+        private OfChar() {
+            super(Character.BYTES);
         }
 
         @Override
@@ -91,11 +88,8 @@ public abstract class ValueLayout {
 
     /** The layout of an {@code int}. */
     public static final class OfInt extends ValueLayout {
-        private OfInt() {}
-
-        @Override
-        int size() {
-            return Integer.BYTES;
+        private OfInt() {
+            super(Integer.BYTES);
         }
 
         @Override
@@ -111,11 +105,8 @@ public abstract class ValueLayout {
 
     /** The layout of a {@code long}. */
     public static final class OfLong extends ValueLayout {
-        private OfLong() {}
-
-        @Override
-        int size() {
-            return Long.BYTES;
+        private OfLong() {
+            super(Long.BYTES);
         }
 
         @Override
@@ -131,11 +122,8 @@ public abstract class ValueLayout {
 
     /** The layout of a {@code float}. */
     public static final class OfFloat extends ValueLayout {
-        private OfFloat() {}
-
-        @Override
-        int size() {
-            return Float.BYTES;
+        private OfFloat() {
+            super(Float.BYTES);
         }
 
         @Override
@@ -151,11 +139,8 @@ public abstract class ValueLayout {
 
     /** The layout of a {@code double}. */
     public static final class OfDouble extends ValueLayout {
-        private OfDouble() {}
-
-        @Override
-        int size() {
-            return Double.BYTES;
+        private OfDouble() {
+            super(Double.BYTES);
         }
 
         @Override

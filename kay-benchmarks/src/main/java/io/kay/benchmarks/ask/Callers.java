@@ -5,15 +5,14 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
+import io.kay.benchmarks.harness.Shares;
 
 /**
  * Threads that ask, wait for the answer and ask again.
@@ -56,29 +55,21 @@ public record Callers(int count, long pauseNanos) {
     }
 
     private List<Share> run(ExecutorService threads, int questions, Asking asking) throws Exception {
-        List<Callable<Share>> shares = new ArrayList<>();
-        for (int caller = 0; caller < count; caller++) {
-            int number = caller;
-            shares.add(() -> askAll(number, questions / count, asking));
-        }
-        List<Share> done = new ArrayList<>();
-        for (Future<Share> share : threads.invokeAll(shares)) {
-            done.add(share.get());
-        }
-        return done;
+        return Shares.run(threads, count, caller -> askAll(caller, questions / count, asking));
     }
 
     private Share askAll(int caller, int questions, Asking asking) throws Exception {
-        Share share = new Share(questions);
+        long[] nanos = new long[questions];
+        long sum = 0;
         for (int i = 0; i < questions; i++) {
             long before = System.nanoTime();
-            long answer = asking.ask(caller, i);
-            share.add(i, System.nanoTime() - before, answer);
+            sum += asking.ask(caller, i);
+            nanos[i] = System.nanoTime() - before;
             if (pauseNanos > 0) {
                 LockSupport.parkNanos(pauseNanos);
             }
         }
-        return share;
+        return new Share(nanos, sum);
     }
 
     private static Map<String, Double> figures(List<long[]> latencies, double seconds) {
@@ -91,26 +82,6 @@ public record Callers(int count, long pauseNanos) {
     }
 
     /** What one caller has found. */
-    private static final class Share {
-
-        private final long[] nanos;
-        private long sum;
-
-        Share(int questions) {
-            nanos = new long[questions];
-        }
-
-        void add(int question, long latency, long answer) {
-            nanos[question] = latency;
-            sum += answer;
-        }
-
-        long[] nanos() {
-            return nanos;
-        }
-
-        long sum() {
-            return sum;
-        }
-    }
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Share(long[] nanos, long sum) {}
 }

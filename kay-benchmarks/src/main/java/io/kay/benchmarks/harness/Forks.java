@@ -89,4 +89,15 @@ public final class Forks {
         System.out.println(MARK + WORK + "=" + outcome.work());
         System.out.flush();
     }
+
+    /** Runs a JVM to its end, and returns what it printed. */
+    public static String restart(List<String> command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        int status = process.waitFor();
+        if (status != 0) {
+            throw new IllegalStateException("The restarted JVM ended with status " + status + ": " + said);
+        }
+        return said;
+    }
 }

@@ -2,7 +2,6 @@ package io.kay.benchmarks.scale;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,16 +46,8 @@ final class Restarted {
     }
 
     private static String start(Path directory, boolean journal, long id) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(List.of(Forks.java(), "-Xmx512m", "-cp",
+        return Forks.restart(List.of(Forks.java(), "-Xmx512m", "-cp",
                 System.getProperty("java.class.path"), Restarted.class.getName(), directory.toString(),
-                Boolean.toString(journal), Long.toString(id)))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        int status = process.waitFor();
-        if (status != 0) {
-            throw new IllegalStateException("The restarted JVM ended with status " + status + ": " + said);
-        }
-        return said;
+                Boolean.toString(journal), Long.toString(id)));
     }
 }

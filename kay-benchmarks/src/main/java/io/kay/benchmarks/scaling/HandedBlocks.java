@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -19,6 +17,7 @@ import io.kay.benchmarks.harness.Meter;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Scenario;
+import io.kay.benchmarks.harness.Shares;
 
 /**
  * What messages cost at least that threads send each other: each thread reads blocks, writes what it has read to another
@@ -59,16 +58,7 @@ record HandedBlocks(int threads) implements Scenario {
     private long all(ExecutorService executor, List<Queue<long[]>> inboxes, long[][] spare, int count)
             throws Exception {
         AtomicLong left = new AtomicLong(count);
-        List<Callable<Long>> shares = new ArrayList<>();
-        for (int i = 0; i < threads; i++) {
-            int thread = i;
-            shares.add(() -> handle(inboxes, spare, thread, left));
-        }
-        long handled = 0;
-        for (Future<Long> share : executor.invokeAll(shares)) {
-            handled += share.get();
-        }
-        return handled;
+        return Shares.sum(executor, threads, thread -> handle(inboxes, spare, thread, left));
     }
 
     private long handle(List<Queue<long[]>> inboxes, long[][] spare, int thread, AtomicLong left) {

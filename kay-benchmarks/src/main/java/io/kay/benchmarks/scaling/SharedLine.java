@@ -1,18 +1,15 @@
 package io.kay.benchmarks.scaling;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.kay.benchmarks.harness.Meter;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Scenario;
+import io.kay.benchmarks.harness.Shares;
 
 /** Threads take turns to raise one number. With two, its cache line goes to the other core for each step. */
 record SharedLine(int threads) implements Scenario {
@@ -25,14 +22,7 @@ record SharedLine(int threads) implements Scenario {
         try (ExecutorService executor = Executors.newFixedThreadPool(threads)) {
             Map<String, Double> figures = Meter.perUnit(scale, scale.count(), () -> {
                 AtomicLong number = new AtomicLong();
-                List<Callable<Long>> shares = new ArrayList<>();
-                for (int i = 0; i < threads; i++) {
-                    int first = i;
-                    shares.add(() -> raise(number, first, scale.count()));
-                }
-                for (Future<Long> share : executor.invokeAll(shares)) {
-                    share.get();
-                }
+                var _ = Shares.run(executor, threads, first -> raise(number, first, scale.count()));
             });
             return new Outcome(figures, scale.count());
         }

@@ -2,7 +2,6 @@ package io.kay.benchmarks.snapshot;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,12 +121,6 @@ final class Restart {
         if (state != null) {
             command.addAll(List.of(state.toString(), verification.name(), Long.toString(id)));
         }
-        Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        int status = process.waitFor();
-        if (status != 0) {
-            throw new IllegalStateException("The restarted JVM ended with status " + status + ": " + said);
-        }
-        return said.split(" ");
+        return Forks.restart(command).split(" ");
     }
 }

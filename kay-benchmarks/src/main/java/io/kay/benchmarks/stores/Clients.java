@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 import org.HdrHistogram.Histogram;
 
@@ -19,6 +17,7 @@ import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Scenario;
+import io.kay.benchmarks.harness.Shares;
 import io.kay.benchmarks.snapshot.Copy;
 
 /**
@@ -66,15 +65,10 @@ record Clients(int count, List<Program> needed, Store.Opening opening) implement
             }
             long begin = System.nanoTime() + NANOS_PER_MILLI * scale.rounds() * scale.warmups();
             long end = begin + NANOS_PER_MILLI * scale.rounds() * scale.repeats();
-            List<Callable<Histogram>> shares = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                int number = i;
-                shares.add(() -> work(clients.get(number), number, scale.count(), begin, end));
-            }
+            List<Histogram> shares =
+                    Shares.run(threads, count, number -> work(clients.get(number), number, scale.count(), begin, end));
             Histogram all = new Histogram(DIGITS);
-            for (Future<Histogram> share : threads.invokeAll(shares)) {
-                all.add(share.get());
-            }
+            shares.forEach(all::add);
             return figures(all, System.nanoTime() - begin);
         } finally {
             for (Store.Client client : clients) {

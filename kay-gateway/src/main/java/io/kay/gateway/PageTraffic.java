@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,47 +39,35 @@ public final class PageTraffic {
         for (int at = 0; at < records.limit(); at += records.getInt(at)) {
             messages++;
         }
-        sent(messages, records.limit());
-    }
-
-    private void sent(int messages, int bytes) {
-        messagesSent.add(messages);
-        bytesSent.add(bytes);
-        if (all != null) {
-            all.sent(messages, bytes);
-        }
+        add(traffic -> traffic.messagesSent, messages);
+        add(traffic -> traffic.bytesSent, records.limit());
     }
 
     /** A record has arrived. */
     void received(int bytes) {
-        messagesReceived.increment();
-        bytesReceived.add(bytes);
-        if (all != null) {
-            all.received(bytes);
-        }
+        add(traffic -> traffic.messagesReceived, 1);
+        add(traffic -> traffic.bytesReceived, bytes);
     }
 
     /** A newer message has replaced a waiting one. */
     void replaced() {
-        replaced.increment();
-        if (all != null) {
-            all.replaced();
-        }
+        add(traffic -> traffic.replaced, 1);
     }
 
     /** A message of the page was refused. */
     void refused(Refusal reason) {
-        Objects.requireNonNull(refused.get(reason)).increment();
-        if (all != null) {
-            all.refused(reason);
-        }
+        add(traffic -> Objects.requireNonNull(traffic.refused.get(reason)), 1);
     }
 
     /** An actor in the page failed. */
     void panicked() {
-        panics.increment();
+        add(traffic -> traffic.panics, 1);
+    }
+
+    private void add(Function<PageTraffic, LongAdder> counter, int amount) {
+        counter.apply(this).add(amount);
         if (all != null) {
-            all.panicked();
+            all.add(counter, amount);
         }
     }
 

@@ -200,11 +200,6 @@ public final class RegisteredType<A> {
         return List.of(mailboxes);
     }
 
-    /** The lane for user messages to an instance. */
-    int lane(long id) {
-        return firstLane + (Id.slot(id) & (mailboxes.length - 1));
-    }
-
     /** The mailbox of an instance's partition. */
     Mailbox mailbox(long id) {
         return mailboxes[Id.slot(id) & (mailboxes.length - 1)];

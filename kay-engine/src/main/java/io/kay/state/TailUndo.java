@@ -47,11 +47,6 @@ final class TailUndo {
     @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
     record Image(int used, int savedFrom, byte[] saved, byte[] log, int logEnd) {
 
-        /** An image that contains the whole value. */
-        static Image whole(byte[] content) {
-            return new Image(content.length, 0, content, new byte[0], 0);
-        }
-
         int savedBytes() {
             return used - savedFrom;
         }

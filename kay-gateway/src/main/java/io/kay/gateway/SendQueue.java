@@ -62,11 +62,6 @@ final class SendQueue {
         this.memory = memory;
     }
 
-    /** Adds a record after all others. See {@link #add(long, int, Consumer)}. */
-    boolean add(int size, Consumer<ByteBuffer> writing) {
-        return add(LatestRecords.ALL, size, writing);
-    }
-
     /**
      * Adds a record after all others with the same recipient.
      *

@@ -44,8 +44,7 @@ public class KayEndpoint {
     private final StateSanitizer sanitizer;
     private final PanicOperations panics;
     private final InstanceOperations instances;
-    private final FieldOperations fields;
-    private final QueueOperations queues;
+    private final TypeOperations ofType;
     private final SnapshotOperations snapshots;
     private final TimerOperations timers;
     private final Show showValues;
@@ -81,8 +80,7 @@ public class KayEndpoint {
         this.sanitizer = new StateSanitizer(sanitizingFunctions);
         this.panics = new PanicOperations(system, sanitizer, waiting);
         this.instances = new InstanceOperations(system, inspector, keys, sanitizer, waiting);
-        this.fields = new FieldOperations(inspector, sanitizer, waiting);
-        this.queues = new QueueOperations(inspector, sanitizer, waiting);
+        this.ofType = new TypeOperations(inspector, sanitizer, waiting);
         this.snapshots = new SnapshotOperations(system, inspector, waiting);
         this.timers = new TimerOperations(system, sanitizer);
         this.showValues = showValues;
@@ -163,7 +161,7 @@ public class KayEndpoint {
      */
     public StatisticsDescriptor statistics(String type, String field, @Nullable Integer buckets,
             @Nullable Integer seconds, boolean showUnsanitized) {
-        return fields.statistics(requireType(type).name(), field, buckets, seconds, showUnsanitized);
+        return ofType.statistics(requireType(type).name(), field, buckets, seconds, showUnsanitized);
     }
 
     /**
@@ -175,7 +173,7 @@ public class KayEndpoint {
      */
     public TopDescriptor top(String type, String field, @Nullable Integer k, @Nullable Order order,
             @Nullable Integer seconds, boolean showUnsanitized) {
-        return fields.top(requireType(type).name(), field, k, order, seconds, showUnsanitized);
+        return ofType.top(requireType(type).name(), field, k, order, seconds, showUnsanitized);
     }
 
     /**
@@ -185,7 +183,7 @@ public class KayEndpoint {
      * @param messages number of messages of each queue to show, 0 to 100; default 20
      */
     public QueuesDescriptor queues(String type, int partition, @Nullable Integer messages, boolean showUnsanitized) {
-        return queues.queues(requireType(type).name(), partition, messages, showUnsanitized);
+        return ofType.queues(requireType(type).name(), partition, messages, showUnsanitized);
     }
 
     /**

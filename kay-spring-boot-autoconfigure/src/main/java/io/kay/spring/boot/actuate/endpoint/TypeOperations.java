@@ -10,9 +10,10 @@ import io.kay.Instance;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.Order;
 
-/** Reads one field of all instances of a type for {@link KayEndpoint}. */
-final class FieldOperations {
+/** Reads numeric fields over all instances of an actor type, and what is queued for them. */
+final class TypeOperations {
 
+    private static final int DEFAULT_MESSAGES = 20;
     private static final int DEFAULT_BUCKETS = 20;
     private static final int DEFAULT_K = 10;
 
@@ -20,7 +21,7 @@ final class FieldOperations {
     private final StateSanitizer sanitizer;
     private final Waiting waiting;
 
-    FieldOperations(Inspector inspector, StateSanitizer sanitizer, Waiting waiting) {
+    TypeOperations(Inspector inspector, StateSanitizer sanitizer, Waiting waiting) {
         this.inspector = inspector;
         this.sanitizer = sanitizer;
         this.waiting = waiting;
@@ -63,5 +64,10 @@ final class FieldOperations {
         }
         return new TopDescriptor(type, field, order.name().toLowerCase(Locale.ROOT),
                 instances.stream().map(each -> sanitizer.describe(type, each, showUnsanitized)).toList());
+    }
+
+    QueuesDescriptor queues(String type, int partition, @Nullable Integer messages, boolean showUnsanitized) {
+        int decoded = NumberParameter.MESSAGES.orDefault(messages, DEFAULT_MESSAGES);
+        return sanitizer.describe(waiting.await(inspector.queues(type, partition, decoded)), showUnsanitized);
     }
 }

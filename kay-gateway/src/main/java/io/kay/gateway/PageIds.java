@@ -9,15 +9,7 @@ import io.kay.route.OtherDomains;
  * Decides which ids one page may send. It names its own actors, and instances of servers, but neither other pages nor many
  * instances at once. An id that it must not name is refused, but no violation: it may have learnt it honestly.
  */
-final class PageIds implements BrowserIds {
-
-    private final PageTypes types;
-    private final Guest page;
-
-    PageIds(PageTypes types, Guest page) {
-        this.types = types;
-        this.page = page;
-    }
+record PageIds(PageTypes types, Guest page) implements BrowserIds {
 
     @Override
     public void ofPage(long id, Class<?> type, String component) {

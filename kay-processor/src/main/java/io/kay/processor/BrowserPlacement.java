@@ -5,15 +5,7 @@ import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 
 /** Reports annotations for pages in browsers where they have no meaning. */
-final class BrowserPlacement {
-
-    private final Mirrors mirrors;
-    private final Diagnostics diagnostics;
-
-    BrowserPlacement(Mirrors mirrors, Diagnostics diagnostics) {
-        this.mirrors = mirrors;
-        this.diagnostics = diagnostics;
-    }
+record BrowserPlacement(Mirrors mirrors, Diagnostics diagnostics) {
 
     /** Looks at any class. */
     void check(TypeElement type) {

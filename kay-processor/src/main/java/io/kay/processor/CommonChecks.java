@@ -7,15 +7,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 
 /** Checks that several readers make, so that one mistake has one text. */
-final class CommonChecks {
-
-    private final Mirrors mirrors;
-    private final Diagnostics diagnostics;
-
-    CommonChecks(Mirrors mirrors, Diagnostics diagnostics) {
-        this.mirrors = mirrors;
-        this.diagnostics = diagnostics;
-    }
+record CommonChecks(Mirrors mirrors, Diagnostics diagnostics) {
 
     /**
      * Refuses type parameters.

@@ -13,13 +13,7 @@ import javax.lang.model.util.ElementFilter;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which methods have a result that must not be dropped, and which lambdas drop one. */
-final class DroppedResults {
-
-    private final Mirrors mirrors;
-
-    DroppedResults(Mirrors mirrors) {
-        this.mirrors = mirrors;
-    }
+record DroppedResults(Mirrors mirrors) {
 
     /** The warning about a method whose result must not be dropped; empty for all other elements. */
     Optional<String> of(@Nullable Element called) {

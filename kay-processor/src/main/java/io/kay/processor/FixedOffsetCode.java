@@ -7,13 +7,7 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 
 /** Writes the statements of codec methods that put values of fixed size at constant offsets of a block, or get them. */
-final class FixedOffsetCode {
-
-    private final EnumConstants enums;
-
-    FixedOffsetCode(EnumConstants enums) {
-        this.enums = enums;
-    }
+record FixedOffsetCode(EnumConstants enums) {
 
     /**
      * Statements that put a value.

@@ -13,19 +13,13 @@ import com.palantir.javapoet.ClassName;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which types have objects that are valid only in the handler call that got them. */
-final class HandlerScopedTypes {
+record HandlerScopedTypes(Mirrors mirrors) {
 
     private static final List<ClassName> KNOWN = Stream
             .of("World", "Reply", "IntList", "LongList", "DoubleList", "IdList", "RecordList", "LongMap", "IdMap",
                     "TextList", "TextMap", "External", "Alarm")
             .map(name -> ClassName.get("io.kay", name))
             .toList();
-
-    private final Mirrors mirrors;
-
-    HandlerScopedTypes(Mirrors mirrors) {
-        this.mirrors = mirrors;
-    }
 
     /** Whether a value of the type cannot be kept. */
     boolean contains(@Nullable TypeMirror type) {

@@ -7,15 +7,7 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
 
 /** Reports {@code @Key} where it has no meaning. */
-final class KeyPlacement {
-
-    private final Mirrors mirrors;
-    private final Diagnostics diagnostics;
-
-    KeyPlacement(Mirrors mirrors, Diagnostics diagnostics) {
-        this.mirrors = mirrors;
-        this.diagnostics = diagnostics;
-    }
+record KeyPlacement(Mirrors mirrors, Diagnostics diagnostics) {
 
     /** Looks at any class. Getters may stand in each, because an actor type may inherit from it. */
     void check(TypeElement type) {

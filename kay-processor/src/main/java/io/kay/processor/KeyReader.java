@@ -10,17 +10,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 
 /** Reads the key of an actor type, and reports births that do not give it exactly one. */
-final class KeyReader {
-
-    private final Mirrors mirrors;
-    private final Diagnostics diagnostics;
-    private final Sources sources;
-
-    KeyReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
-        this.mirrors = mirrors;
-        this.diagnostics = diagnostics;
-        this.sources = sources;
-    }
+record KeyReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
 
     /** The key; empty if the type has none, or after reporting what is wrong. */
     Optional<KeyModel> read(Members members, List<Property> properties, List<Handler> handlers) {

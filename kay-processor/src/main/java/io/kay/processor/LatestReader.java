@@ -7,15 +7,7 @@ import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.TypeElement;
 
 /** Reads by which component messages to pages replace each other, and reports one that does not exist. */
-final class LatestReader {
-
-    private final Mirrors mirrors;
-    private final Diagnostics diagnostics;
-
-    LatestReader(Mirrors mirrors, Diagnostics diagnostics) {
-        this.mirrors = mirrors;
-        this.diagnostics = diagnostics;
-    }
+record LatestReader(Mirrors mirrors, Diagnostics diagnostics) {
 
     /** Empty if all messages count, or after reporting a mistake. */
     Optional<BrowserModel.Latest> read(TypeElement message, Shape.Composite shape) {

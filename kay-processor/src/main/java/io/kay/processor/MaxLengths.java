@@ -11,20 +11,12 @@ import javax.lang.model.type.TypeMirror;
 import com.palantir.javapoet.ClassName;
 
 /** Reads the bound that a {@code String} in state may have, and in a growing list must have. */
-final class MaxLengths {
+record MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
 
     /** The result after an error about the bound. */
     static final int INVALID = -1;
 
     private static final int MAX = 32767;
-
-    private final Mirrors mirrors;
-    private final Diagnostics diagnostics;
-
-    MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
-        this.mirrors = mirrors;
-        this.diagnostics = diagnostics;
-    }
 
     /** The bound on a getter, 0 if there is none. */
     int ofGetter(ExecutableElement getter, TypeMirror type, Element where, String path) {

@@ -12,17 +12,7 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeSpec;
 
 /** Writes the definition of a trait that lives in pages, the file {@code Watcher__ActorTrait}. */
-final class TraitDefinitionWriter {
-
-    private final Mirrors mirrors;
-    private final TypeElement trait;
-    private final List<MessageDeclaration> messages;
-
-    TraitDefinitionWriter(Mirrors mirrors, TypeElement trait, List<MessageDeclaration> messages) {
-        this.mirrors = mirrors;
-        this.trait = trait;
-        this.messages = messages;
-    }
+record TraitDefinitionWriter(Mirrors mirrors, TypeElement trait, List<MessageDeclaration> messages) {
 
     // public final class Watcher__ActorTrait extends ActorTraitDefinition<Watcher> {
     //     public Watcher__ActorTrait() {

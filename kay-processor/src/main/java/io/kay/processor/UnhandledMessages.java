@@ -4,24 +4,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /** Finds messages without a handler. */
-final class UnhandledMessages {
-
-    private final Mirrors mirrors;
-    private final Diagnostics diagnostics;
-    private final Sources sources;
-
-    UnhandledMessages(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
-        this.mirrors = mirrors;
-        this.diagnostics = diagnostics;
-        this.sources = sources;
-    }
+record UnhandledMessages(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
 
     /**
      * Reports what an actor type leaves unhandled.

@@ -9,13 +9,7 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 /** Finds mentions of types that do not exist: not yet, or never, which is for the compiler to report. */
-final class UnresolvedTypes {
-
-    private final Mirrors mirrors;
-
-    UnresolvedTypes(Mirrors mirrors) {
-        this.mirrors = mirrors;
-    }
+record UnresolvedTypes(Mirrors mirrors) {
 
     /** Whether a class or one it inherits from mentions such a type in a place that we read. */
     boolean mentionedBy(TypeElement type) {

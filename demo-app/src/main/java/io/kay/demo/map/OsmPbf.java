@@ -30,7 +30,7 @@ import crosby.binary.Osmformat.Way;
  *
  * @see <a href="https://wiki.openstreetmap.org/wiki/PBF_Format">PBF Format</a>
  */
-final class OsmPbf implements OsmData {
+record OsmPbf(OsmFile file) implements OsmData {
 
     private static final int MAX_HEADER_BYTES = 64 << 10;
     private static final int MAX_BLOCK_BYTES = 32 << 20;
@@ -38,12 +38,6 @@ final class OsmPbf implements OsmData {
     private static final double BILLION = 1e9;
     /** What osmium writes into a way for a node outside the extract. */
     private static final long NO_LOCATION = Integer.MAX_VALUE;
-
-    private final OsmFile file;
-
-    OsmPbf(OsmFile file) {
-        this.file = file;
-    }
 
     /** Gets every block of ways and points. */
     @FunctionalInterface

@@ -23,13 +23,7 @@ import org.jspecify.annotations.Nullable;
  * OpenStreetMap XML. Document type declarations are refused: maps do not use them, and their entities can attack an XML
  * parser.
  */
-final class OsmXml implements OsmData {
-
-    private final OsmFile file;
-
-    OsmXml(OsmFile file) {
-        this.file = file;
-    }
+record OsmXml(OsmFile file) implements OsmData {
 
     @Override
     public void read(Consumer<OsmWay> ways, Consumer<OsmNode> nodes) {

@@ -25,7 +25,7 @@ import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Discovery;
 
 /** The protocols of a JGroups channel, from the network up. */
-final class JGroupsStack {
+record JGroupsStack(ClusterSettings settings, NetworkProblems problems) {
 
     private static final int CONNECT_TIMEOUT = 300;
     /** Far more than a table. Longer messages are refused before memory is taken for them. */
@@ -35,14 +35,6 @@ final class JGroupsStack {
     private static final int TOGETHER = 3_000;
     /** The same for a machine that knows of no others. */
     private static final int ALONE = 500;
-
-    private final ClusterSettings settings;
-    private final NetworkProblems problems;
-
-    JGroupsStack(ClusterSettings settings, NetworkProblems problems) {
-        this.settings = settings;
-        this.problems = problems;
-    }
 
     /** Without flow control, which would make a sender wait for a frozen machine. */
     Protocol[] protocols() throws IOException {

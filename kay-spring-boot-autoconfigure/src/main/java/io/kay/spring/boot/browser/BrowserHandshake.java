@@ -14,16 +14,10 @@ import io.kay.gateway.HandshakeCheck;
 import io.kay.gateway.PageSession;
 
 /** Has Spring MVC refuse who may not open a socket. */
-final class BrowserHandshake implements HandshakeInterceptor {
+record BrowserHandshake(HandshakeCheck check) implements HandshakeInterceptor {
 
     /** The attribute of a socket with the HTTP session that opened it. */
     static final String SESSION = PageSession.class.getName();
-
-    private final HandshakeCheck check;
-
-    BrowserHandshake(HandshakeCheck check) {
-        this.check = check;
-    }
 
     @Override
     public boolean beforeHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,

@@ -27,21 +27,12 @@ import io.kay.gateway.BrowserUser;
 import io.kay.gateway.HandshakeCheck;
 
 /** Accepts the sockets of pages in Spring WebFlux, and carries their frames to and from the gateway. */
-final class ReactiveBrowserHandler implements WebHandler {
+record ReactiveBrowserHandler(BrowserGateway gateway, HandshakeCheck check,
+        WebSocketService sockets) implements WebHandler {
 
     /** A journal may make frames wait, and event loops must not. Each connection brings one frame after the other. */
     private static final Scheduler READERS = Schedulers.fromExecutor(Executors.newVirtualThreadPerTaskExecutor());
     private static final int FRAMES_AHEAD = 2;
-
-    private final BrowserGateway gateway;
-    private final HandshakeCheck check;
-    private final WebSocketService sockets;
-
-    ReactiveBrowserHandler(BrowserGateway gateway, HandshakeCheck check, WebSocketService sockets) {
-        this.gateway = gateway;
-        this.check = check;
-        this.sockets = sockets;
-    }
 
     /** A message of a page. Its bytes are a copy, as the web server uses the buffer again. */
     private record Received(WebSocketMessage.Type type, ByteBuffer bytes) {

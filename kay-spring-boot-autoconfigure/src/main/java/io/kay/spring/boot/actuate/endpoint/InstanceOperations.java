@@ -20,27 +20,13 @@ import io.kay.inspect.WatchedMessage;
 import io.kay.web.KeyAddressConverter;
 
 /** Reads and watches instances for {@link KayEndpoint}. */
-final class InstanceOperations {
+record InstanceOperations(ActorSystem system, Inspector inspector, KeyAddressConverter keys, StateSanitizer sanitizer,
+        Waiting waiting) {
 
     static final int DEFAULT_SECONDS = 5;
     private static final int DEFAULT_EVENTS = 100;
 
     private static final Duration PATIENCE = Duration.ofSeconds(1);
-
-    private final ActorSystem system;
-    private final Inspector inspector;
-    private final KeyAddressConverter keys;
-    private final StateSanitizer sanitizer;
-    private final Waiting waiting;
-
-    InstanceOperations(ActorSystem system, Inspector inspector, KeyAddressConverter keys, StateSanitizer sanitizer,
-            Waiting waiting) {
-        this.system = system;
-        this.inspector = inspector;
-        this.keys = keys;
-        this.sanitizer = sanitizer;
-        this.waiting = waiting;
-    }
 
     InstancesDescriptor page(String type, @Nullable String cursor, @Nullable Integer limit,
             boolean showUnsanitized) {

@@ -16,20 +16,10 @@ import io.kay.Panic;
 import io.kay.ResumeAction;
 
 /** Shows and resolves panics for {@link KayEndpoint}. */
-final class PanicOperations {
+record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting waiting) {
 
     private static final Map<String, ResumeAction> ACTIONS = Arrays.stream(ResumeAction.values())
             .collect(Collectors.toMap(PanicOperations::name, Function.identity(), (one, _) -> one, LinkedHashMap::new));
-
-    private final ActorSystem system;
-    private final StateSanitizer sanitizer;
-    private final Waiting waiting;
-
-    PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting waiting) {
-        this.system = system;
-        this.sanitizer = sanitizer;
-        this.waiting = waiting;
-    }
 
     /** The name of an action in requests. */
     static String name(ResumeAction action) {

@@ -15,17 +15,7 @@ import io.kay.inspect.Inspector;
 import io.kay.inspect.PersistenceView;
 
 /** Lists and takes snapshots for {@link KayEndpoint}. */
-final class SnapshotOperations {
-
-    private final ActorSystem system;
-    private final Inspector inspector;
-    private final Waiting waiting;
-
-    SnapshotOperations(ActorSystem system, Inspector inspector, Waiting waiting) {
-        this.system = system;
-        this.inspector = inspector;
-        this.waiting = waiting;
-    }
+record SnapshotOperations(ActorSystem system, Inspector inspector, Waiting waiting) {
 
     SnapshotsDescriptor all() {
         PersistenceView persistence = persistence();

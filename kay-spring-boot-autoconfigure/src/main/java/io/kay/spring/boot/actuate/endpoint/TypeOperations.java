@@ -11,21 +11,11 @@ import io.kay.inspect.Inspector;
 import io.kay.inspect.Order;
 
 /** Reads numeric fields over all instances of an actor type, and what is queued for them. */
-final class TypeOperations {
+record TypeOperations(Inspector inspector, StateSanitizer sanitizer, Waiting waiting) {
 
     private static final int DEFAULT_MESSAGES = 20;
     private static final int DEFAULT_BUCKETS = 20;
     private static final int DEFAULT_K = 10;
-
-    private final Inspector inspector;
-    private final StateSanitizer sanitizer;
-    private final Waiting waiting;
-
-    TypeOperations(Inspector inspector, StateSanitizer sanitizer, Waiting waiting) {
-        this.inspector = inspector;
-        this.sanitizer = sanitizer;
-        this.waiting = waiting;
-    }
 
     StatisticsDescriptor statistics(String type, String field, @Nullable Integer buckets, @Nullable Integer seconds,
             boolean showUnsanitized) {

@@ -1,5 +1,16 @@
 package io.kay.guest;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
 import io.kay.JournalException;
@@ -10,6 +21,7 @@ import io.kay.door.Entry;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
+import io.kay.guard.Quota;
 import io.kay.guest.Guest.Asked;
 import io.kay.guest.Guest.Outcome;
 import io.kay.inbox.BlockPool;
@@ -19,20 +31,11 @@ import io.kay.message.MessageType;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.PendingAsks;
 import io.kay.route.EncodedMessage;
+import io.kay.route.GuestIncarnations;
 import io.kay.route.GuestType;
 import io.kay.route.OtherDomains;
-import io.kay.route.GuestIncarnations;
 import io.kay.route.Registry;
 import io.kay.store.IdMarks;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Where pages of browsers join a system. What is sent to them leaves through {@link Departures}; what they send goes to the
@@ -42,6 +45,8 @@ public final class GuestGate implements AutoCloseable {
 
     /** Under this number {@link IdMarks} keep the incarnations of guests. No actor type has it. */
     public static final int NO_TYPE = 0;
+    /** Instances are reminded of a gone guest once in this time, however many dead letters it causes. */
+    static final long REMINDER_NANOS = 10_000_000_000L;
 
     private static final Logger LOG = LoggerFactory.getLogger(GuestGate.class);
 
@@ -56,7 +61,7 @@ public final class GuestGate implements AutoCloseable {
     /** Those that have joined, by domain. A broadcast visits all of them, and not all numbers that they could have. */
     private final Map<Integer, Guest> guests = new ConcurrentHashMap<>();
     private final Departures departures;
-    private final Reminders reminders = new Reminders();
+    private final Quota<List<Integer>> reminders = new Quota<>(1, REMINDER_NANOS, 0);
 
     /** The gate of the system with a name, for guests with instances of some types. */
     public GuestGate(String system, List<GuestType> types, GuestNumbers numbers, Ingress ingress, PendingAsks asks,
@@ -158,7 +163,7 @@ public final class GuestGate implements AutoCloseable {
     private void remind(long missed) {
         int domain = Id.domain(missed);
         int incarnation = Id.incarnation(missed);
-        if (reminders.isDue(domain, incarnation, System.nanoTime())) {
+        if (reminders.enter(List.of(domain, incarnation), System.nanoTime())) {
             int where = incarnations.contains(incarnation) ? Id.EVERYWHERE : Id.HERE; // any machine may have sent it
             callbacks.run(() -> tell(domain, where, gone(domain, incarnation)));
         }

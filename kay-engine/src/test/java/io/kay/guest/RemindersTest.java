@@ -2,20 +2,24 @@ package io.kay.guest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+
 import org.junit.jupiter.api.Test;
+
+import io.kay.guard.Quota;
 
 class RemindersTest {
 
-    private final Reminders reminders = new Reminders();
+    private final Quota<List<Integer>> reminders = new Quota<>(1, GuestGate.REMINDER_NANOS, 0);
 
     @Test
     void eachPageIsDueOnceInAPeriod() {
-        long now = Reminders.PERIOD_NANOS;
+        long now = GuestGate.REMINDER_NANOS;
 
-        assertThat(reminders.isDue(9000, 1, now)).isTrue();
-        assertThat(reminders.isDue(9000, 1, now + 1)).isFalse();
-        assertThat(reminders.isDue(9000, 2, now + 1)).isTrue();
-        assertThat(reminders.isDue(9001, 1, now + 1)).isTrue();
-        assertThat(reminders.isDue(9000, 1, now + Reminders.PERIOD_NANOS)).isTrue();
+        assertThat(reminders.enter(List.of(9000, 1), now)).isTrue();
+        assertThat(reminders.enter(List.of(9000, 1), now + 1)).isFalse();
+        assertThat(reminders.enter(List.of(9000, 2), now + 1)).isTrue();
+        assertThat(reminders.enter(List.of(9001, 1), now + 1)).isTrue();
+        assertThat(reminders.enter(List.of(9000, 1), now + GuestGate.REMINDER_NANOS)).isTrue();
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.engine.Engine;
+import io.kay.guard.Quota;
 import io.kay.guest.Guest;
 import io.kay.guest.GuestGate;
 
@@ -28,6 +29,7 @@ import io.kay.guest.GuestGate;
 public final class Gateway implements AutoCloseable {
 
     private static final long CLOSING_SECONDS = 5;
+    static final long MINUTE_NANOS = 60_000_000_000L;
 
     private final GuestGate gate;
     private final PageAccess access;
@@ -43,9 +45,10 @@ public final class Gateway implements AutoCloseable {
     private final PageCounts counts;
     /** Counts connections that have not said yet to which page they belong. */
     private final PageCounts newCounts;
-    private final PageArrivals arrivals;
+    /** Limits how many new pages each owner may have in a minute, as numbers of pages are few. */
+    private final Quota<String> arrivals;
     private final Tickets tickets = new Tickets();
-    private final PageArrivals ticketArrivals;
+    private final Quota<String> ticketArrivals;
     private final QueueMemory memory;
     private final PageTraffic traffic = new PageTraffic(null);
     private final Map<CloseCode, LongAdder> closings = new ConcurrentHashMap<>();
@@ -66,8 +69,8 @@ public final class Gateway implements AutoCloseable {
         this.hello = Hello.common(types, keys, BrowserSchema.of(gate.registry().messages()), settings, messageBytes);
         this.counts = new PageCounts(settings.pages());
         this.newCounts = new PageCounts(settings.pages());
-        this.arrivals = new PageArrivals(settings.newPagesPerMinute(), System.nanoTime());
-        this.ticketArrivals = new PageArrivals(settings.newPagesPerMinute(), System.nanoTime());
+        this.arrivals = new Quota<>(settings.newPagesPerMinute(), MINUTE_NANOS, System.nanoTime());
+        this.ticketArrivals = new Quota<>(settings.newPagesPerMinute(), MINUTE_NANOS, System.nanoTime());
         this.memory = new QueueMemory(settings.memoryBytes(), this::closeTheSlowest);
         this.sessions = new SessionWatch(pages, settings.sessionCheck());
         sessions.start();

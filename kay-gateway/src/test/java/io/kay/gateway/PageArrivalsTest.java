@@ -6,9 +6,11 @@ import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.guard.Quota;
+
 class PageArrivalsTest {
 
-    private final PageArrivals arrivals = new PageArrivals(2, 0);
+    private final Quota<String> arrivals = new Quota<>(2, Gateway.MINUTE_NANOS, 0);
 
     @Test
     void eachOwnerHasALimitForAMinute() {

@@ -364,7 +364,8 @@ public final class ClusterCodec {
         return readMap(in, from -> Map.entry(from.readUTF(), from.readInt()));
     }
 
-    private static <K, V> SortedMap<K, V> readMap(DataInputStream in, Source<Map.Entry<K, V>> source) throws IOException {
+    private static <K, V> SortedMap<K, V> readMap(DataInputStream in, Source<Map.Entry<K, V>> source)
+            throws IOException {
         SortedMap<K, V> map = new TreeMap<>();
         readAll(in, source).forEach(entry -> map.put(entry.getKey(), entry.getValue()));
         return map;
@@ -413,8 +414,8 @@ public final class ClusterCodec {
         boolean rebuilt = in.readBoolean();
         SortedMap<String, Arrive> founders = new TreeMap<>();
         readAll(in, ClusterCodec::readArrive).forEach(founder -> founders.put(founder.machine(), founder));
-        return new ClusterFacts(id, rebuilt, founders, readMap(in, from -> Map.entry(from.readInt(), readDomainFacts(from))),
-                Set.copyOf(readNames(in)),
+        return new ClusterFacts(id, rebuilt, founders,
+                readMap(in, from -> Map.entry(from.readInt(), readDomainFacts(from))), Set.copyOf(readNames(in)),
                 new VoterSettings(readNames(in), readMap(in, from -> Map.entry(from.readUTF(), readNames(from)))));
     }
 

@@ -32,23 +32,19 @@ public final class StateReader {
 
     /** All fields by name, records as nested maps. */
     public static SequencedMap<String, Object> read(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
-        SequencedMap<String, Object> state =
-                read(layout.fields(), MemorySegment.ofArray(layout.copy(chunk, row)), 0,
-                        field -> tails.content(chunk, row, field));
-        for (StateField field : layout.growing()) {
-            if (field.kind() == FieldKind.EXTERNAL) {
-                state.put(field.name(), tails.isPresent(tails.ref(chunk, row, field.offset())));
-            }
-        }
-        return state;
+        return withCompanions(layout, chunk, row, tails, read(layout.fields(),
+                MemorySegment.ofArray(layout.copy(chunk, row)), 0, field -> tails.content(chunk, row, field)));
     }
 
     /** Like {@link #read}, but returns only the beginning of large values, as an {@link Excerpt}. */
     public static SequencedMap<String, Object> excerpt(StateLayout layout, MemorySegment chunk, long row,
             Tails tails) {
-        SequencedMap<String, Object> state =
-                excerpt(layout.fields(), MemorySegment.ofArray(layout.copy(chunk, row)), 0,
-                        field -> tails.beginning(chunk, row, field));
+        return withCompanions(layout, chunk, row, tails, excerpt(layout.fields(),
+                MemorySegment.ofArray(layout.copy(chunk, row)), 0, field -> tails.beginning(chunk, row, field)));
+    }
+
+    private static SequencedMap<String, Object> withCompanions(StateLayout layout, MemorySegment chunk, long row,
+            Tails tails, SequencedMap<String, Object> state) {
         for (StateField field : layout.growing()) {
             if (field.kind() == FieldKind.EXTERNAL) {
                 state.put(field.name(), tails.isPresent(tails.ref(chunk, row, field.offset())));

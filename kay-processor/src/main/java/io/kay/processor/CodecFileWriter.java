@@ -12,17 +12,10 @@ import com.palantir.javapoet.TypeSpec;
 /**
  * Writes a file with codecs: {@code Tick__Codec} for a record in a package, {@code Stall__Codecs} for all records inside
  * the class {@code Stall}.
+ *
+ * @param origin the outermost class around the records, or the record
  */
-final class CodecFileWriter {
-
-    private final Mirrors mirrors;
-    private final TypeElement origin;
-
-    /** @param origin the outermost class around the records, or the record */
-    CodecFileWriter(Mirrors mirrors, TypeElement origin) {
-        this.mirrors = mirrors;
-        this.origin = origin;
-    }
+record CodecFileWriter(Mirrors mirrors, TypeElement origin) {
 
     /**
      * Writes the file.

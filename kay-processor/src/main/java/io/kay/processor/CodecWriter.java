@@ -1,5 +1,7 @@
 package io.kay.processor;
 
+import static io.kay.processor.Names.overriding;
+
 import java.util.List;
 import java.util.Optional;
 import javax.lang.model.element.Modifier;
@@ -337,10 +339,5 @@ final class CodecWriter {
         names.newName("block");
         names.newName("offset");
         return names;
-    }
-
-    // @Override public int bound(
-    private static MethodSpec.Builder overriding(String method) {
-        return MethodSpec.methodBuilder(method).addAnnotation(Override.class).addModifiers(Modifier.PUBLIC);
     }
 }

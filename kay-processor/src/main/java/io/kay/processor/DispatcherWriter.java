@@ -1,6 +1,7 @@
 package io.kay.processor;
 
-import com.palantir.javapoet.WildcardTypeName;
+import static io.kay.processor.Names.overriding;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import com.palantir.javapoet.WildcardTypeName;
 
 /**
  * Writes the dispatcher, the class {@code StallDispatcher} inside {@code Stall__ActorType}: one switch over the handler
@@ -443,10 +445,5 @@ final class DispatcherWriter {
 
     private static String worldArgument(Handler handler) {
         return handler.wantsWorld() ? ", world" : "";
-    }
-
-    // @Override public long row(
-    private static MethodSpec.Builder overriding(String method) {
-        return MethodSpec.methodBuilder(method).addAnnotation(Override.class).addModifiers(Modifier.PUBLIC);
     }
 }

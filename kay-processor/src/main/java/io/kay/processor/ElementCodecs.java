@@ -1,5 +1,7 @@
 package io.kay.processor;
 
+import static io.kay.processor.Names.overriding;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,10 +125,5 @@ final class ElementCodecs {
 
     private static TypeName raw(TypeName type) {
         return type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
-    }
-
-    // @Override public void write(
-    private static MethodSpec.Builder overriding(String method) {
-        return MethodSpec.methodBuilder(method).addAnnotation(Override.class).addModifiers(Modifier.PUBLIC);
     }
 }

@@ -7,10 +7,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.MethodSpec;
 
 /**
  * The names of the contract: what users write, what generated code calls, and what generated classes are called.
@@ -157,5 +159,10 @@ final class Names {
                 .addMember("value", "{$S, $S, $S}", "all", "deprecation", "removal")
                 .build());
         return annotations;
+    }
+
+    // @Override public void write(
+    static MethodSpec.Builder overriding(String method) {
+        return MethodSpec.methodBuilder(method).addAnnotation(Override.class).addModifiers(Modifier.PUBLIC);
     }
 }

@@ -38,7 +38,6 @@ public final class RegisteredType<A> {
     /** Null if the instances have no key. */
     private final @Nullable KeyFormat keyFormat;
     private final Mailbox[] mailboxes;
-    private final int firstLane;
     private final PanicScope panicScope;
     /** Volatile: written by threads that panic or resume, read by every owner before each user message. */
     private volatile boolean paused;
@@ -69,7 +68,6 @@ public final class RegisteredType<A> {
         keyFormat = key == null ? null : new KeyFormat(definition.name(), key.name(), definition.layout());
         reservations = new SlotReservations(domain, number, definition.name(), key == null ? 1 : count);
         this.homes = homes;
-        this.firstLane = firstLane;
         mailboxes = new Mailbox[count];
         Arrays.setAll(mailboxes, index -> factory.mailbox(this, index, firstLane + index));
     }

@@ -3,7 +3,6 @@ package io.kay.state;
 import java.lang.foreign.MemorySegment;
 import java.util.Iterator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * An on-heap copy of the state of one instance, including its growing values. The owner of the row makes and restores
@@ -24,12 +23,12 @@ public final class RowImage {
     /** The current state. */
     public static RowImage of(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
         return new RowImage(layout, layout.copy(chunk, row),
-                growing(layout).map(field -> tails.content(chunk, row, field)).toList());
+                layout.withTails().map(field -> tails.content(chunk, row, field)).toList());
     }
 
     /** The state of an instance that has not been born yet. */
     public static RowImage blank(StateLayout layout) {
-        return new RowImage(layout, new byte[layout.stride()], growing(layout).map(_ -> new byte[0]).toList());
+        return new RowImage(layout, new byte[layout.stride()], layout.withTails().map(_ -> new byte[0]).toList());
     }
 
     /** The bytes of the row. */
@@ -49,11 +48,7 @@ public final class RowImage {
      */
     public static RowImage of(StateLayout layout, byte[] row, List<byte[]> contents) {
         Iterator<byte[]> next = contents.iterator();
-        return new RowImage(layout, row, growing(layout).map(_ -> next.next()).toList());
-    }
-
-    static Stream<StateField> growing(StateLayout layout) {
-        return layout.growing().stream().filter(field -> field.kind().hasTail());
+        return new RowImage(layout, row, layout.withTails().map(_ -> next.next()).toList());
     }
 
     /** Restores the state into the row of its instance. An image has no companions, so it gives up its own. */

@@ -57,7 +57,7 @@ public final class StateBefore {
     /** An image of what is known now, for any thread. Later changes do not affect it. */
     public Image image() {
         List<TailUndo.@Nullable Image> contents = new ArrayList<>();
-        RowImage.growing(layout).forEach(field -> {
+        layout.withTails().forEach(field -> {
             TailUndo undo = undos.get(field.offset());
             contents.add(undo == null ? null : undo.image());
         });

@@ -3,6 +3,7 @@ package io.kay.state;
 import java.lang.foreign.MemorySegment;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The layout of an actor type's rows: the id in the first eight bytes, then the fields without overlap.
@@ -90,5 +91,9 @@ public record StateLayout(List<StateField> fields, int stride, boolean columnar)
     /** The fields whose values lie outside the row: those with a tail, and companions on the heap. */
     public List<StateField> growing() {
         return fields.stream().filter(field -> field.kind().hasTail() || field.kind() == FieldKind.EXTERNAL).toList();
+    }
+
+    Stream<StateField> withTails() {
+        return fields.stream().filter(field -> field.kind().hasTail());
     }
 }

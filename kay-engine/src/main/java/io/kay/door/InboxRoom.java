@@ -32,7 +32,7 @@ public final class InboxRoom {
     }
 
     /** Whether the inbox of a lane has room; false if there is no such lane. */
-    private boolean isIn(int lane) {
+    public boolean isIn(int lane) {
         if (lane >= registry.lanes()) {
             return false;
         }

@@ -29,7 +29,7 @@ public final class OutsideTimers extends TimerSetter {
     private static final Policy UNAWAITED = new Policy(false, true, true, LifeCycle.Phase.STOPPING);
 
     /** Set before the system is built. */
-    private UnaryOperator<Object> sizeCheck = UnaryOperator.identity();
+    private UnaryOperator<Object> sizeCheck = message -> message;
     /** Changes that wait until the journal is replayed, as its records are older. Under its own lock. */
     private final List<Runnable> held = new ArrayList<>();
     /** Volatile: set under that lock once they are applied, read without it. */

@@ -5,16 +5,24 @@ import java.util.List;
 
 import io.kay.guard.Durations;
 
-/** How a timer repeats. Snapshots, journals and links contain the ordinals. */
+/** How a timer repeats. */
 public enum Repeat {
 
-    ONCE,
+    ONCE(0),
     /** Missed times are skipped: one message is sent late, the next at the next time in the future. */
-    SKIPPING,
+    SKIPPING(1),
     /** A message is sent for each missed time, as soon as possible. */
-    CATCHING_UP;
+    CATCHING_UP(2);
 
-    static final List<Repeat> ALL = List.of(values());
+    /** By code. */
+    static final List<Repeat> ALL = List.of(ONCE, SKIPPING, CATCHING_UP);
+
+    /** Stands for it in snapshots, journals and links. */
+    final int code;
+
+    Repeat(int code) {
+        this.code = code;
+    }
 
     /** Checks a delay or period, and returns it in nanoseconds. */
     long nanos(Duration interval) {

@@ -12,6 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
+import io.kay.door.InboxRoom;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.Clock;
 import io.kay.route.Mailbox;
@@ -33,6 +34,7 @@ public final class Ticker {
     private final Ticks ticks;
     private final SystemTime time;
     private final Clock clock;
+    private final InboxRoom room;
 
     /** By the uptime. */
     private long unnamedDue = NEVER;
@@ -51,7 +53,8 @@ public final class Ticker {
     private @Nullable Future<?> wakeUp;
     private long wakeUpAt = NEVER;
 
-    Ticker(Mailbox mailbox, Ticks ticks, SystemTime time, Clock clock) {
+    Ticker(Mailbox mailbox, Ticks ticks, SystemTime time, Clock clock, InboxRoom room) {
+        this.room = room;
         this.mailbox = mailbox;
         this.ticks = ticks;
         this.time = time;
@@ -116,7 +119,7 @@ public final class Ticker {
             next = Math.min(waitingPaused ? NEVER : timers, waiting > 0 ? NEVER : alarms);
         } else if (waiting > 0) {
             long gap = Math.min((last.uptime() - behindSince) / BACKLOG_PART,
-                    waiting < MAX_WAITING ? shortestPeriod / 2 : NEVER);
+                    waiting < MAX_WAITING && room.isIn(mailbox.lane()) ? shortestPeriod / 2 : NEVER);
             next = Math.max(next, last.uptime() + Math.max(MILLISECOND, gap));
         }
         return Math.max(next, notBefore);

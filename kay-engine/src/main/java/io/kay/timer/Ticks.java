@@ -47,7 +47,7 @@ public final class Ticks {
         this.time = new SystemTime(ingress.time());
         this.blocks = routing.blocks();
         for (Mailbox mailbox : routing.registry().mailboxes()) {
-            tickers.add(new Ticker(mailbox, this, time, clock));
+            tickers.add(new Ticker(mailbox, this, time, clock, ingress.room()));
         }
     }
 

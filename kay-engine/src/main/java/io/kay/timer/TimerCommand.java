@@ -94,7 +94,7 @@ public record TimerCommand(byte kind, TimerSpec spec, long due, int type, int pa
         byte[] letter = spec.letter(kind);
         Block block = EncodedMessage.open(letter);
         ByteBuffer fields = ByteBuffer.wrap(letter).order(ByteOrder.nativeOrder());
-        fields.putLong(DUE, due).putLong(INTERVAL, spec.interval()).put(REPEAT, (byte) spec.repeat().ordinal());
+        fields.putLong(DUE, due).putLong(INTERVAL, spec.interval()).put(REPEAT, (byte) spec.repeat().code);
         fields.putShort(TYPE, (short) type).putInt(PARTITION, partition).putLong(NUMBER, number);
         if (isNamed(kind)) {
             byte[] name = name().getBytes(StandardCharsets.UTF_8);

@@ -81,7 +81,7 @@ final class TimerRows {
     }
 
     private static int flags(TimerSpec spec) {
-        return spec.repeat().ordinal() | (spec.name() == null ? 0 : NAMED);
+        return spec.repeat().code | (spec.name() == null ? 0 : NAMED);
     }
 
     /** How many of interval, lag and downtime a timer has. */

@@ -214,8 +214,8 @@ public final class StateReader {
         for (SlottedPage.Entry entry : entries) {
             Object key = switch (field.kind()) {
                 case TEXT_MAP -> Tails.decode(entry.key());
-                case ID_TEXT_MAP -> new Id<>(ValueCodec.LONG.decode(entry.key()));
-                default -> ValueCodec.LONG.decode(entry.key());
+                case ID_TEXT_MAP -> new Id<>(number(entry.key()));
+                default -> number(entry.key());
             };
             map.put(key, field.holdsTexts() ? Tails.decode(entry.value())
                     : element(field, MemorySegment.ofArray(entry.value()), 0));
@@ -228,5 +228,9 @@ public final class StateReader {
             throw new IllegalArgumentException(inner.name() + " cannot grow inside " + field.name());
         });
         return values.getOrDefault(StateField.PLAIN, values);
+    }
+
+    private static long number(byte[] key) {
+        return MemorySegment.ofArray(key).get(RowAccess.LONG, 0);
     }
 }

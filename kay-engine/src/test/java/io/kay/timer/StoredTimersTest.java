@@ -167,6 +167,7 @@ class StoredTimersTest {
             system.timer("replaced").sendAfter(ofHours(2), one, new Hear(4));
             system.start();
             assertThat(heardAfter(Duration.ZERO)).isEqualTo(12L);
+            assertThat(system.timer("replaced").pending().orElseThrow().due()).isEqualTo("2026-01-01T02:30:00Z");
         }
 
         try (Engine system = start(journaled(ofMinutes(40)))) {

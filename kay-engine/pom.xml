@@ -21,8 +21,8 @@
         <!-- Tests start processes with their own class path. ModulesIT of the starter tries the module. -->
         <surefire.useModulePath>false</surefire.useModulePath>
         <failsafe.useModulePath>false</failsafe.useModulePath>
-        <!-- Else Javadoc shows all that is exported, also for generated code. -->
-        <legacyMode>true</legacyMode>
+        <!-- Javadoc shows all that a module exports. Only the packages for users need every tag. -->
+        <additionalJOption>-Xdoclint/package:${javadoc.checked.packages}</additionalJOption>
         <jcstress.skip>true</jcstress.skip>
         <!--
             A few seconds per test. Thorough: -Djcstress.mode=default -Djcstress.time=1000 -Djcstress.split=true

@@ -37,7 +37,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(3)
+@GeneratedVersion(4)
 public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
     private static final long STRIDE = 24;
 

@@ -33,7 +33,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(3)
+@GeneratedVersion(4)
 public final class Board__ActorType extends ActorTypeDefinition<Board> {
     private static final long STRIDE = 16;
 

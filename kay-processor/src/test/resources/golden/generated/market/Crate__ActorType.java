@@ -31,7 +31,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(3)
+@GeneratedVersion(4)
 public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
     private static final long STRIDE = 40;
 

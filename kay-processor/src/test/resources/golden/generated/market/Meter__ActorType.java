@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(3)
+@GeneratedVersion(4)
 public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
     private static final long STRIDE = 24;
 

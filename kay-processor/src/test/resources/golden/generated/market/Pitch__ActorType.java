@@ -30,7 +30,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(3)
+@GeneratedVersion(4)
 public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
     private static final long STRIDE = 24;
 

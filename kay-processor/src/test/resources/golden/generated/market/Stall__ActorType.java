@@ -32,7 +32,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(3)
+@GeneratedVersion(4)
 public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
     private static final long STRIDE = 16;
 

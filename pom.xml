@@ -440,6 +440,10 @@
                             <!-- They inherit nothing from here, so the root formats them. -->
                             <include>samples/*/src/*/java/**/*.java</include>
                         </includes>
+                        <excludes>
+                            <!-- A guide quotes it, so it has the guides' layout. -->
+                            <exclude>samples/shop/src/main/**</exclude>
+                        </excludes>
                         <eclipse>
                             <file>${maven.multiModuleProjectDirectory}/config/eclipse-formatter.xml</file>
                         </eclipse>

@@ -37,9 +37,9 @@ public final class TimerTables {
     private TimerTables() {}
 
     public static Table fired() {
-        Scale million = new Scale(BELLS, 100, 3, 3);
-        return new Table("timers", "A million timers that are set, fire and are handled", List.of("-Xms2g", "-Xmx2g"),
-                List.of(Metric.CPU),
+        Scale million = new Scale(BELLS, 100, 5, 3);
+        return new Table("timers", "A million timers that are set, fire and are handled",
+                List.of("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch"), List.of(Metric.CPU),
                 List.of(new Case("one delay", million, List.of(new Side("kay", scale -> fire(scale, 0))), List.of()),
                         new Case("random delays", million, List.of(new Side("kay", scale -> fire(scale, SECOND))),
                                 List.of())));

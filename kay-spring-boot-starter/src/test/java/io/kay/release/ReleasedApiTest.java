@@ -91,13 +91,17 @@ class ReleasedApiTest {
         return internal.contains(type.substring(0, Math.max(0, type.lastIndexOf('.'))));
     }
 
-    /** japicmp overlooks that an interface can give a default to a method of its new superinterface. */
-    private static boolean needsNoNewMethod(JApiClass type) {
+    /**
+     * japicmp overlooks that an interface can give a default to a method of its new superinterface. It also takes all
+     * methods of an internal superinterface for new if that has moved to another package.
+     */
+    private boolean needsNoNewMethod(JApiClass type) {
         List<String> needed = Stream.of(type.getOldClass().orElseThrow().getDeclaredMethods())
                 .filter(method -> Modifier.isAbstract(method.getModifiers()))
                 .map(method -> method.getName() + method.getSignature())
                 .toList();
         return Stream.of(ClassUtils.resolveClassName(type.getFullyQualifiedName(), null).getMethods())
+                .filter(method -> !isInternal(method.getDeclaringClass().getName()))
                 .filter(method -> Modifier.isAbstract(method.getModifiers()))
                 .map(method -> method.getName()
                         + MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString())

@@ -104,6 +104,10 @@ final class FailedCalls {
                 fromBoth((t, from) -> failure(from.ask(t.key, new Till.PayExcept(NAME))));
                 fromBoth((_, from) -> failure(from.trySpawn(new Till.OpenBadly(OTHER))));
             }
+            case "the request id was used with other content" -> fromBoth((t, from) -> {
+                from.ask(t.key, new Till.Order(1, false)).join();
+                return failure(from.ask(t.key, new Till.Order(1, true)));
+            });
             case "the other machine does not know the question" -> with(t -> {
                 t.wire.forget(Till.Pay.class);
                 return failure(t.far.ask(t.key, PAY));

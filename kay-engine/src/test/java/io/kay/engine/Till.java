@@ -20,6 +20,7 @@ import io.kay.annotation.Essential;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
+import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 
 /** Counts payments, and fails in all ways that a handler can. */
@@ -53,6 +54,9 @@ public abstract class Till implements Actor<Till> {
 
     /** A payment that the till with this name refuses. */
     public record PayExcept(String name) implements Question<Till, Long> {}
+
+    /** A request that may be a payment. */
+    public record Order(@RequestId long request, boolean pays) implements Question<Till, Long> {}
 
     /** A payment after which the handler throws. */
     public record PayAndThrow(String note) implements Question<Till, Long> {}
@@ -118,6 +122,14 @@ public abstract class Till implements Actor<Till> {
         count();
         if (name().equals(question.name())) {
             throw new RefusedException("Not today");
+        }
+        return payments();
+    }
+
+    @Receive
+    long order(Order order) {
+        if (order.pays()) {
+            count();
         }
         return payments();
     }

@@ -30,6 +30,7 @@ module io.kay.engine {
     exports io.kay.turn; // Watch.End
 
     // For kay's other modules
+    exports io.kay.commit to io.kay.cluster, io.kay.test;
     exports io.kay.door to io.kay.test;
     exports io.kay.file to io.kay.cluster;
     exports io.kay.guard to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure, io.kay.test;

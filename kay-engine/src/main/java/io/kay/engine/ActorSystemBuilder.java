@@ -68,6 +68,7 @@ public final class ActorSystemBuilder {
     private int chunkBytes = ChunkStorage.CHUNK_BYTES;
     private @Nullable SnapshotSettings snapshots;
     private @Nullable JournalSettings journal;
+    private boolean commits;
     private long inboxLimit = 256L << 20;
     private long inboxTotal = MemoryLimit.NO_TOTAL;
     private long memoryLimit = MemoryLimit.OF_PROCESS;
@@ -277,6 +278,18 @@ public final class ActorSystemBuilder {
     }
 
     /**
+     * Whether changed state is logged, and each acknowledgement and answer is held back until its cause is on disk; off
+     * by default. Needs a directory for {@linkplain #snapshots snapshots}, and excludes the {@linkplain #journal journal}.
+     *
+     * @param value the new value
+     * @return this
+     */
+    public ActorSystemBuilder commits(boolean value) {
+        commits = value;
+        return this;
+    }
+
+    /**
      * Inbox size of one partition, in bytes, at which external senders start to block. 1024 or more, of which at most 8
      * GiB count; 256 MiB by default. The {@linkplain #inboxTotal total} may make them block earlier.
      *
@@ -460,13 +473,25 @@ public final class ActorSystemBuilder {
         }
     }
 
+    private void requireUsableCommits() {
+        if (commits && snapshots == null) {
+            throw new IllegalArgumentException(
+                    "Commits need a snapshot directory: set kay.snapshot.directory (builder: snapshots)");
+        }
+        if (commits && journal != null) {
+            throw new IllegalArgumentException("kay.commits.enabled and kay.journal.enabled (builder: commits, journal)"
+                    + " are both set. Switch the journal off: commits take its place, and take over what it contains");
+        }
+    }
+
     private Engine buildWhole(boolean dryRun) {
         requireUsableDomain();
+        requireUsableCommits();
         int spread = partitions > 0 ? partitions : Integer.highestOneBit(2 * workers - 1);
         Settings settings = new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
-                List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes);
+                List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun);
         if (snapshots == null) {
             if (journal != null) {
                 throw new IllegalArgumentException(
@@ -501,6 +526,7 @@ public final class ActorSystemBuilder {
      * @throws io.kay.SnapshotException as {@link #build} would
      */
     public List<String> dryRun() {
+        requireUsableCommits();
         JournalSettings wanted = journal;
         journal = null; // an earlier process's journal is read all the same
         try (Engine engine = Interrupts.setAside(() -> buildWhole(true))) {

@@ -12,6 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Snapshot;
+import io.kay.commit.CommitPart;
+import io.kay.commit.Commits;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.door.Backpressure;
@@ -89,6 +91,9 @@ final class Assembly {
     final Settings settings;
     final Execution execution;
     final LifeCycle lifeCycle;
+    final Commits commits;
+    /** In the order in which they write. Complete when the system is built. */
+    final List<CommitPart> commitParts = new ArrayList<>();
     final ChunkStorage storage;
     final BlockPool blocks;
     final Workers workers = new Workers();
@@ -140,7 +145,8 @@ final class Assembly {
         this.settings = settings;
         this.execution = execution;
         String name = settings.name();
-        lifeCycle = new LifeCycle(name);
+        commits = new Commits(settings.commits());
+        lifeCycle = new LifeCycle(name, commits);
         execution.begin(lifeCycle);
         dependencies = Map.copyOf(types);
         storage = new ChunkStorage(settings.chunkBytes(), settings.allocations(),

@@ -24,7 +24,7 @@ record Settings(String name, int domain, @Nullable DomainIdentity identity,
         PanicScope panicScope,
         Map<String, PanicScope> panicScopes, ThreadFactory threads,
         List<Consumer<? super DeadLetter>> deadLetters, List<PanicListener> panicListeners,
-        LongConsumer allocations, long memoryLimit, int maxMessageBytes) {
+        LongConsumer allocations, long memoryLimit, int maxMessageBytes, boolean commits) {
 
     /** A number that a setting may have. */
     static int checked(String setting, int value, int min, int max) {

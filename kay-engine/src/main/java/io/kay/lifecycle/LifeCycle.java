@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 import io.kay.ActorSystemStoppedException;
+import io.kay.commit.Commits;
 
 /** The phase that one system is in. Any thread. */
 public final class LifeCycle {
@@ -28,6 +29,7 @@ public final class LifeCycle {
     private static final long PAUSE_NANOS = 20_000;
 
     private final String system;
+    private final Commits commits;
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.NEW);
     /**
      * How many threads create something now. A thread is counted before it reads the phase, and the phase ends before
@@ -42,7 +44,18 @@ public final class LifeCycle {
      * @param system its name, for error messages
      */
     public LifeCycle(String system) {
+        this(system, new Commits(false));
+    }
+
+    /** As {@link #LifeCycle(String)}, for a system that may make commits. */
+    public LifeCycle(String system, Commits commits) {
         this.system = system;
+        this.commits = commits;
+    }
+
+    /** How far the state of the system is durable. */
+    public Commits commits() {
+        return commits;
     }
 
     /** The name of the system. */

@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.JournalSettings;
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
+import io.kay.commit.StoredCommits;
 import io.kay.file.FileChecksum;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
@@ -30,10 +31,11 @@ import io.kay.snapshot.SnapshotReader;
  * @param start how the journal continues from it
  * @param journal the messages sent since the snapshot
  * @param ids how far ids were assigned
+ * @param commits what was committed since the snapshot
  */
 public record Persistence(SnapshotSettings settings, SnapshotDirectory directory, @Nullable SnapshotReader newest,
         @Nullable JournalSettings journalSettings, IngressJournal.Start start, JournalContents journal,
-        IdFile ids) {
+        IdFile ids, StoredCommits commits) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 
@@ -61,7 +63,8 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
             IdFile ids = IdFile.open(directory);
             JournalContents journal = JournalContents.read(directory, start.file(), start.expected());
             opened = true;
-            return new Persistence(settings, directory, newest, journalSettings, start, journal, ids);
+            return new Persistence(settings, directory, newest, journalSettings, start, journal, ids,
+                    new StoredCommits());
         } finally {
             if (!opened) {
                 directory.close();

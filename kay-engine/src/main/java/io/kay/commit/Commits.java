@@ -1,0 +1,148 @@
+package io.kay.commit;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.JournalException;
+
+/**
+ * The progress of one system's commits. Numbers begin with 1 at each start; 0 stands for the restored state. Any thread.
+ *
+ * <p>All fields are volatile. The thread that makes commits writes its numbers before it calls the listeners, and reads
+ * the requests after it was woken. So whoever enqueues itself and then reads {@link #durable} misses nothing.
+ */
+public final class Commits {
+
+    private final boolean on;
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final AtomicLong wanted = new AtomicLong();
+    private volatile long open = 1;
+    private volatile long durable;
+    private volatile boolean changed;
+    private volatile @Nullable Throwable refusal;
+    private volatile @Nullable RuntimeException end;
+    private volatile @Nullable Thread committer;
+
+    /** Is called by one thread at a time. It must not block, throw or run code of users. */
+    public interface Listener {
+
+        /** This commit and all before it are durable. */
+        void durable(long commit);
+
+        /** No further commit will become durable, as the system has stopped or lost its directory. */
+        default void ended(RuntimeException reason) {}
+    }
+
+    public Commits(boolean on) {
+        this.on = on;
+    }
+
+    /** Whether the system makes commits. It never changes. */
+    public boolean isOn() {
+        return on;
+    }
+
+    /** The commit that will contain what happens now. It advances only at a cut, after all parts have written. */
+    public long open() {
+        return open;
+    }
+
+    /** The last commit that survives a crash. */
+    public long durable() {
+        return durable;
+    }
+
+    /** Something waits for this commit, so it is made as soon as possible. */
+    public void want(long commit) {
+        if (wanted.get() < commit && wanted.getAndAccumulate(commit, Math::max) < commit) {
+            wake();
+        }
+    }
+
+    /** Something has changed for which nobody waits. A commit follows within about a second. */
+    public void changed() {
+        if (!changed) {
+            changed = true;
+            wake();
+        }
+    }
+
+    public void listen(Listener listener) {
+        listeners.add(listener);
+    }
+
+    /** Whether commits fail at present, so that new work is refused. */
+    public boolean isRefusing() {
+        return refusal != null;
+    }
+
+    /**
+     * Admits new work from outside.
+     *
+     * @throws JournalException while commits fail
+     */
+    public void requireWritable() {
+        Throwable reason = refusal;
+        if (reason != null) {
+            throw new JournalException("The message was not sent, as commits cannot be written: " + reason.getMessage()
+                    + (end == null ? ". The system keeps trying; repeat the call later" : ""), reason);
+        }
+    }
+
+    /** Why no further commit will become durable; null while one may. */
+    public @Nullable RuntimeException end() {
+        return end;
+    }
+
+    // For the one who makes the commits
+
+    /** Requests unpark this thread from now on. */
+    public void madeBy(Thread thread) {
+        committer = thread;
+    }
+
+    public void wake() {
+        LockSupport.unpark(committer);
+    }
+
+    /** Whether something waits for a commit that is not durable. */
+    public boolean isWanted() {
+        return wanted.get() > durable;
+    }
+
+    public boolean hasChanged() {
+        return changed;
+    }
+
+    /** Before the parts write, so that a change beside the cut is not forgotten. */
+    public void beginCut() {
+        changed = false;
+    }
+
+    /** Opens the commit after this one. */
+    public void endCut(long commit) {
+        open = commit + 1;
+    }
+
+    public void becameDurable(long commit) {
+        refusal = null;
+        durable = commit;
+        listeners.forEach(listener -> listener.durable(commit));
+    }
+
+    /** Refuses new work until the next commit is durable. */
+    public void refuse(Throwable reason) {
+        refusal = reason;
+    }
+
+    public void end(RuntimeException reason) {
+        if (end == null) {
+            end = reason;
+            listeners.forEach(listener -> listener.ended(reason));
+        }
+    }
+}

@@ -29,7 +29,7 @@ public final class CommitOutput extends OutputStream {
 
         private static final long serialVersionUID = 1L;
 
-        TooLargeException(int limit) {
+        public TooLargeException(int limit) {
             super("A commit has more than " + limit + " bytes");
         }
     }

@@ -46,6 +46,7 @@ import io.kay.persistence.MemoryCheck;
 import io.kay.persistence.Persistence;
 import io.kay.persistence.RecordedTimes;
 import io.kay.persistence.Snapshots;
+import io.kay.persistence.StateChanges;
 import io.kay.persistence.StoredKeys;
 import io.kay.persistence.StoredMessages;
 import io.kay.persistence.StreamsReader;
@@ -183,6 +184,9 @@ final class Assembly {
         partitions = new Partitions(registry, new PartitionServices(storage, routing, deadLetters, panics, timers,
                 replies, expiry, diagnoses, ingress, workers, execution, execution, firstAsk));
         partitions.all().forEach(partition -> replies.add(partition.replies()));
+        if (commits.isOn()) {
+            commitParts.add(new StateChanges(partitions));
+        }
         execution.built(partitions);
         slowCalls = new SlowCalls(workers, partitions, execution, settings.slowHandler());
         offloaded = new BlockingTasks(execution.blockingTasks(name));
@@ -256,7 +260,7 @@ final class Assembly {
         RecordedTimes times = new RecordedTimes(partitions, newest, persistence.journal());
         ImageReader reader = newest == null ? null
                 : new ImageReader(routing, partitions, ingress, execution, storage, settings.chunkBytes(), newest,
-                        messages, persistence.settings().discardTypes());
+                        persistence.commits(), messages, persistence.settings().discardTypes());
         List<String> report = new ArrayList<>(newest == null || reader == null ? List.of()
                 : new MemoryCheck(storage, partitions, newest.manifest()).restore(reader));
         IdReservations ids = new IdReservations(registry, persistence.ids(), newest, !persistence.journal().isEmpty());

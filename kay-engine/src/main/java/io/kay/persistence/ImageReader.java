@@ -24,6 +24,8 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.commit.Section;
+import io.kay.commit.StoredCommits;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
@@ -41,6 +43,7 @@ import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkLoader;
 import io.kay.store.ChunkStorage;
 import io.kay.store.InstanceStore;
+import io.kay.store.StoreChanges;
 import io.kay.turn.BroadcastPassImage;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
@@ -59,6 +62,7 @@ public final class ImageReader {
     private final Ingress ingress;
     private final int chunkBytes;
     private final SnapshotReader snapshot;
+    private final StoredCommits commits;
     private final Manifest manifest;
     private final Set<String> discarded;
     private final StoredMessages messages;
@@ -79,12 +83,14 @@ public final class ImageReader {
      * @param discarded actor types that are gone and whose instances are given up, as written in the settings
      */
     public ImageReader(Routing routing, Partitions partitions, Ingress ingress, TimeSource time, ChunkStorage storage,
-            int chunkBytes, SnapshotReader snapshot, StoredMessages messages, Set<String> discarded) {
+            int chunkBytes, SnapshotReader snapshot, StoredCommits commits, StoredMessages messages,
+            Set<String> discarded) {
         this.registry = routing.registry();
         this.partitions = partitions;
         this.ingress = ingress;
         this.chunkBytes = chunkBytes;
         this.snapshot = snapshot;
+        this.commits = commits;
         this.manifest = snapshot.manifest();
         List<String> names = manifest.types().stream().map(Manifest.Type::name).toList();
         this.discarded = discarded.stream()
@@ -128,7 +134,7 @@ public final class ImageReader {
         }
         section("replies", this::replies);
         section(ImageWriter.LOST_REPLIES, this::lostReplies);
-        new TimersReader(partitions.timers(), snapshot, messages, gone).read();
+        new TimersReader(partitions.timers(), snapshot, commits, messages, gone).read();
         report.forEach(line -> LOG.info("Snapshot {}: {}", manifest.name(), line));
     }
 
@@ -138,7 +144,7 @@ public final class ImageReader {
         boolean clustered = snapshot.section(StreamsWriter.STREAMS).isPresent();
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
-            boolean used = stores(type).stream().anyMatch(store -> store.image().count() > 0);
+            boolean used = count(type) > 0;
             if (now != null && used) {
                 LayoutMigration layout = new LayoutMigration(type.name(), type.layout(), now.definition().layout());
                 String ofKey = keyMigration(now, layout).refusal(clustered);
@@ -167,7 +173,7 @@ public final class ImageReader {
     }
 
     private void gone(Manifest.Type type) {
-        long instances = stores(type).stream().mapToLong(store -> store.image().count()).sum();
+        long instances = count(type);
         if (instances > 0 && !discarded.contains(type.name())) {
             throw new SnapshotException("Snapshot " + manifest.name() + " contains " + instances + " instances of "
                     + type.name() + ", which is no longer an actor type. Add it to kay.snapshot.discard-types"
@@ -182,6 +188,14 @@ public final class ImageReader {
 
     private List<Manifest.Store> stores(Manifest.Type type) {
         return manifest.stores().stream().filter(store -> store.type() == type.number()).toList();
+    }
+
+    private List<ByteBuffer> changes(Manifest.Store store) {
+        return commits.sections(Section.STORE, Section.key(store.type(), store.partition()));
+    }
+
+    private long count(Manifest.Type type) {
+        return stores(type).stream().mapToLong(store -> StoreChanges.count(store.image(), changes(store))).sum();
     }
 
     private void type(Manifest.Type old, RegisteredType<?> type) {
@@ -219,13 +233,15 @@ public final class ImageReader {
     }
 
     private void instances(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, boolean rekeyed) {
-        long instances = stores(old).stream().mapToLong(store -> store.image().count()).sum();
+        long instances = count(old);
         // A new key is indexed by the conversion, after panics were rolled back: their handlers may have set its field.
         boolean newKey = rekeyed && type.keyFormat() != null;
-        if ((migration.isIdentity() && !newKey) || instances == 0) {
+        // Commits need the old layout even if they leave no instance.
+        boolean unused = instances == 0 && stores(old).stream().allMatch(store -> changes(store).isEmpty());
+        if ((migration.isIdentity() && !newKey) || unused) {
             report.add(type.name() + ": " + instances + " instances unchanged");
             for (Manifest.Store store : stores(old)) {
-                partitions.of(type).get(store.partition()).store().restore(store.image(), loader);
+                partitions.of(type).get(store.partition()).store().restore(store.image(), loader, changes(store));
             }
             panics(old, type, partitions.of(type).stream().map(Partition::store).toList());
         } else {
@@ -242,7 +258,7 @@ public final class ImageReader {
             for (Manifest.Store store : stores(old)) {
                 InstanceStore as = new InstanceStore(memory, old.layout(),
                         Integer.numberOfTrailingZeros(old.partitions()), type.reservations());
-                as.restore(store.image(), snapshot.loader(memory));
+                as.restore(store.image(), snapshot.loader(memory), changes(store));
                 before.add(as);
             }
             panics(old, type, before);

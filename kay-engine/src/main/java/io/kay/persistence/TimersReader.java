@@ -3,21 +3,22 @@ package io.kay.persistence;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.commit.Section;
+import io.kay.commit.StoredCommits;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkStorage;
-import io.kay.store.TimerTableImage;
 import io.kay.timer.PartitionTimers;
 import io.kay.timer.Repeat;
+import io.kay.timer.StoredTable;
 import io.kay.timer.StoredTimer;
 import io.kay.timer.TimerSpec;
 import io.kay.timer.Timers;
@@ -30,13 +31,16 @@ final class TimersReader {
 
     private final Timers timers;
     private final SnapshotReader snapshot;
+    private final StoredCommits commits;
     private final StoredMessages messages;
     private final Set<Integer> gone;
 
     /** A reader that drops the timers to the actor types with some numbers. */
-    TimersReader(Timers timers, SnapshotReader snapshot, StoredMessages messages, Set<Integer> gone) {
+    TimersReader(Timers timers, SnapshotReader snapshot, StoredCommits commits, StoredMessages messages,
+            Set<Integer> gone) {
         this.timers = timers;
         this.snapshot = snapshot;
+        this.commits = commits;
         this.messages = messages;
         this.gone = gone;
     }
@@ -50,17 +54,23 @@ final class TimersReader {
                 .stores()
                 .stream()
                 .sorted(Comparator.comparing(store -> gone.contains(store.type())))
-                .forEach(store -> store.image().timers().forEach(table -> read(store, table)));
+                .forEach(this::read);
     }
 
-    private void read(Manifest.Store store, TimerTableImage table) {
-        PartitionTimers former = timers.of(store.type(), store.partition());
-        try (ChunkStorage files = new ChunkStorage()) {
-            Iterator<StoredTimer> stored = StoredTimer.in(table, files, snapshot.loader(files));
-            while (stored.hasNext()) {
-                restore(stored.next(), former);
+    private void read(Manifest.Store store) {
+        int key = Section.key(store.type(), store.partition());
+        for (int table = 0; table < StoredTable.TABLES; table++) {
+            if (StoredTable.exists(key, table, store.image(), commits)) {
+                try (ChunkStorage files = new ChunkStorage()) {
+                    restore(new StoredTable(key, table, store.image(), commits, files, snapshot.loader(files)),
+                            timers.of(store.type(), store.partition()));
+                }
             }
         }
+    }
+
+    private void restore(StoredTable table, @Nullable PartitionTimers former) {
+        table.timers().forEachRemaining(timer -> restore(timer, former));
         if (former != null) {
             former.continueAfter(table);
         }

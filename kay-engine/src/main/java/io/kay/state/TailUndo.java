@@ -72,6 +72,17 @@ final class TailUndo {
             }
         }
 
+        /** Announces the writes that restore everything saved. */
+        void touch(Tails tails, int ref) {
+            tails.touch(ref, savedFrom, savedBytes());
+            MemorySegment entries = MemorySegment.ofArray(log);
+            for (int end = logEnd; end > 0;) {
+                int bytes = entries.get(RowAccess.INT, end - Integer.BYTES);
+                tails.touch(ref, entries.get(RowAccess.INT, end - ENTRY_HEADER), bytes);
+                end -= ENTRY_HEADER + bytes;
+            }
+        }
+
         /** Undoes in-place changes in the first bytes of the value. */
         void applyLog(MemorySegment target, long at, int length) {
             MemorySegment entries = MemorySegment.ofArray(log);

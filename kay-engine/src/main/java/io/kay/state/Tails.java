@@ -67,6 +67,11 @@ public abstract class Tails {
     /** Announces a write to the content of a tail. */
     protected abstract void touch(int ref);
 
+    /** Announces a write to a range of the content of a tail. Commits lose what is written outside it. */
+    protected void touch(int ref, int at, int length) {
+        touch(ref);
+    }
+
     /** Content capacity of a tail, in bytes; 0 for no tail. */
     protected abstract int capacity(int ref);
 
@@ -152,7 +157,7 @@ public abstract class Tails {
         if (needed == 0 && ref == 0) {
             return 0;
         }
-        touch(ref);
+        touch(ref, from, removed == inserted ? inserted * elementBytes : (int) needed - from);
         MemorySegment tail = chunk(ref);
         long content = offset(ref);
         int rest = used - from - removed * elementBytes;
@@ -187,7 +192,7 @@ public abstract class Tails {
         if (!kept.isEmpty()) {
             kept(chunk, row).forEach(state -> state.undo(offset, this).beforeSet(ref, used, at, length));
         }
-        touch(ref);
+        touch(ref, at, length);
     }
 
     /**
@@ -205,7 +210,7 @@ public abstract class Tails {
             ref = grow(chunk, row, offset, ref, used, bytes);
             ref(chunk, row, offset, ref);
         }
-        touch(ref);
+        touch(ref, 0, bytes);
         chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES, bytes);
         if (bytes < capacity(ref) / 4) {
             shrinkLater(chunk, row, offset, ref);
@@ -320,7 +325,7 @@ public abstract class Tails {
         if (ref == 0) {
             return;
         }
-        touch(ref);
+        undo.touch(this, ref);
         undo.copySaved(chunk(ref), offset(ref) + undo.savedFrom(), undo.savedFrom(), undo.savedBytes());
         undo.applyLog(chunk(ref), offset(ref), undo.used());
         chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES, undo.used() / field.elementBytes());

@@ -9,13 +9,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.Invariants;
+import io.kay.state.RowAccess;
 
 /**
  * Elements of one size, numbered from 0, in chunks of up to 4 MiB. The first chunk starts small and doubles until it is
  * full-sized, so that a type with few instances takes little memory. One thread at a time.
  *
  * <p>Call {@link #touch} before writing to an element. It first copies a chunk that the current snapshot needs and has
- * not yet saved. Without snapshots the call costs one comparison.
+ * not yet saved. With commits it also marks the bytes. Without either, the call costs one comparison.
  */
 final class Chunks {
 
@@ -27,6 +28,8 @@ final class Chunks {
     private static final byte CLEAN = 2;
     /** Guard of a chunk that the current snapshot may still read. */
     private static final byte LENT = 3;
+    /** Takes the place of {@link #OPEN} while changes are tracked. */
+    private static final byte TRACKED = 4;
 
     private static final long FIRST_BYTES = 1 << 10;
     private static final long SMALL_BYTES = 64 << 10;
@@ -48,6 +51,10 @@ final class Chunks {
     private int nextPending;
     private long capacity;
     private long bytes;
+    /** Null unless changes are tracked. */
+    private @Nullable DirtyWords dirty;
+    /** Its number there. */
+    private int table;
 
     Chunks(ChunkStorage storage, int elementBytes) {
         this(storage, elementBytes, 1);
@@ -65,8 +72,35 @@ final class Chunks {
     /** Announces a write to an element. */
     void touch(int element) {
         if (guards[element >>> shift] != OPEN) {
+            announce(element >>> shift, offset(element), elementBytes);
+        }
+    }
+
+    /** Announces a write to a range of bytes in the chunk of an element. */
+    void touch(int element, long offset, long length) {
+        if (guards[element >>> shift] != OPEN) {
+            announce(element >>> shift, offset, length);
+        }
+    }
+
+    /** Announces a write that is {@linkplain #mark marked} afterwards, or that commits need not contain. */
+    void touchUnmarked(int element) {
+        if (guards[element >>> shift] != writable()) {
             open(element >>> shift);
         }
+    }
+
+    private void announce(int index, long offset, long length) {
+        if (guards[index] != TRACKED) {
+            open(index);
+        }
+        if (dirty != null) {
+            dirty.markBytes(table, index, offset, length);
+        }
+    }
+
+    private byte writable() {
+        return dirty == null ? OPEN : TRACKED;
     }
 
     /** Whether {@link #touch} has nothing to do for an element. */
@@ -89,7 +123,7 @@ final class Chunks {
         } else if (guards[index] == LENT) {
             sink.awaitReturn(Objects.requireNonNull(part));
         }
-        guards[index] = OPEN;
+        guards[index] = writable();
         parts[index] = null;
     }
 
@@ -123,7 +157,7 @@ final class Chunks {
             long used = Math.min(saved - ((long) i << shift), 1L << shift) * elementBytes;
             ChunkPart before = parts[i];
             if (used <= 0) {
-                guards[i] = OPEN;
+                guards[i] = writable();
                 parts[i] = null;
                 continue;
             }
@@ -156,7 +190,7 @@ final class Chunks {
                 } else {
                     copy(index);
                     // A chunk that is still growing shares a file with others, so it cannot be linked.
-                    guards[index] = part.isFull() ? CLEAN : OPEN;
+                    guards[index] = part.isFull() ? CLEAN : writable();
                 }
                 return true;
             }
@@ -219,20 +253,24 @@ final class Chunks {
 
     /** Makes room for elements 0 to {@code count - 1}. The contents of new room are unspecified. */
     void ensure(int count) {
+        ensure(count, true);
+    }
+
+    private void ensure(int count, boolean sparing) {
         while (capacity < count) {
             if (chunks.length == 1 && chunks[0].byteSize() < fullBytes) {
-                growFirst();
+                growFirst(sparing);
             } else {
                 long first = Math.max(FIRST_BYTES, (long) group * elementBytes);
-                add(chunks.length == 0 ? Math.min(fullBytes, first) : fullBytes);
+                append(allocate(chunks.length == 0 ? Math.min(fullBytes, first) : fullBytes, sparing));
             }
         }
     }
 
-    private void growFirst() {
+    private void growFirst(boolean sparing) {
         MemorySegment small = chunks[0];
         open(0);
-        MemorySegment large = storage.allocateForInstances(Math.min(fullBytes, 2 * small.byteSize()));
+        MemorySegment large = allocate(Math.min(fullBytes, 2 * small.byteSize()), sparing);
         MemorySegment.copy(small, 0, large, 0, small.byteSize());
         chunks[0] = large;
         bytes += large.byteSize() - small.byteSize();
@@ -240,13 +278,14 @@ final class Chunks {
         storage.release(small);
     }
 
-    private void add(long chunkBytes) {
-        append(storage.allocateForInstances(chunkBytes));
+    private MemorySegment allocate(long chunkBytes, boolean sparing) {
+        return sparing ? storage.allocateForInstances(chunkBytes) : storage.allocate(chunkBytes);
     }
 
     private void append(MemorySegment chunk) {
         resize(chunks.length + 1);
         chunks[chunks.length - 1] = chunk;
+        guards[chunks.length - 1] = writable();
         bytes += chunk.byteSize();
         capacity += elements(chunk);
     }
@@ -275,6 +314,55 @@ final class Chunks {
             capacity -= elements(last);
             bytes -= last.byteSize();
             storage.release(last);
+        }
+    }
+
+    // Commits
+
+    /** Marks all writes from now on, as those of the table with a number. */
+    void track(DirtyWords words, int number) {
+        words.add(number, this);
+        dirty = words;
+        table = number;
+        for (int i = 0; i < guards.length; i++) {
+            if (guards[i] == OPEN) {
+                guards[i] = TRACKED;
+            }
+        }
+    }
+
+    /** Marks words of a page in the chunk of an element. */
+    void mark(int element, int page, long mask) {
+        Objects.requireNonNull(dirty).mark(table, element >>> shift, page, mask);
+    }
+
+    MemorySegment numbered(int index) {
+        return chunks[index];
+    }
+
+    /** The words of a full chunk. */
+    long chunkWords() {
+        return fullBytes / Long.BYTES;
+    }
+
+    /** The words of the chunk with a number; 0 if there is none. */
+    long wordsIn(int index) {
+        return index < chunks.length ? chunks[index].byteSize() / Long.BYTES : 0;
+    }
+
+    /** Has room for as many elements as a commit had. Like a snapshot, they may take all of the memory limit. */
+    void restoreCount(int count) {
+        ensure(count, false);
+        trim(count);
+    }
+
+    /** Sets a word of a commit, unless there is no room for it: then its element had been removed by the cut. */
+    void restoreWord(long word, long value) {
+        int index = (int) (word / chunkWords());
+        long inChunk = word - index * chunkWords();
+        if (inChunk < wordsIn(index)) {
+            touchUnmarked(index << shift); // else the next snapshot would link the stale file
+            chunks[index].set(RowAccess.LONG, inChunk * Long.BYTES, value);
         }
     }
 }

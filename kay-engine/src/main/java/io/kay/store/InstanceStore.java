@@ -1,14 +1,17 @@
 package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
-
 import java.util.function.IntConsumer;
+
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.commit.CommitOutput;
 import io.kay.guard.UserCode;
 import io.kay.state.Columns;
 import io.kay.state.KeyFormat;
@@ -37,16 +40,18 @@ public final class InstanceStore implements Rows {
     /** Offset of the last word of a row that is prefetched. Even a short row may lie in two cache lines. */
     private final long ahead;
     private final int partitionBits;
-    private final Chunks rows;
-    private final SlotMap slots;
+    final Chunks rows;
+    final SlotMap slots;
     private final SlotReservations reservations;
-    private final TailStore tails;
+    final TailStore tails;
     private final boolean grows;
     /** Null if the type has no key. */
     private final @Nullable KeyedRows keys;
     private final AlarmIndex alarms;
 
     private @Nullable IntConsumer beforeRemoval;
+    /** Null unless changes are tracked. */
+    private @Nullable StoreChanges changes;
     private int count;
     private long deaths;
     private long[] freed = new long[SlotReservations.RANGE];
@@ -175,9 +180,36 @@ public final class InstanceStore implements Rows {
         return Math.min(columnar ? Columns.ROWS - (row & (Columns.ROWS - 1)) : rows.restOfChunk(row), count - row);
     }
 
-    /** Announces a write to a row. The handler may then also write to the rows after it in the same chunk. */
+    /** Announces writes to a row, up to the next cut, {@link #touchOnly} or {@link #settle}. */
     public void touch(int row) {
-        rows.touch(row);
+        if (!rows.isOpen(row)) {
+            rows.touchUnmarked(row);
+            if (changes != null) {
+                changes.touched.add(row);
+            }
+        }
+    }
+
+    /**
+     * Announces writes to {@linkplain #contiguous contiguous} rows, and ends those to all others.
+     *
+     * @return how many of them may be written, at least 1
+     */
+    public int touchOnly(int first, int number) {
+        rows.touchUnmarked(first);
+        return changes == null ? number : changes.touched.replaceBy(first, number);
+    }
+
+    /** Announces a write to the reference of a growing value. */
+    void touchReference(int row, int field) {
+        rows.touch(row, offset(row) + layout.distance(field), Integer.BYTES);
+    }
+
+    /** Ends the writes to all touched rows. Between two handlers. */
+    public void settle() {
+        if (changes != null) {
+            changes.touched.settle();
+        }
     }
 
     /** Whether {@link #touch} will copy the chunk of a row for a snapshot. That takes as long as thousands of messages. */
@@ -273,7 +305,10 @@ public final class InstanceStore implements Rows {
         }
         int row = count;
         rows.ensure(row + 1);
-        rows.touch(row);
+        rows.touchUnmarked(row);
+        if (changes != null) { // nothing stored has the bytes of new room, so comparing would miss some
+            changes.touched.markWhole(row);
+        }
         MemorySegment chunk = rows.chunk(row);
         long offset = offset(row);
         clear(chunk, offset);
@@ -297,7 +332,7 @@ public final class InstanceStore implements Rows {
         }
         int last = count - 1;
         if (row != last) {
-            rows.touch(row);
+            touch(row);
             copy(rows.chunk(last), offset(last), rows.chunk(row), offset(row));
             slots.set(localSlot(id(row)), row + 1);
             alarms.include(row);
@@ -324,6 +359,26 @@ public final class InstanceStore implements Rows {
             freed = new long[SlotReservations.RANGE];
             freedCount = 0;
         }
+    }
+
+    // Commits
+
+    /** Forgets all changes, and tracks them from here. At a cut. */
+    public void track(TrackingBudget budget) {
+        if (changes == null) {
+            changes = new StoreChanges(this, budget);
+        }
+        changes.reset();
+    }
+
+    /** Whether anything has changed since the last cut; true if that is not tracked. Also while a handler runs. */
+    public boolean hasChanged() {
+        return changes == null || !changes.isEmpty();
+    }
+
+    /** Writes the changes since the last cut, if any, as the section with a key. */
+    public void writeChanges(CommitOutput out, int key) {
+        Objects.requireNonNull(changes).write(out, key);
     }
 
     // Snapshots
@@ -356,15 +411,24 @@ public final class InstanceStore implements Rows {
 
     /** Loads the contents of a snapshot. Only while the store is empty. Does not restore freed ids. */
     public void restore(StoreImage image, ChunkLoader loader) {
+        restore(image, loader, List.of());
+    }
+
+    /** Loads a snapshot, and applies the sections that later commits have for this store. */
+    public void restore(StoreImage image, ChunkLoader loader, List<ByteBuffer> sections) {
         rows.restore(image.rows(), loader);
         slots.restore(image.slots(), loader);
         tails.restore(image.tails(), loader);
         tails.externalLimit(image.externals());
         count = image.count();
-        alarms.loaded(count);
         if (keys != null) {
             keys.restore(image.keys(), loader);
         }
+        for (ByteBuffer section : sections) {
+            StoreChanges.apply(section, this);
+        }
+        count = StoreChanges.count(image, sections);
+        alarms.loaded(count);
     }
 
     /**

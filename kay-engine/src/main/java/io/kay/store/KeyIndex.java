@@ -34,8 +34,8 @@ final class KeyIndex {
     private static final long SPREAD_FROM = (1L << Integer.SIZE) * 2 / 3;
     private static final long SPREAD_BY = (1L << Integer.SIZE) - SPREAD_FROM;
 
-    private final Chunks segments;
-    private final Chunks directory;
+    final Chunks segments;
+    final Chunks directory;
     private final long[] moved = new long[PLACES];
     /** The directory has two to the power of it entries. */
     private int depth;
@@ -116,11 +116,11 @@ final class KeyIndex {
         return segments.chunk(segment).get(RowAccess.LONG, segments.offset(segment) + (position & PLACES) * Long.BYTES);
     }
 
-    /** Writes an entry of a segment that was touched. */
     private void set(long position, long entry) {
         int segment = (int) (position >>> SEGMENT_BITS);
-        segments.chunk(segment)
-                .set(RowAccess.LONG, segments.offset(segment) + (position & PLACES) * Long.BYTES, entry);
+        long offset = segments.offset(segment) + (position & PLACES) * Long.BYTES;
+        segments.touch(segment, offset, Long.BYTES);
+        segments.chunk(segment).set(RowAccess.LONG, offset, entry);
     }
 
     /** The position of the number of entries of a segment. */
@@ -143,7 +143,6 @@ final class KeyIndex {
         if (get(head(segment)) == MOST) {
             return false;
         }
-        segments.touch(segment);
         put(segment, hash, entry(hash, row));
         return true;
     }
@@ -163,12 +162,12 @@ final class KeyIndex {
 
     private int addSegment() {
         segments.ensure(count + 1);
-        segments.touch(count);
         clear(count);
         return count++;
     }
 
     private void clear(int segment) {
+        segments.touch(segment);
         segments.chunk(segment).asSlice(segments.offset(segment), (long) Long.BYTES << SEGMENT_BITS).fill((byte) 0);
     }
 
@@ -212,7 +211,6 @@ final class KeyIndex {
 
     /** Puts the entries of a segment where the directory says now. */
     private void distribute(int segment) {
-        segments.touch(segment);
         int entries = 0;
         for (int place = 1; place <= PLACES; place++) {
             long entry = get(head(segment) | place);
@@ -245,7 +243,6 @@ final class KeyIndex {
         if (position == NONE) { // its birth has failed
             return;
         }
-        segments.touch((int) (position >>> SEGMENT_BITS));
         set(position, entry(hash, to));
     }
 
@@ -256,7 +253,6 @@ final class KeyIndex {
             return;
         }
         int segment = (int) (hole >>> SEGMENT_BITS);
-        segments.touch(segment);
         set(head(segment), get(head(segment)) - 1);
         long position = following(hole);
         for (long entry = get(position); entry != 0; entry = get(position)) {
@@ -317,5 +313,22 @@ final class KeyIndex {
 
     long bytes() {
         return segments.bytes() + directory.bytes();
+    }
+
+    // Commits
+
+    int depth() {
+        return depth;
+    }
+
+    int count() {
+        return count;
+    }
+
+    void restoreCounts(int storedDepth, int storedCount) {
+        depth = storedDepth;
+        count = storedCount;
+        segments.restoreCount(count);
+        directory.restoreCount(count == 0 ? 0 : 1 << depth);
     }
 }

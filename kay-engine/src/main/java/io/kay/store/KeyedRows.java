@@ -1,9 +1,9 @@
 package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
-
 import java.util.ArrayList;
 import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
@@ -17,7 +17,7 @@ public final class KeyedRows {
 
     private final InstanceStore store;
     private final KeyFormat format;
-    private final KeyIndex index;
+    final KeyIndex index;
     private final int partitions;
     /** A sum of what {@link #prefetch} read. Without it the JIT would leave the reads out. */
     @SuppressWarnings("UnusedVariable") private long prefetched;

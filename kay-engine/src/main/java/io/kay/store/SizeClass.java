@@ -1,7 +1,9 @@
 package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 
+import io.kay.commit.CommitOutput;
 import io.kay.state.RowAccess;
 
 /**
@@ -17,10 +19,12 @@ final class SizeClass {
     private static final int HOLE = -1;
 
     private final int bytes;
-    private final Chunks elements;
+    final Chunks elements;
     private int count;
     private int firstHole = NONE;
     private int holes;
+    /** Whether the three numbers above may differ from those in the last commit. */
+    private boolean recounted;
 
     SizeClass(ChunkStorage storage, int bytes) {
         this.bytes = bytes;
@@ -58,12 +62,13 @@ final class SizeClass {
     }
 
     void field(int index, int value) {
-        elements.touch(index);
+        touchHeader(index);
         chunk(index).set(RowAccess.INT, offset(index) + Integer.BYTES, value);
     }
 
     /** A place with undefined contents. */
     int allocate(int slot, int field) {
+        recounted = true;
         int index;
         if (firstHole != NONE) {
             index = firstHole;
@@ -78,6 +83,7 @@ final class SizeClass {
     }
 
     void free(int index) {
+        recounted = true;
         if (index < count - 1) {
             set(index, link(firstHole), link(NONE));
             if (firstHole != NONE) {
@@ -121,7 +127,7 @@ final class SizeClass {
         if (previous == NONE) {
             firstHole = next;
         } else {
-            elements.touch(previous);
+            touchHeader(previous);
             chunk(previous).set(RowAccess.INT, offset(previous), link(next));
         }
         if (next != NONE) {
@@ -135,14 +141,37 @@ final class SizeClass {
     }
 
     private void set(int index, int first, int second) {
-        elements.touch(index);
+        touchHeader(index);
         chunk(index).set(RowAccess.INT, offset(index), first);
         field(index, second);
     }
 
-    /** Announces a write to the content of a tail. */
-    void touch(int index) {
-        elements.touch(index);
+    private void touchHeader(int index) {
+        elements.touch(index, offset(index), HEADER);
+    }
+
+    /** Announces a write to a range of the content of a tail. */
+    void touch(int index, int at, int length) {
+        if (!elements.isOpen(index)) {
+            elements.touch(index, offset(index) + HEADER + at, length);
+        }
+    }
+
+    void writeCounts(int number, CommitOutput out) {
+        if (recounted) {
+            recounted = false;
+            out.write(number);
+            out.writeInt(count);
+            out.writeInt(firstHole);
+            out.writeInt(holes);
+        }
+    }
+
+    void restoreCounts(ByteBuffer section) {
+        count = section.getInt();
+        firstHole = section.getInt();
+        holes = section.getInt();
+        elements.restoreCount(count);
     }
 
     TailImage image(int number, String name, ChunkSink snapshot) {

@@ -10,7 +10,7 @@ import io.kay.state.RowAccess;
  */
 final class SlotMap {
 
-    private final Chunks entries;
+    final Chunks entries;
     private long initialised;
 
     SlotMap(ChunkStorage storage) {
@@ -43,12 +43,25 @@ final class SlotMap {
     void set(int slot, int entry) {
         if (slot >= initialised) {
             entries.ensure(slot + 1);
-            while (initialised < entries.capacity()) {
-                write((int) initialised++, 0);
-            }
+            initialise();
         }
         entries.touch(slot);
         write(slot, entry);
+    }
+
+    private void initialise() {
+        while (initialised < entries.capacity()) {
+            entries.touchUnmarked((int) initialised); // a commit has the size instead of the zeros
+            write((int) initialised++, 0);
+        }
+    }
+
+    /** Grows to the size that it had at a commit. */
+    void restoreSize(int size) {
+        if (size > initialised) {
+            entries.restoreCount(size);
+            initialise();
+        }
     }
 
     private void write(int slot, int entry) {
@@ -65,7 +78,8 @@ final class SlotMap {
 
     void restore(ChunkImage image, ChunkLoader loader) {
         entries.restore(image, loader);
-        initialised = entries.capacity();
+        // Less than the capacity if memory ran out while it grew.
+        initialised = image.parts().stream().mapToLong(ChunkPart::used).sum() / Integer.BYTES;
     }
 
     long bytes() {

@@ -1,6 +1,7 @@
 package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.commit.CommitOutput;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
@@ -44,6 +46,8 @@ final class TailStore extends Tails {
     private int shrinkingCount;
     /** One bit for each class that has many holes. */
     private long wasteful;
+    /** Null unless changes are tracked. */
+    private @Nullable DirtyWords dirty;
 
     TailStore(ChunkStorage storage, StateLayout layout, InstanceStore instances) {
         super(layout);
@@ -91,7 +95,12 @@ final class TailStore extends Tails {
 
     @Override
     protected void touch(int ref) {
-        sizeClass(ref).touch(index(ref));
+        touch(ref, 0, capacity(ref));
+    }
+
+    @Override
+    protected void touch(int ref, int at, int length) {
+        sizeClass(ref).touch(index(ref), at, length);
     }
 
     @Override
@@ -106,23 +115,30 @@ final class TailStore extends Tails {
 
     /** Moves the content of a tail to a tail of another class and frees the old tail. */
     private int move(int ref, int slot, int field, int used, int number) {
-        SizeClass target = classes[number];
-        if (target == null) {
-            target = new SizeClass(storage, bytes(number));
-            classes[number] = target;
-        }
-        int index = target.allocate(slot, field);
+        int index = numbered(number).allocate(slot, field);
         if (index > MAX_INDEX) {
             throw new IllegalStateException(layout().at(field).name() + ": more than " + MAX_INDEX
                     + " values of one size in one partition; spread the actor type over more partitions");
         }
         int moved = (number << INDEX_BITS) | index;
         if (ref != 0) {
-            touch(moved);
+            touch(moved, 0, used);
             MemorySegment.copy(chunk(ref), offset(ref), chunk(moved), offset(moved), used);
             free(ref);
         }
         return moved;
+    }
+
+    private SizeClass numbered(int number) {
+        SizeClass of = classes[number];
+        if (of == null) {
+            of = new SizeClass(storage, bytes(number));
+            if (dirty != null) {
+                of.elements.track(dirty, number);
+            }
+            classes[number] = of;
+        }
+        return of;
     }
 
     private void free(int ref) {
@@ -148,11 +164,11 @@ final class TailStore extends Tails {
         }
     }
 
-    private void shrink() {
+    void shrink() {
         for (int i = 0; i < shrinkingCount; i++) {
             int row = instances.rowOfSlot((int) (shrinking[i] >>> Integer.SIZE));
             if (row != InstanceStore.NONE) {
-                instances.touch(row);
+                instances.touchReference(row, (int) shrinking[i]);
                 shrink(instances.chunk(row), instances.offset(row), (int) shrinking[i]);
             }
         }
@@ -204,7 +220,7 @@ final class TailStore extends Tails {
 
     private void moved(SizeClass of, int number, int index) {
         int row = instances.rowOfSlot(of.slot(index));
-        instances.touch(row);
+        instances.touchReference(row, of.field(index) & ~SHRINK_MARK);
         ref(instances.chunk(row), instances.offset(row), of.field(index) & ~SHRINK_MARK,
                 (number << INDEX_BITS) | index);
     }
@@ -269,5 +285,38 @@ final class TailStore extends Tails {
             bytes += of == null ? 0 : of.memory();
         }
         return bytes;
+    }
+
+    // Commits
+
+    void track(DirtyWords words) {
+        dirty = words;
+        for (int number = 1; number < CLASSES; number++) {
+            if (classes[number] != null) {
+                numbered(number).elements.track(words, number);
+            }
+        }
+    }
+
+    void writeCounts(CommitOutput out) {
+        for (int number = 1; number < CLASSES; number++) {
+            if (classes[number] != null) {
+                numbered(number).writeCounts(number, out);
+            }
+        }
+        out.write(0);
+    }
+
+    /** Reads what {@link #writeCounts} wrote, and enters the chunks of each class under its number. */
+    void restoreCounts(ByteBuffer section, @Nullable Chunks[] tables) {
+        for (int number = section.get(); number != 0; number = section.get()) {
+            numbered(number).restoreCounts(section);
+            wasteful |= 1L << number; // tidy finds out
+        }
+        for (int number = 1; number < CLASSES; number++) {
+            if (classes[number] != null) {
+                tables[number] = numbered(number).elements;
+            }
+        }
     }
 }

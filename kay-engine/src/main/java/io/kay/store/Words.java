@@ -3,6 +3,7 @@ package io.kay.store;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
@@ -113,5 +114,20 @@ public final class Words {
     /** Takes over the chunks of a snapshot. Only while it has none. */
     public void restore(ChunkImage image, ChunkLoader loader) {
         chunks.restore(image, loader);
+    }
+
+    /** Marks all writes from now on, as those of the table with a number. */
+    public void track(DirtyWords dirty, int table) {
+        chunks.track(dirty, table);
+    }
+
+    /** Has room for as many words as a commit had. */
+    public void restoreCount(int count) {
+        chunks.restoreCount(count);
+    }
+
+    /** Applies what {@link DirtyWords#write} wrote, to tables in the order of their numbers. */
+    public static void apply(ByteBuffer section, Words... tables) {
+        DirtyWords.apply(section, Arrays.stream(tables).map(words -> words.chunks).toArray(Chunks[]::new));
     }
 }

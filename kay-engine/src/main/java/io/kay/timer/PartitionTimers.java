@@ -8,12 +8,14 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.commit.CommitOutput;
 import io.kay.door.Entry;
 import io.kay.message.Envelope;
 import io.kay.route.Mailbox;
 import io.kay.store.ChunkSink;
 import io.kay.store.ChunkStorage;
 import io.kay.store.TimerTableImage;
+import io.kay.store.TrackingBudget;
 
 /**
  * The timers of one partition: all to its instances, and some to many instances or to other domains. Any thread sets
@@ -136,8 +138,8 @@ public final class PartitionTimers {
     }
 
     /** Gives out no number again that a table of a snapshot has used. After its timers are restored. */
-    public synchronized void continueAfter(TimerTableImage image) {
-        tables[image.table()].lastNumber(image.lastNumber());
+    public synchronized void continueAfter(StoredTable stored) {
+        tables[stored.table].lastNumber(stored.lastNumber());
     }
 
     /** Lets a timer fire, and tells the clock. */
@@ -322,5 +324,19 @@ public final class PartitionTimers {
     /** Gives the current snapshot one more chunk. Returns whether there was one. */
     public synchronized boolean saveNext() {
         return Arrays.stream(tables).anyMatch(table -> table.rows.saveNext());
+    }
+
+    /** Forgets all changes, and tracks them from here. At a cut. */
+    public synchronized void track(TrackingBudget budget) {
+        for (TimerTable table : tables) {
+            table.rows.track(budget);
+        }
+    }
+
+    /** Writes the tables that have changed since the last cut, under the key of their partition. */
+    public synchronized void writeChanges(CommitOutput out, int partition) {
+        for (int table = 0; table < tables.length; table++) {
+            tables[table].rows.writeChanges(out, StoredTable.key(partition, table), tables[table].lastNumber());
+        }
     }
 }

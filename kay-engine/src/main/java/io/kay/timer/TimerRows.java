@@ -1,14 +1,22 @@
 package io.kay.timer;
 
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
+
+import io.kay.commit.CommitOutput;
+import io.kay.commit.Section;
 import io.kay.message.Block;
 import io.kay.state.RowAccess;
 import io.kay.store.ChunkLoader;
 import io.kay.store.ChunkSink;
 import io.kay.store.ChunkStorage;
+import io.kay.store.DirtyWords;
 import io.kay.store.TimerTableImage;
+import io.kay.store.TrackingBudget;
 import io.kay.store.Words;
 
 /**
@@ -48,6 +56,8 @@ final class TimerRows {
     private final Words bodies;
     private int count;
     private int bodyEnd;
+    /** Null unless changes are tracked. */
+    private @Nullable DirtyWords dirty;
 
     TimerRows(ChunkStorage storage) {
         rows = new Words(storage);
@@ -324,5 +334,40 @@ final class TimerRows {
         rows.restore(image.rows(), loader);
         bodies.restore(image.bodies(), loader);
         count = image.count();
+    }
+
+    /** Forgets all changes, and tracks them from here. */
+    void track(TrackingBudget budget) {
+        if (dirty == null) {
+            DirtyWords words = new DirtyWords(budget);
+            rows.track(words, 0);
+            bodies.track(words, 1);
+            dirty = words;
+        }
+        dirty.reset();
+    }
+
+    /** Writes the changes since the last cut, if any: last number (8), rows (4), words of bodies (4), pages. */
+    void writeChanges(CommitOutput out, int key, long lastNumber) {
+        DirtyWords words = Objects.requireNonNull(dirty);
+        if (!words.isEmpty()) {
+            out.section(Section.TIMERS, key);
+            out.writeLong(lastNumber);
+            out.writeInt(count);
+            out.writeInt(bodyEnd);
+            words.write(out);
+        }
+        words.clear();
+    }
+
+    /** Applies what {@link #writeChanges} wrote, and returns its last number. */
+    long apply(ByteBuffer section) {
+        long lastNumber = section.getLong();
+        count = section.getInt();
+        bodyEnd = section.getInt();
+        rows.restoreCount(count * WORDS);
+        bodies.restoreCount(bodyEnd);
+        Words.apply(section, rows, bodies);
+        return lastNumber;
     }
 }

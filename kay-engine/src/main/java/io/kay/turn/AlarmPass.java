@@ -89,7 +89,7 @@ final class AlarmPass {
     private void call(int row, int alarm) {
         firing = store.id(row);
         firingAlarm = alarm;
-        store.touch(row);
+        store.touchOnly(row, 1);
         boolean died;
         try {
             if (requests.isAlarm(alarm)) {

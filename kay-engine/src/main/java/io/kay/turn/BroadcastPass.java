@@ -1,7 +1,5 @@
 package io.kay.turn;
 
-import io.kay.Fate;
-import io.kay.message.AnswerHandles;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.Collection;
@@ -11,10 +9,12 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Fate;
 import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.InboxReader;
+import io.kay.message.AnswerHandles;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
 import io.kay.store.InstanceStore;
@@ -207,7 +207,7 @@ public final class BroadcastPass {
             int handled;
             next = row;
             try {
-                store.touch(row);
+                count = store.touchOnly(row, count);
                 handled = call(row, count);
                 clock = measured ? passes.time().nanoTime() : 0;
                 if (measured) {
@@ -255,7 +255,7 @@ public final class BroadcastPass {
             }
             next = i;
             try {
-                store.touch(row);
+                store.touchOnly(row, 1);
                 int handled = call(row, 1);
                 turn.counters().handled++;
                 if (turn.watches().contains(ids[i])) {

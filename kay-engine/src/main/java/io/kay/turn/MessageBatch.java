@@ -45,6 +45,7 @@ final class MessageBatch {
      * @return the number of messages decoded
      */
     int decode(Block block, int offset, int atMost) {
+        store.settle();
         runEnd = 0;
         long head = Envelope.head(block, offset);
         if (!isMessage(Envelope.kind(head))) {

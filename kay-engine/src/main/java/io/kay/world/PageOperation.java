@@ -1,5 +1,10 @@
 package io.kay.world;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
 import io.kay.AnswerPage;
 import io.kay.KayException;
 import io.kay.dispatch.Dispatcher;
@@ -15,10 +20,6 @@ import io.kay.store.SlotScan;
 import io.kay.turn.AnswerCopy;
 import io.kay.turn.Partition;
 import io.kay.turn.TurnState;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Asks the next instances of one partition, in slot order. Other threads than the asker's may ask for the pages after the
@@ -91,7 +92,7 @@ public final class PageOperation<R> implements Operation {
                     leftOut++;
                     continue;
                 }
-                turn.store().touch(row);
+                turn.store().touchOnly(row, 1);
                 Dispatcher dispatcher = turn.at(row);
                 if (decoded == null || asked.codec().carriesArrays()) {
                     decoded = question.decode(blocks);

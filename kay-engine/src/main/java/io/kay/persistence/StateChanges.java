@@ -1,0 +1,36 @@
+package io.kay.persistence;
+
+import io.kay.commit.CommitOutput;
+import io.kay.commit.CommitPart;
+import io.kay.commit.Section;
+import io.kay.store.TrackingBudget;
+import io.kay.turn.Partition;
+import io.kay.turn.Partitions;
+
+/** The part of a commit that has the instances and timers of all partitions. */
+public final class StateChanges implements CommitPart {
+
+    private final Partitions partitions;
+    private final TrackingBudget budget = TrackingBudget.ofHeap();
+
+    public StateChanges(Partitions partitions) {
+        this.partitions = partitions;
+    }
+
+    @Override
+    public void write(CommitOutput out) {
+        for (Partition partition : partitions.all()) {
+            int key = Section.key(partition.type().number(), partition.mailbox().index());
+            partition.store().writeChanges(out, key);
+            partitions.timers().of(partition.mailbox()).writeChanges(out, key);
+        }
+    }
+
+    @Override
+    public void reset() {
+        for (Partition partition : partitions.all()) {
+            partition.store().track(budget);
+            partitions.timers().of(partition.mailbox()).track(budget);
+        }
+    }
+}

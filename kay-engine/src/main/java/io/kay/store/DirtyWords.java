@@ -1,0 +1,205 @@
+package io.kay.store;
+
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.commit.CommitOutput;
+import io.kay.state.RowAccess;
+
+/**
+ * The words of some numbered {@link Chunks} that were written since the last cut. A hash table has a bit mask for each
+ * page of 64 words with a change, so time and memory follow the changes and not the state. One thread at a time.
+ *
+ * <p>A commit has the new values, page by page. They are absolute, so they may be applied to a state that has some of
+ * them already. Words count from element 0, as the next run may have chunks of another size.
+ *
+ * <pre>
+ * page: table (1) | first word (7) | mask (8) | a word for each bit, in the byte order of the snapshot
+ * </pre>
+ */
+public final class DirtyWords {
+
+    static final int PAGE = Long.SIZE;
+
+    private static final int TABLE_SHIFT = 56;
+    private static final int CHUNK_SHIFT = 24;
+    private static final int PAGE_HEADER = 2 * Long.BYTES;
+    private static final int FIRST_PAGES = 16;
+    private static final int HEAP_PER_PAGE = 2 * Long.BYTES + 2 * Integer.BYTES;
+    /** Large arrays outlast so many cuts that hardly use them, as broadcasts alternate with small changes. */
+    private static final int SPARSE_CUTS = 256;
+    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
+    private final TrackingBudget budget;
+    private @Nullable Chunks[] tables = new Chunks[0];
+    /** Key and mask of each page, in the order of their first changes. A key has table, chunk and page. */
+    private long[] pages = new long[2 * FIRST_PAGES];
+    /** The positions of masks in {@link #pages}, by linear probing; 0 is free. */
+    private int[] index = new int[2 * FIRST_PAGES];
+    private int end;
+    private int sparseCuts;
+    /** Whether a change found no room, so that only a snapshot can stand for the commit. */
+    private boolean overflowed;
+
+    public DirtyWords(TrackingBudget budget) {
+        this.budget = budget;
+    }
+
+    void add(int table, Chunks chunks) {
+        tables = Arrays.copyOf(tables, Math.max(tables.length, table + 1));
+        tables[table] = chunks;
+    }
+
+    public boolean isEmpty() {
+        return end == 0;
+    }
+
+    /** Marks the words that overlap a range of bytes in a chunk. */
+    void markBytes(int table, int chunk, long offset, long length) {
+        int to = (int) ((offset + length + Long.BYTES - 1) >>> 3);
+        int word = (int) (offset >>> 3);
+        while (length > 0 && word < to) {
+            int words = Math.min(to - word, PAGE - word % PAGE);
+            mark(table, chunk, word / PAGE, -1L >>> (PAGE - words) << (word % PAGE));
+            word += words;
+        }
+    }
+
+    /** Marks words of a page. Never fails for lack of memory, as handlers call it. */
+    void mark(int table, int chunk, int page, long mask) {
+        if (end == pages.length && !grow()) {
+            return;
+        }
+        long key = (long) table << TABLE_SHIFT | (long) chunk << CHUNK_SHIFT | page;
+        int slot = slot(index, key);
+        if (index[slot] == 0) {
+            pages[end] = key;
+            pages[end + 1] = mask;
+            index[slot] = end + 1;
+            end += 2;
+        } else {
+            pages[index[slot]] |= mask;
+        }
+    }
+
+    private int slot(int[] slots, long key) {
+        int slot = home(slots, key);
+        while (slots[slot] != 0 && pages[slots[slot] - 1] != key) {
+            slot = (slot + 1) & (slots.length - 1);
+        }
+        return slot;
+    }
+
+    private static int home(int[] slots, long key) {
+        return (int) ((key * 0x9E3779B97F4A7C15L) >>> Long.numberOfLeadingZeros(slots.length - 1L));
+    }
+
+    private boolean grow() {
+        long more = (long) pages.length / 2 * HEAP_PER_PAGE;
+        if (overflowed || !budget.take(more)) {
+            overflowed = true;
+            return false;
+        }
+        try {
+            int[] larger = new int[2 * index.length];
+            for (int at = 0; at < end; at += 2) {
+                larger[slot(larger, pages[at])] = at + 1;
+            }
+            pages = Arrays.copyOf(pages, larger.length);
+            index = larger;
+        } catch (OutOfMemoryError _) { // a snapshot needs no marks
+            budget.release(more);
+            overflowed = true;
+        }
+        return !overflowed;
+    }
+
+    /**
+     * Appends the marked words to the open section, except those whose memory has been released.
+     *
+     * @throws CommitOutput.TooLargeException if not all changes could be marked
+     */
+    public void write(CommitOutput out) {
+        if (overflowed) {
+            throw new CommitOutput.TooLargeException(budget.limit());
+        }
+        for (int at = 0; at < end; at += 2) {
+            write(pages[at], pages[at + 1], out);
+        }
+    }
+
+    private void write(long key, long marked, CommitOutput out) {
+        long table = key >>> TABLE_SHIFT;
+        Chunks chunks = Objects.requireNonNull(tables[(int) table]);
+        int number = (int) (key >>> CHUNK_SHIFT);
+        long first = (key & ((1 << CHUNK_SHIFT) - 1)) * PAGE;
+        long left = chunks.wordsIn(number) - first;
+        if (left <= 0) {
+            return;
+        }
+        long mask = left < PAGE ? marked & ((1L << left) - 1) : marked;
+        ByteBuffer buffer = out.room(PAGE_HEADER + (long) Long.bitCount(mask) * Long.BYTES);
+        buffer.putLong(table << TABLE_SHIFT | (number * chunks.chunkWords() + first)).putLong(mask);
+        MemorySegment chunk = chunks.numbered(number);
+        byte[] bytes = buffer.array();
+        int to = buffer.position();
+        for (; mask != 0; mask &= mask - 1, to += Long.BYTES) {
+            WORD.set(bytes, to, chunk.get(RowAccess.LONG, (first + Long.numberOfTrailingZeros(mask)) * Long.BYTES));
+        }
+        buffer.position(to);
+    }
+
+    /**
+     * Applies the rest of a section.
+     *
+     * @param targets by number, each with room for its elements; null for a table that is not wanted
+     */
+    static void apply(ByteBuffer section, @Nullable Chunks[] targets) {
+        while (section.hasRemaining()) {
+            long key = section.order(ByteOrder.BIG_ENDIAN).getLong();
+            long mask = section.getLong();
+            Chunks target = targets[(int) (key >>> TABLE_SHIFT)];
+            section.order(ByteOrder.nativeOrder());
+            for (long first = key & ((1L << TABLE_SHIFT) - 1); mask != 0; mask &= mask - 1) {
+                long value = section.getLong();
+                if (target != null) {
+                    target.restoreWord(first + Long.numberOfTrailingZeros(mask), value);
+                }
+            }
+        }
+    }
+
+    /** Forgets all marks, at each cut. */
+    public void clear() {
+        if (end > pages.length / 32) {
+            sparseCuts = 0;
+            Arrays.fill(index, 0);
+        } else if (pages.length > 2 * FIRST_PAGES && ++sparseCuts >= SPARSE_CUTS) {
+            reset();
+        } else {
+            for (int at = end - 2; at >= 0; at -= 2) { // last first, so that probes still find the others
+                index[slot(index, pages[at])] = 0;
+            }
+        }
+        end = 0;
+    }
+
+    /** Forgets all marks, and gives their memory back. */
+    public void reset() {
+        long taken = (long) (pages.length / 2 - FIRST_PAGES) * HEAP_PER_PAGE;
+        int[] empty = new int[2 * FIRST_PAGES];
+        pages = new long[empty.length];
+        index = empty;
+        end = 0;
+        sparseCuts = 0;
+        overflowed = false;
+        budget.release(taken);
+    }
+}

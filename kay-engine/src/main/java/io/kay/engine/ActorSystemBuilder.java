@@ -504,7 +504,9 @@ public final class ActorSystemBuilder {
         try {
             // A dry run handles nothing, so it may look at one domain of several.
             boolean ofDomain = identity != null || (dryRun && StateLocation.isLabelled(snapshots.directory()));
-            persistence = Persistence.open(ofDomain ? snapshots : StateLocation.ofSingleSystem(snapshots), journal,
+            // With commits, the start takes a snapshot. That must not give damaged bytes a new checksum.
+            SnapshotSettings stored = commits ? snapshots.verification(SnapshotSettings.Verification.START) : snapshots;
+            persistence = Persistence.open(ofDomain ? stored : StateLocation.ofSingleSystem(stored), journal,
                     opening, identity == null ? Set.of() : identity.read());
             if (identity == null) { // a cluster knows whether a domain is new, and refuses one that lacks its state
                 persistence.warnIfEmpty();
@@ -513,6 +515,9 @@ public final class ActorSystemBuilder {
             built = true;
             return engine;
         } finally {
+            if (persistence != null) {
+                persistence.log().close();
+            }
             if (!built && persistence != null) {
                 persistence.close();
             }

@@ -35,6 +35,7 @@ import io.kay.link.DomainIdentity;
 import io.kay.link.DomainStreams;
 import io.kay.link.Runs;
 import io.kay.panic.Panics;
+import io.kay.persistence.Committer;
 import io.kay.persistence.Cut;
 import io.kay.persistence.ForwardingSection;
 import io.kay.persistence.IdReservations;
@@ -127,6 +128,8 @@ final class Assembly {
     final PanicResolver resolver;
     /** Present if the system has a directory. */
     final @Nullable Stored stored;
+    /** Present if the system makes commits. */
+    final @Nullable Committer committer;
     private final Map<ActorTypeDefinition<?>, Dependencies> dependencies;
 
     /**
@@ -205,6 +208,8 @@ final class Assembly {
         scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
         resolver = new PanicResolver(panics, partitions, results, execution);
         stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
+        committer = stored == null || persistence == null || !commits.isOn() ? null
+                : stored.snapshots().withCommits(commitParts, persistence);
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
                 timers, callbacks, results, ingress, scans, execution, stored == null ? null : stored.snapshots(),
                 stored == null ? null : stored.journal());
@@ -271,6 +276,9 @@ final class Assembly {
         JournalReplay replay = new JournalReplay(ingress, events(persistence, times), ids, streams,
                 gate == null ? null : gate.forwarding(), persistence.journal(), messages);
         report.addAll(messages.report());
+        if (persistence.log().count() > 0) {
+            report.add(persistence.log().count() + " commits after the snapshot were applied");
+        }
         IngressJournal journal = journal(persistence, times);
         boolean complete = false;
         try {
@@ -316,6 +324,7 @@ final class Assembly {
         JournalClock clock = new JournalClock(execution, times::now, outputs, workers::isIdle);
         IngressJournal journal = new IngressJournal(settings.name(), partitions, persistence.directory(),
                 persistence.journalSettings(), persistence.journal(), times, clock::beginsStage);
+        journal.skipTo(persistence.log().unusedFile());
         ingress.confirmBy(journal.journal(), clock, streams);
         return journal;
     }

@@ -45,6 +45,8 @@ import io.kay.lifecycle.LifeCycle;
 import io.kay.link.DomainStreams;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.persistence.CommitThread;
+import io.kay.persistence.Committer;
 import io.kay.persistence.JournalReplay;
 import io.kay.persistence.Snapshots;
 import io.kay.route.KeyedRecipient;
@@ -79,6 +81,10 @@ public class Engine implements ActorSystem {
         this.actors = parts.registry.types().stream().<Actors<?>>map(this::actorsOf).toList();
         if (restored().isEmpty()) {
             var _ = parts.execution.prepare();
+        }
+        if (parts.committer != null) {
+            parts.execution.runCommits(parts.settings.name(), parts.committer,
+                    new CommitThread(parts.committer, parts.commits, parts.workers));
         }
     }
 
@@ -121,7 +127,12 @@ public class Engine implements ActorSystem {
         if (!parts.lifeCycle.start()) {
             return;
         }
-        parts.workers.start();
+        Committer committer = parts.committer;
+        if (committer == null) {
+            parts.workers.start();
+        } else {
+            committer.start(restored().isPresent(), parts.workers::start);
+        }
         Clock watch = parts.slowCalls.isOn() ? parts.execution.watchClock(name()) : null;
         if (watch != null) {
             parts.slowCalls.start(watch);
@@ -134,6 +145,9 @@ public class Engine implements ActorSystem {
         if (parts.lifeCycle.run(parts.execution.now())) {
             parts.execution.started(domain(), name());
             parts.timers.start();
+            if (committer != null) {
+                committer.replayed();
+            }
             if (parts.guests != null) {
                 parts.guests.forgetEarlier();
             }

@@ -17,6 +17,7 @@ import io.kay.guard.Durations;
 import io.kay.guest.GuestGate;
 import io.kay.ingress.DomainGate;
 import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.persistence.Committer;
 import io.kay.turn.Partition;
 import io.kay.worker.Worker;
 
@@ -150,6 +151,10 @@ final class Shutdown {
         if (ran) {
             steps.run("draining the inboxes", () -> drain(drainNanos));
         }
+        Committer committer = parts.committer;
+        if (committer != null && ran) {
+            steps.run("committing", committer::commitNow);
+        }
         DomainGate gate = parts.gate;
         if (gate != null) {
             steps.run("leaving the other domains", gate::stop);
@@ -161,6 +166,9 @@ final class Shutdown {
         Assembly.Stored stored = parts.stored;
         if (stored != null) {
             steps.run("the last snapshot", () -> stored.snapshots().stop(ran, parts.workers::relieveExited));
+        }
+        if (committer != null) {
+            steps.run("closing the commit log", () -> committer.close(reason));
         }
         steps.run("ending the workers", () -> parts.workers.stop(WORKERS_PATIENCE));
         parts.lifeCycle.end();

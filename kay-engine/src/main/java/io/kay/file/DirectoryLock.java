@@ -207,6 +207,10 @@ final class DirectoryLock implements AutoCloseable {
         }
     }
 
+    synchronized boolean isLost() {
+        return lost != null;
+    }
+
     private void requireOwner() {
         Optional<LockOwner> owner;
         try {

@@ -168,6 +168,12 @@ public class Disk {
         file.force(true);
     }
 
+    /** As {@link #force(FileChannel)}, without the times of the file, which would take another write. */
+    public void forceData(FileChannel file) throws IOException {
+        before(Call.FORCE);
+        file.force(false);
+    }
+
     /** Returns once mapped content is on disk. */
     public void force(MemorySegment mapped) throws IOException {
         before(Call.FORCE);

@@ -141,6 +141,11 @@ public final class SnapshotDirectory implements AutoCloseable {
         lock.look();
     }
 
+    /** Whether a {@link #look} has found that another system got in. That is final. */
+    public boolean isLost() {
+        return lock.isLost();
+    }
+
     /**
      * Checks that a snapshot may be written.
      *

@@ -82,7 +82,7 @@ public final class JournalContents implements AutoCloseable {
         try {
             for (Path file : JournalFiles.list(disk, directory)) {
                 long number = SnapshotDirectory.journalNumber(file).getAsLong();
-                if (number >= from) {
+                if (number >= from && CommitFormat.of(file).isEmpty()) {
                     requireFile(file);
                     requireNext(directory, file, number, from + files.size());
                     files.add(JournalReader.open(disk, file, number));
@@ -196,7 +196,7 @@ public final class JournalContents implements AutoCloseable {
         try {
             for (Path file : JournalFiles.list(Disk.REAL, directory)) {
                 long number = SnapshotDirectory.journalNumber(file).getAsLong();
-                if (number >= from) {
+                if (number >= from && CommitFormat.of(file).isEmpty()) {
                     try (JournalReader reader = JournalReader.open(Disk.REAL, file, number)) {
                         tables.add(reader.tables());
                     }

@@ -45,7 +45,10 @@ final class JournalFormat {
     static final long MAGIC = ByteBuffer.wrap("kay jrnl".getBytes(StandardCharsets.US_ASCII)).getLong();
     static final int VERSION = JournalTables.TIMED;
 
-    static final FileFormat FORMAT = new FileFormat("journal", VERSION);
+    /** The version of files that have commits instead of messages, and only share the start of the header. */
+    static final int WITH_COMMITS = 4;
+
+    static final FileFormat FORMAT = new FileFormat("journal", WITH_COMMITS);
 
     static final int VERSION_AT = 8;
     static final int HEADER_CRC = 12;

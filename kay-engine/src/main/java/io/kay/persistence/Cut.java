@@ -41,6 +41,8 @@ public final class Cut {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 
+    private static final String NO_SNAPSHOT = "No snapshot was taken";
+
     private final Registry registry;
     private final BlockPool blocks;
     private final Partitions partitions;
@@ -86,7 +88,7 @@ public final class Cut {
                 images.add(partition.image(ChunkSink.NONE));
             }
             EngineImage image = image(images, List.of(), List.of(), null);
-            whileStill(List.of(), SnapshotSettings.PATIENCE, () -> image);
+            whileStill(List.of(), SnapshotSettings.PATIENCE, NO_SNAPSHOT, () -> image);
         } catch (OutOfMemoryError e) { // a system that is full can still be saved
             LOG.debug("There is no memory to rehearse the first cut, so it takes longer", e);
         }
@@ -97,15 +99,27 @@ public final class Cut {
      *
      * @param patience how long to wait for handlers to return
      * @param sink receives the chunks
+     * @param first runs at the cut, before the image is taken
      * @param atCut runs at the cut, when everything sent is in the image
      * @throws io.kay.SnapshotException if a handler does not return in time
      */
-    EngineImage take(Duration patience, ChunkSink sink, Runnable atCut) {
-        return whileStill(workers.all(), patience, () -> image(sink, atCut));
+    EngineImage take(Duration patience, ChunkSink sink, Runnable first, Runnable atCut) {
+        return whileStill(workers.all(), patience, NO_SNAPSHOT, () -> {
+            first.run();
+            return image(sink, atCut);
+        });
     }
 
-    private EngineImage whileStill(List<Worker> stopped, Duration patience, Supplier<EngineImage> image) {
-        return workers.globalSafepoint().during(stopped, patience, () -> {
+    /** As {@link #take}, without an image. */
+    void commit(Duration patience, Runnable atCut) {
+        var _ = whileStill(workers.all(), patience, "No commit was made", () -> {
+            atCut.run();
+            return true;
+        });
+    }
+
+    private <T> T whileStill(List<Worker> stopped, Duration patience, String failure, Supplier<T> image) {
+        return workers.globalSafepoint().during(stopped, patience, failure, () -> {
             stopped.forEach(Worker::publishForCut);
             // Links deliver through the outboxes, so they must stand still first.
             return streams == null ? ingress.whileNobodyWrites(image)

@@ -34,7 +34,8 @@ public final class IngressJournal implements AtCut {
     private final SnapshotDirectory directory;
     private final @Nullable Journal journal;
     private final RecordedTimes times;
-    private final long unwritten;
+    /** Only the thread that takes a snapshot, once the system is built. */
+    private long unwritten;
     /** The journal file that continues after the snapshot being taken. Only the thread that takes it. */
     private long file;
 
@@ -89,8 +90,13 @@ public final class IngressJournal implements AtCut {
         return new JournalTables(all.domain(), names, messages, JournalTables.TIMED, times.started());
     }
 
-    private long stateBytes() {
+    long stateBytes() {
         return partitions.registry().mailboxes().stream().mapToLong(mailbox -> mailbox.counters().storeBytes()).sum();
+    }
+
+    /** Without a journal, the next snapshot makes all files below this one obsolete. */
+    public void skipTo(long number) {
+        unwritten = Math.max(unwritten, number);
     }
 
     /** Whether messages from outside are kept. */

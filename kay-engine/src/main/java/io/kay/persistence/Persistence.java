@@ -17,6 +17,7 @@ import io.kay.commit.StoredCommits;
 import io.kay.file.FileChecksum;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
+import io.kay.journal.CommitLogReader;
 import io.kay.journal.JournalContents;
 import io.kay.route.TypeNumbers;
 import io.kay.snapshot.Manifest;
@@ -31,11 +32,11 @@ import io.kay.snapshot.SnapshotReader;
  * @param start how the journal continues from it
  * @param journal the messages sent since the snapshot
  * @param ids how far ids were assigned
- * @param commits what was committed since the snapshot
+ * @param log what was committed since the snapshot
  */
 public record Persistence(SnapshotSettings settings, SnapshotDirectory directory, @Nullable SnapshotReader newest,
         @Nullable JournalSettings journalSettings, IngressJournal.Start start, JournalContents journal,
-        IdFile ids, StoredCommits commits) {
+        IdFile ids, CommitLogReader log) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 
@@ -50,6 +51,7 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
             Function<Path, SnapshotDirectory> opening, Set<FileChecksum> known) {
         StoredFormats.requireKnown(settings.directory());
         SnapshotDirectory directory = opening.apply(settings.directory());
+        CommitLogReader log = null;
         boolean opened = false;
         try {
             SnapshotReader newest = directory.newest().map(path -> SnapshotReader.open(directory, path)).orElse(null);
@@ -61,15 +63,24 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
             }
             IngressJournal.Start start = newest == null ? IngressJournal.Start.FIRST : IngressJournal.Start.of(newest);
             IdFile ids = IdFile.open(directory);
-            JournalContents journal = JournalContents.read(directory, start.file(), start.expected());
+            log = new CommitLogReader(directory, newest == null ? null : newest.path(), start.file());
+            SnapshotCommit.read(newest, log);
+            JournalContents journal = JournalContents.read(directory, log.nextFile(), start.expected());
             opened = true;
-            return new Persistence(settings, directory, newest, journalSettings, start, journal, ids,
-                    new StoredCommits());
+            return new Persistence(settings, directory, newest, journalSettings, start, journal, ids, log);
         } finally {
             if (!opened) {
+                if (log != null) {
+                    log.close();
+                }
                 directory.close();
             }
         }
+    }
+
+    /** The sections of all commits that the snapshot lacks, until the log is closed. */
+    public StoredCommits commits() {
+        return log.commits();
     }
 
     /** Tells the operator if there is no state, as a volume that is not mounted looks like a first start. */

@@ -3,6 +3,8 @@ package io.kay.persistence;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
+import io.kay.guard.UserCode;
+
 /** The threads that take the snapshots of a system. */
 public interface SnapshotExecution {
 
@@ -14,6 +16,11 @@ public interface SnapshotExecution {
 
     /** Has all chunks of a snapshot copied and written. */
     void copyChunks(SnapshotJob job);
+
+    /** Has the steps of a system's commits run when they are due: by default, by the loop on a thread of its own. */
+    default void runCommits(String system, Committer committer, Runnable loop) {
+        Thread.ofPlatform().name(system + "-commit").daemon().start(UserCode.owned(loop));
+    }
 
     /** Takes no more snapshots, and waits for those already requested. */
     void endSnapshots(Executor thread, Duration patience);

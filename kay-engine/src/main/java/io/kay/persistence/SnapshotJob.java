@@ -166,10 +166,20 @@ public final class SnapshotJob implements ChunkSink {
     // The job's thread
 
     /** Makes the cut. The system continues afterwards. */
-    void cut() {
-        cut.rehearse();
+    void cut(@Nullable Committer committer) {
+        cut.rehearse(); // only before the first snapshot, and no commit precedes that
         atCut.forEach(AtCut::prepare);
-        image = cut.take(patience, this, () -> {
+        if (committer == null) {
+            takeImage(() -> {
+            });
+        } else {
+            committer.cutSnapshot(isLast, this::takeImage);
+            committer.writeSnapshot(writer);
+        }
+    }
+
+    private void takeImage(Runnable first) {
+        image = cut.take(patience, this, first, () -> {
             for (AtCut action : atCut) {
                 action.cut(number);
             }
@@ -233,6 +243,14 @@ public final class SnapshotJob implements ChunkSink {
         }
         writeCopies();
         return false;
+    }
+
+    /** As {@link #copyAll}, on this thread. Only while nothing runs. */
+    void copyAlone() {
+        boolean more = true;
+        while (more) {
+            more = copyNext();
+        }
     }
 
     private void writeCopies() {

@@ -19,11 +19,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
+import io.kay.CommitStatistics;
 import io.kay.PanicScope;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
+import io.kay.commit.CommitPart;
 import io.kay.file.Rollback;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Interrupts;
@@ -65,6 +68,8 @@ public final class Snapshots {
     private final Executor chunkWriters;
     private final SpareFiles spares;
     private long number;
+    /** Set while the system is built. */
+    private @Nullable Committer committer;
     /** Whether the last snapshot is complete. Volatile: written by the thread that takes it, read by {@link #close}. */
     private volatile boolean ended;
     /** Volatile: written by {@link #requireLast}, read by the thread that stops the system. */
@@ -91,6 +96,12 @@ public final class Snapshots {
         boolean isLast;
         /** Whether the last snapshot follows this one. Set before it is submitted. */
         boolean preparesLast;
+        /** Whether commits need it, and whether no worker has started. Set before it is submitted. */
+        boolean forCommits;
+        boolean beforeStart;
+        /** Set before the outcome is false. */
+        @Nullable
+        Throwable failure;
         /** Actions at the cut of this snapshot only. */
         final List<AtCut> atCut;
 
@@ -127,6 +138,34 @@ public final class Snapshots {
         this.number = directory.newestNumber();
         this.thread = execution.snapshotThread(lifeCycle.system());
         this.chunkWriters = execution.chunkWriters(lifeCycle.system());
+    }
+
+    /** Makes the cut of each snapshot a commit. Call once, while the system is built. */
+    public Committer withCommits(List<CommitPart> parts, Persistence found) {
+        committer = new Committer(lifeCycle.commits(), parts, cut, time, found, sections.journal(), this::forCommits);
+        return committer;
+    }
+
+    /** {@return what makes the commits, null if the system makes none} */
+    public @Nullable Committer committer() {
+        return committer;
+    }
+
+    /** {@return the figures of the commits, empty if the system makes none} */
+    public Optional<CommitStatistics> commits() {
+        return Optional.ofNullable(committer).map(Committer::statistics);
+    }
+
+    private CompletableFuture<Optional<Throwable>> forCommits(boolean beforeStart) {
+        Request request = new Request();
+        request.forCommits = true;
+        request.beforeStart = beforeStart;
+        if (beforeStart) {
+            take(request);
+        } else {
+            submit(request);
+        }
+        return request.outcome.thenApply(_ -> Optional.ofNullable(request.failure));
     }
 
     /** Adds an action to run at each cut. Call before the first cut. */
@@ -313,6 +352,7 @@ public final class Snapshots {
             thread.execute(() -> take(request));
         } catch (RejectedExecutionException e) {
             begins(request);
+            request.failure = lifeCycle.stopped();
             request.outcome.complete(false);
             request.result.completeExceptionally(lifeCycle.stopped());
         }
@@ -345,19 +385,22 @@ public final class Snapshots {
         } catch (Throwable thrown) { // whatever it is, a caller waits for it, and the system keeps running
             SnapshotException reason = thrown instanceof SnapshotException known ? known
                     : new SnapshotException("No snapshot was taken: " + thrown, thrown);
+            boolean repeated = request.forCommits && failure != null;
+            request.failure = reason;
             failure = reason;
             failures.incrementAndGet();
             underWay = false;
-            LOG.error("No snapshot was taken; {}", isLast
+            LOG.atLevel(repeated ? Level.DEBUG : Level.ERROR).setCause(reason).log("No snapshot was taken; {}", isLast
                     ? "the system stops, and resumes from the previous one and its journal, if it has one"
-                    : "the system keeps running", reason);
+                    : "the system keeps running");
             callbacks.fail(request.result, reason);
             request.outcome.complete(false);
         }
     }
 
     private Snapshot takeNow(Request request, boolean isLast) {
-        if (lifeCycle.phase().compareTo(LifeCycle.Phase.RUNNING) < 0 || lifeCycle.isStopped() || ended) {
+        boolean early = lifeCycle.phase().compareTo(LifeCycle.Phase.RUNNING) < 0;
+        if ((early && !request.forCommits) || lifeCycle.isStopped() || ended) {
             throw new SnapshotException(
                     lifeCycle.system() + " is not running; a snapshot needs a running system");
         }
@@ -372,17 +415,27 @@ public final class Snapshots {
                 isLast);
         boolean complete = false;
         try {
-            job.cut();
+            job.cut(committer);
             job.begin();
-            execution.copyChunks(job);
+            if (request.beforeStart) {
+                job.copyAlone();
+            } else {
+                execution.copyChunks(job);
+            }
             Snapshot taken = job.complete(settings.keep());
             complete = true;
+            if (committer != null) {
+                committer.completeSnapshot(number);
+            }
             if (request.preparesLast) {
                 spares.create(job.outdated());
             }
             return taken;
         } finally {
             job.end();
+            if (committer != null) {
+                committer.endSnapshot();
+            }
             if (!complete) {
                 job.abandon();
             }

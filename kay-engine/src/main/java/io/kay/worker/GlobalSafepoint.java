@@ -1,6 +1,7 @@
 package io.kay.worker;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -26,8 +26,12 @@ import io.kay.guard.Durations;
  * own, its {@link io.kay.dispatch.Safepoint}. Only a worker that finds it set enters this class.
  *
  * <p>A long handler holds up no other worker. Workers waiting at the safepoint are released after
- * {@value #ROUND_MILLIS} ms, and called again when a late worker has arrived. Only in the last second of the patience
- * do they wait until the end, because several long handlers may never return within one round.
+ * {@value #ROUND_MILLIS} ms, and called again when a late worker has arrived. Several long handlers may never return
+ * within one round, so each round is twice as long as the one before, and the next cut begins with a length that worked.
+ * In the last second of the patience the workers wait until the end.
+ *
+ * <p>A sleeping worker counts as standing. It ends its sleep before it reads whether it is wanted, and is called before
+ * its sleep is read. Both fields are volatile, so one of the two threads sees the other's write.
  */
 public final class GlobalSafepoint {
 
@@ -43,7 +47,10 @@ public final class GlobalSafepoint {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Set<Worker> standing = new HashSet<>();
-    private long pauseNanos;
+    private long firstRoundNanos = ROUND_NANOS;
+    /** Volatile: written at the end of a cut, read by the thread that makes commits. */
+    private volatile long pauseNanos;
+    private volatile long releasedAt = System.nanoTime();
 
     /** Holds the worker at the safepoint while it is wanted there. All messages it sent must be published. */
     void stand(Worker worker) {
@@ -65,14 +72,16 @@ public final class GlobalSafepoint {
      *
      * @param workers all workers, including those added meanwhile
      * @param patience how long to wait for handlers to return
+     * @param failure how the message of the exception begins
      * @throws SnapshotException if a worker does not reach the safepoint, or the caller is interrupted
      */
-    public <T> T during(List<Worker> workers, Duration patience, Supplier<T> action) {
+    public <T> T during(List<Worker> workers, Duration patience, String failure, Supplier<T> action) {
         lock.lock();
         try {
-            long begin = assemble(workers, patience);
+            long begin = assemble(workers, patience, failure);
             T result = action.get();
-            pauseNanos = System.nanoTime() - begin;
+            releasedAt = System.nanoTime();
+            pauseNanos = releasedAt - begin;
             return result;
         } finally {
             workers.forEach(worker -> worker.safepoint().wanted(false));
@@ -86,45 +95,66 @@ public final class GlobalSafepoint {
         return Duration.ofNanos(pauseNanos);
     }
 
+    /** How much longer handlers must run until they have had as long as the last pause took. Any thread. */
+    public long owedNanos(long now) {
+        return pauseNanos - (now - releasedAt);
+    }
+
     /**
      * Waits until all workers are at the safepoint.
      *
      * @return the time at which they were last called
      */
-    private long assemble(List<Worker> all, Duration patience) {
+    private long assemble(List<Worker> all, Duration patience, String failure) {
         long begin = System.nanoTime();
         long end = Durations.nanos(patience);
         long lastRound = end - Math.min(end / 2, LAST_ROUND_NANOS);
         Map<Worker, Long> lateSince = new HashMap<>();
         try {
-            while (true) {
+            for (long round = firstRoundNanos;; round = Math.min(2 * round, end / 2)) {
                 long called = System.nanoTime();
                 boolean last = called - begin >= lastRound;
-                call(running(all));
-                long until = last ? end : Math.min(called - begin + ROUND_NANOS, lastRound);
-                if (await(() -> standing.containsAll(running(all)), begin, until)) {
+                all.forEach(worker -> worker.safepoint().wanted(!worker.isRelieved()));
+                long until = last ? end : Math.min(called - begin + round, lastRound);
+                if (await(() -> late(all).isEmpty(), begin, until)) {
+                    long needed = Math.max(2 * (System.nanoTime() - called), round / 2);
+                    firstRoundNanos = Math.clamp(needed, ROUND_NANOS, LAST_ROUND_NANOS);
                     return called;
                 }
-                List<Worker> late = running(all).stream().filter(worker -> !standing.contains(worker)).toList();
+                List<Worker> late = late(all);
+                if (late.isEmpty()) {
+                    return called;
+                }
                 lateSince.keySet().retainAll(late);
                 late.forEach(worker -> lateSince.putIfAbsent(worker, called));
                 if (last) {
                     Worker worker = late.getFirst();
-                    throw tooLate(worker, System.nanoTime() - lateSince.getOrDefault(worker, called), patience);
+                    throw tooLate(worker, System.nanoTime() - lateSince.getOrDefault(worker, called), patience,
+                            failure);
                 }
-                letGo();
+                letGo(all, late);
                 var _ = await(() -> late.stream().anyMatch(worker -> standing.contains(worker) || worker.isRelieved()),
                         begin, lastRound);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new SnapshotException("No snapshot was taken: its thread was interrupted", e);
+            throw new SnapshotException(failure + ": its thread was interrupted", e);
         }
     }
 
-    /** The workers that may run a handler. A worker may be replaced while workers are called. */
-    private static List<Worker> running(List<Worker> all) {
-        return all.stream().filter(worker -> worker.thread().isAlive() && !worker.isRelieved()).toList();
+    /** Whether a worker may run a handler. It may be replaced while workers are called. */
+    private static boolean isRunning(Worker worker) {
+        return worker.thread().isAlive() && !worker.isRelieved();
+    }
+
+    private List<Worker> late(List<Worker> all) {
+        List<Worker> late = new ArrayList<>();
+        for (Worker worker : all) {
+            if (!standing.contains(worker) && !worker.isParked() && isRunning(worker)) {
+                late.add(worker);
+            }
+        }
+        return late;
     }
 
     /**
@@ -151,25 +181,18 @@ public final class GlobalSafepoint {
      *
      * @param nanos how long ago it was called; its handler has run at least that long
      */
-    private static SnapshotException tooLate(Worker worker, long nanos, Duration patience) {
+    private static SnapshotException tooLate(Worker worker, long nanos, Duration patience, String failure) {
         StackTraceElement[] stack = worker.thread().getStackTrace();
-        return new SnapshotException("No snapshot was taken within " + patience + ": " + worker.name() + " has run "
+        return new SnapshotException(failure + " within " + patience + ": " + worker.name() + " has run "
                 + CodeLocation.of(stack) + " for at least " + TimeUnit.NANOSECONDS.toMillis(nanos) + " ms, in its turn "
                 + worker.turns()
                 + ". Offload slow work in handlers, or raise kay.snapshot.patience. The worker is at "
                 + Arrays.stream(stack).limit(FRAMES).map(Object::toString).collect(Collectors.joining(" < ")));
     }
 
-    private void letGo() {
-        standing.forEach(worker -> worker.safepoint().wanted(false));
+    private void letGo(List<Worker> all, List<Worker> late) {
+        all.forEach(worker -> worker.safepoint().wanted(late.contains(worker)));
         changed.signalAll();
-    }
-
-    private static void call(List<Worker> workers) {
-        for (Worker worker : workers) {
-            worker.safepoint().wanted(true);
-            LockSupport.unpark(worker.thread());
-        }
     }
 
     /** Whether the condition becomes true before {@code until}, counted from {@code begin}. */

@@ -212,6 +212,9 @@ public class Worker implements Runnable, Runner {
                 }
             } else if (!search.goesOn()) {
                 search.sleep();
+                if (safepoint.isWanted()) { // a cut may have counted it as standing, so it must touch nothing
+                    workers.globalSafepoint().stand(this);
+                }
             }
         }
     }

@@ -1,19 +1,21 @@
 package io.kay.worker;
 
-import io.kay.guard.Durations;
-import io.kay.route.Mailbox;
-import io.kay.route.Scheduler;
-import io.kay.turn.BirthWaitlist;
-import io.kay.turn.ExitDetector;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.kay.guard.Durations;
+import io.kay.route.Mailbox;
+import io.kay.route.Scheduler;
+import io.kay.turn.BirthWaitlist;
+import io.kay.turn.ExitDetector;
 
 /** The workers of one system. Decides which worker gets a partition. */
 public final class Workers implements Scheduler, BirthWaitlist.TurnsUnderWay, WorkSearch.Others {
@@ -172,6 +174,16 @@ public final class Workers implements Scheduler, BirthWaitlist.TurnsUnderWay, Wo
     /** Whether no worker has anything to do, as far as a single check can tell. Any thread. */
     public boolean isIdle() {
         return sleeping() == workers.size();
+    }
+
+    /** Whether a turn runs or waits for a worker, as far as a single check can tell. Any thread. */
+    public boolean isBusy() {
+        for (Worker worker : workers) {
+            if (worker.progress() % 2 == 1) {
+                return true;
+            }
+        }
+        return hasReady();
     }
 
     private int sleeping() {

@@ -40,6 +40,11 @@ public final class FastDisk extends Disk {
     }
 
     @Override
+    public void forceData(FileChannel file) {
+        // later
+    }
+
+    @Override
     public void force(MemorySegment mapped) {
         // later
     }

@@ -20,6 +20,7 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.engine.Execution;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
+import io.kay.persistence.Committer;
 import io.kay.persistence.SnapshotJob;
 import io.kay.reply.SystemFuture;
 import io.kay.route.Mailbox;
@@ -54,6 +55,7 @@ final class SteppedExecution implements Execution, StepSource {
     private long waitedAt = -1;
     private @Nullable LifeCycle lifeCycle;
     private @Nullable Partitions partitions;
+    private @Nullable Committer committer;
     private long sender;
     private boolean frozen;
     /** Whether it saves its state because it stops. What it handled now, it would handle again when it resumes. */
@@ -93,7 +95,12 @@ final class SteppedExecution implements Execution, StepSource {
 
     /** When the next timer fires; {@link Long#MAX_VALUE} if there is none, or if the system stands still. */
     long nextDue() {
-        return frozen || savesLast ? Long.MAX_VALUE : clock.nextDue();
+        return frozen || savesLast ? Long.MAX_VALUE : Math.min(clock.nextDue(), commitDue());
+    }
+
+    private long commitDue() {
+        long delay = committer == null ? Committer.NEVER : committer.delay();
+        return delay == Committer.NEVER ? Long.MAX_VALUE : nanoTime() + delay;
     }
 
     private boolean isStopping() {
@@ -146,6 +153,9 @@ final class SteppedExecution implements Execution, StepSource {
         }
         if (clock.isDue()) {
             steps.add(this::fire);
+        }
+        if (committer != null && committer.delay() == 0) {
+            steps.add(committer::step);
         }
     }
 
@@ -287,6 +297,11 @@ final class SteppedExecution implements Execution, StepSource {
             }
         }
         savesLast = false;
+    }
+
+    @Override
+    public void runCommits(String system, Committer steps, Runnable loop) {
+        committer = steps;
     }
 
     @Override

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one place where an acknowledgement waits: until the journal and other domains have what a thread sent, after
- * each message or once after many. Any thread.
+ * The one place where an acknowledgement waits: until the journal or a commit, and other domains, have what a thread
+ * sent, after each message or once after many. Any thread.
  */
 final class Confirmations {
 
@@ -24,6 +24,7 @@ final class Confirmations {
 
     private final Registry registry;
     private final IngressLog log;
+    private final OutputGate gate;
     private final Scheduler workers;
     private final Duration patience;
     /** Null without a cluster. Set before the system is built, hence before any message from outside. */
@@ -36,9 +37,10 @@ final class Confirmations {
      *
      * @param patience how long a sender waits until another domain confirms its message
      */
-    Confirmations(Registry registry, IngressLog log, Scheduler workers, Duration patience) {
+    Confirmations(Registry registry, IngressLog log, OutputGate gate, Scheduler workers, Duration patience) {
         this.registry = registry;
         this.log = log;
+        this.gate = gate;
         this.workers = workers;
         this.patience = patience;
     }
@@ -48,12 +50,17 @@ final class Confirmations {
 
         /** The journal's ticket for the last message, 0 for none. It stands for all before it, too. */
         private long ticket;
+        /** The commit that contains the last message. */
+        private long commit = OutputGate.NO_COMMIT;
         /** The lanes to other domains that messages took, and whether these were essential. */
         private final Map<Integer, Boolean> away = new HashMap<>();
 
         void await() {
             if (ticket != 0) {
                 log.await(ticket);
+            }
+            if (commit != OutputGate.NO_COMMIT) {
+                gate.await(commit);
             }
             for (Map.Entry<Integer, Boolean> lane : away.entrySet()) {
                 awaitDomain(lane.getKey(), lane.getValue());
@@ -77,13 +84,41 @@ final class Confirmations {
         } catch (Throwable thrown) { // whoever gets it relies on the earlier messages being durable
             try {
                 sent.await();
-            } catch (JournalException unconfirmed) {
+            } catch (KayException unconfirmed) {
                 unconfirmed.addSuppressed(thrown);
                 throw unconfirmed;
             }
             throw thrown;
         }
         sent.await();
+    }
+
+    /** The commit that acknowledges what the caller has done under the lock of an outbox, which it still holds. */
+    long commitFor(Policy policy) {
+        if (!gate.isOn() || !policy.journaled()) {
+            return OutputGate.NO_COMMIT;
+        }
+        if (workers.isCurrent()) { // it cannot wait, but the answer of its handler can
+            gate.changeShared();
+            return OutputGate.NO_COMMIT;
+        }
+        if (policy.answered()) {
+            if (!together.isBound()) {
+                return OutputGate.NO_COMMIT;
+            }
+            gate.acknowledgeQuestions();
+        }
+        long commit = gate.change();
+        return policy.waits() ? commit : OutputGate.NO_COMMIT;
+    }
+
+    /** Waits until a commit is durable. */
+    void awaitCommit(long commit) {
+        if (together.isBound()) {
+            together.get().commit = Math.max(together.get().commit, commit);
+        } else {
+            gate.await(commit);
+        }
     }
 
     /** Waits until the journal has a message, unless its ticket is 0, and all other domains that it was sent to. */

@@ -201,10 +201,15 @@ public final class Entry implements AutoCloseable {
      */
     @Override
     public void close() {
+        long commit;
         try {
             locked.announceAll();
+            commit = confirmations.commitFor(policy);
         } finally {
             locked.unlock();
+        }
+        if (commit != OutputGate.NO_COMMIT) {
+            confirmations.awaitCommit(commit);
         }
         if (appended != null && policy.waits() && policy.journaled() && log.isOn()) {
             confirmations.await(ticket, recipient, appended.type());

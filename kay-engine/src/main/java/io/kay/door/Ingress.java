@@ -58,6 +58,9 @@ public final class Ingress {
     private final Scheduler workers;
     private final IngressLog log;
     private final Confirmations confirmations;
+    private final OutputGate gate;
+    /** Whether the gate is on: one load for a plain send. */
+    private final boolean gated;
     /** One for each group of external threads, a power of two, then the one for the replay of a journal. */
     private final IngressOutbox[] outboxes;
     /** Whether messages from outside wait until the journal is replayed. Volatile: cleared by the thread that replays it. */
@@ -74,7 +77,9 @@ public final class Ingress {
         this.backpressure = backpressure;
         this.room = backpressure.room;
         this.log = new IngressLog(registry, workers, run);
-        this.confirmations = new Confirmations(registry, log, workers, backpressure.patience);
+        this.gate = new OutputGate(lifeCycle.commits(), execution, workers, backpressure.patience);
+        this.gated = gate.isOn();
+        this.confirmations = new Confirmations(registry, log, gate, workers, backpressure.patience);
         int count = Math.min(MAX_OUTBOXES, Integer.highestOneBit(4 * Runtime.getRuntime().availableProcessors()));
         outboxes = new IngressOutbox[count + 1];
         for (int i = 0; i <= count; i++) {
@@ -139,6 +144,9 @@ public final class Ingress {
         outbox.lock.lock();
         try {
             lifeCycle.requireBefore(policy.until());
+            if (gated && policy.waits()) {
+                gate.requireWritable();
+            }
             if (log.isOn() && outbox == outboxes[0]) {
                 setMoment(policy);
             }
@@ -204,13 +212,13 @@ public final class Ingress {
     }
 
     /**
-     * Sends a user's message. Without user code and a journal, the steps need no object; see {@link Outbox#find}.
+     * Sends a user's message. Without user code, journal and commits, the steps need no object; see {@link Outbox#find}.
      *
      * <p>Room is then checked only at the start of a block. The inbox counts whole blocks, so nothing changes in
      * between, and its counters lie in the cache of the processor that empties it.
      */
     public void send(long to, MessageType type, Object message) {
-        if (type.runsUserCode() || log.isOn()) {
+        if (type.runsUserCode() || log.isOn() || gated) {
             submit(Policy.USER, encode(Envelope.MESSAGE, to, type, message));
             return;
         }
@@ -277,6 +285,10 @@ public final class Ingress {
 
     public Routing routing() {
         return routing;
+    }
+
+    public OutputGate gate() {
+        return gate;
     }
 
     public IngressLog log() {

@@ -15,4 +15,9 @@ public interface IngressExecution extends TimeSource {
 
     /** Waits briefly, to let other threads continue. Not within a turn. */
     void pause(Object blocker, long nanos);
+
+    /** Whether anything can happen while the caller waits. Within a step of a simulation nothing can. */
+    default boolean mayWait() {
+        return true;
+    }
 }

@@ -9,11 +9,14 @@ import io.kay.lifecycle.LifeCycle.Phase;
  * @param journaled whether a journal contains its inputs; those with a key in the order in which they are read
  * @param held whether what it sends waits until the journal is replayed
  * @param until the phase from which it is refused
+ * @param answered whether an answer acknowledges its input, so that it need not wait for a commit
  */
-public record Policy(boolean waits, boolean journaled, boolean held, Phase until) {
+public record Policy(boolean waits, boolean journaled, boolean held, Phase until, boolean answered) {
 
-    /** Messages, births and questions to one instance, of external threads. */
+    /** Messages and births of external threads. */
     public static final Policy USER = new Policy(true, true, true, Phase.STOPPING);
+    /** Their questions to one instance. */
+    public static final Policy ASK = new Policy(true, true, true, Phase.STOPPING, true);
     /** Their questions that a replay does not repeat, such as those to many instances. */
     public static final Policy QUERY = new Policy(true, false, true, Phase.STOPPING);
     /** Looking for a key or a free id. */
@@ -26,4 +29,8 @@ public record Policy(boolean waits, boolean journaled, boolean held, Phase until
     public static final Policy REPLAY = new Policy(false, false, false, Phase.STOPPING);
     /** What a partition or another domain waits for, also while the system handles what is left. */
     public static final Policy RESULT = new Policy(false, false, false, Phase.STOPPED);
+
+    public Policy(boolean waits, boolean journaled, boolean held, Phase until) {
+        this(waits, journaled, held, until, false);
+    }
 }

@@ -1,5 +1,6 @@
 package io.kay.door;
 
+import io.kay.JournalException;
 import io.kay.inbox.BlockPool;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -95,6 +96,13 @@ public final class SendBatch implements AutoCloseable {
      */
     @Override
     public void close() {
-        publish();
+        try {
+            publish();
+        } catch (JournalException refused) { // the system goes on, and needs the memory
+            while (openCount > 0) {
+                pool.release(Objects.requireNonNull(blocks[open[--openCount]]));
+            }
+            throw refused;
+        }
     }
 }

@@ -55,6 +55,7 @@ import io.kay.replay.Events;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
 import io.kay.reply.DomainAnswers;
+import io.kay.reply.HeldResults;
 import io.kay.reply.PendingAsks;
 import io.kay.reply.PendingReplies;
 import io.kay.reply.Results;
@@ -176,7 +177,8 @@ final class Assembly {
         long run = identity == null ? 0 : Runs.of(identity);
         ingress = new Ingress(routing, lifeCycle, execution, workers, backpressure, run);
         timers = new Timers(ingress, panics, lifeCycle, storage, execution.clock(name));
-        results = new Results(lifeCycle, execution, workers, outputs, diagnoses);
+        results = new Results(lifeCycle, execution, workers, outputs, diagnoses,
+                new HeldResults(ingress.gate(), callbacks, timers, execution, settings.askTimeout()));
         // No question gets the number of one that this domain asked before a restart; 0 means that nobody asked.
         long firstAsk = ((identity == null ? 0 : identity.start())
                 ^ (persistence == null ? 0 : orReturnMemory(() -> IdReservations.ofStart(persistence, execution.now())))) >>> 2;
@@ -192,7 +194,7 @@ final class Assembly {
         }
         execution.built(partitions);
         slowCalls = new SlowCalls(workers, partitions, execution, settings.slowHandler());
-        offloaded = new BlockingTasks(execution.blockingTasks(name));
+        offloaded = new BlockingTasks(execution.blockingTasks(name), ingress.gate());
         DomainQuestions elsewhere = new DomainQuestions(routing, domainAnswers, results, callbacks);
         questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, settings.askTimeout());
         AnswerPages pages = new AnswerPages(questions, elsewhere, ingress);
@@ -331,7 +333,12 @@ final class Assembly {
 
     /** Waits until the system has nothing left to do. */
     Drain drain() {
-        return new Drain(execution, registry.mailboxes(), offloaded, workers::relieveExited);
+        return new Drain(execution, registry.mailboxes(), offloaded, workers::relieveExited, this::holdsOutputs);
+    }
+
+    private boolean holdsOutputs() {
+        return commits.isOn() && commits.end() == null
+                && (!ingress.gate().isIdle() || (guests != null && !guests.isIdle()));
     }
 
     /** Creates the actor objects, which needs their constructor arguments. */

@@ -26,17 +26,21 @@ final class Drain {
     private final List<Mailbox> partitions;
     private final BlockingTasks blockingTasks;
     private final Runnable relieveExited;
+    private final BooleanSupplier holdsOutputs;
 
     /**
      * A drain.
      *
      * @param relieveExited has other threads continue the work of threads that never return
+     * @param holdsOutputs whether outputs wait for a commit
      */
-    Drain(Execution execution, List<Mailbox> partitions, BlockingTasks blockingTasks, Runnable relieveExited) {
+    Drain(Execution execution, List<Mailbox> partitions, BlockingTasks blockingTasks, Runnable relieveExited,
+            BooleanSupplier holdsOutputs) {
         this.execution = execution;
         this.partitions = partitions;
         this.blockingTasks = blockingTasks;
         this.relieveExited = relieveExited;
+        this.holdsOutputs = holdsOutputs;
     }
 
     /**
@@ -80,7 +84,7 @@ final class Drain {
                 relieve();
                 looked = execution.nanoTime();
             }
-            long turns = alsoOffloaded && !blockingTasks.isIdle() ? -1 : turnsIfIdle();
+            long turns = alsoOffloaded && (!blockingTasks.isIdle() || holdsOutputs.getAsBoolean()) ? -1 : turnsIfIdle();
             if (turns >= 0 && turns == turnsBefore) {
                 return true;
             }

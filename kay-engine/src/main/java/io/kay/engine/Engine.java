@@ -193,7 +193,8 @@ public class Engine implements ActorSystem {
                 }));
                 return;
             }
-            parts.lifeCycle.whileRunning(() -> {
+            ingress.gate().requireWritable();
+            Runnable sending = () -> parts.lifeCycle.whileRunning(() -> {
                 try (SendBatch batch = new SendBatch(ingress)) {
                     for (T item : items) {
                         add(batch, to.apply(item), message.apply(item));
@@ -202,6 +203,11 @@ public class Engine implements ActorSystem {
                     return batch;
                 }
             });
+            if (parts.commits.isOn()) {
+                together(sending);
+            } else {
+                sending.run();
+            }
         } catch (KayException e) {
             throw begun[0] ? KayException.inDoubt(e) : e;
         }
@@ -253,6 +259,7 @@ public class Engine implements ActorSystem {
 
     private <A> CompletableFuture<Optional<Id<A>>> findWhilePaused(KeyAddress<A> key, KeyedRecipient recipient) {
         return parts.inspection.find(key)
+                .thenCompose(parts.results::committed)
                 .thenCompose(found -> found.isPresent() ? CompletableFuture.completedFuture(found)
                         : parts.asks.findElsewhere(recipient));
     }

@@ -6,11 +6,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
+import io.kay.door.OutputGate;
 import io.kay.guard.Interrupts;
 import io.kay.guest.Guest.Asked;
 import io.kay.guest.Guest.Receiver;
 import io.kay.inbox.BlockPool;
-import io.kay.inbox.Inbox;
 import io.kay.link.Bell;
 import io.kay.message.Block;
 import io.kay.message.BrowserCodec;
@@ -34,17 +34,19 @@ final class Departures implements AutoCloseable {
     private final Registry registry;
     private final BlockPool blocks;
     private final GuestGate gate;
+    private final OutputGate outputs;
     private final Thread thread;
     private final Bell bell;
     private boolean started;
     /** Written by {@link #close}, read by the thread. */
     private volatile boolean closed;
 
-    Departures(String system, Routing routing, GuestGate gate) {
+    Departures(String system, Routing routing, GuestGate gate, OutputGate outputs) {
         this.routing = routing;
         this.registry = routing.registry();
         this.blocks = routing.blocks();
         this.gate = gate;
+        this.outputs = outputs;
         this.thread = Thread.ofPlatform().daemon().name(system + "-guests").unstarted(this::run);
         this.bell = new Bell(thread);
     }
@@ -59,8 +61,8 @@ final class Departures implements AutoCloseable {
     }
 
     private void run() {
-        Inbox essential = registry.others().guestInbox(true);
-        Inbox user = registry.others().guestInbox(false);
+        GatedInbox essential = new GatedInbox(registry.others().guestInbox(true), outputs, bell);
+        GatedInbox user = new GatedInbox(registry.others().guestInbox(false), outputs, bell);
         while (!closed) {
             bell.listen();
             while (!closed && (carry(essential) || carry(user))) {
@@ -72,7 +74,13 @@ final class Departures implements AutoCloseable {
         }
     }
 
-    private boolean carry(Inbox from) {
+    /** Whether all that was sent to guests has reached their receivers. */
+    synchronized boolean isIdle() {
+        return !started
+                || registry.others().guestInbox(true).messages() + registry.others().guestInbox(false).messages() == 0;
+    }
+
+    private boolean carry(GatedInbox from) {
         Block block = from.poll();
         if (block == null) {
             return false;
@@ -84,7 +92,7 @@ final class Departures implements AutoCloseable {
                 LOG.error("A message to a page of a browser was lost", e);
             }
         }
-        from.handled(block.messages(), block.end());
+        from.handled(block);
         blocks.release(block);
         return true;
     }

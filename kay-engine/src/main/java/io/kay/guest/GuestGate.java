@@ -74,7 +74,7 @@ public final class GuestGate implements AutoCloseable {
         this.callbacks = callbacks;
         this.registry = ingress.routing().registry();
         this.incarnations = registry.others().ownGuests();
-        this.departures = new Departures(system, ingress.routing(), this);
+        this.departures = new Departures(system, ingress.routing(), this, ingress.gate());
         registry.others().onMissedGuest(this::remind);
         registry.others().onInterrupted(this::forgetGuestsOf);
     }
@@ -213,7 +213,7 @@ public final class GuestGate implements AutoCloseable {
         if (input.kind() == Envelope.QUESTION && expiry.refusal(to, input.type()) != null) {
             return Outcome.PANICKED;
         }
-        if (!ingress.room().isHalfFree(lane)) {
+        if (!ingress.room().isHalfFree(lane) || ingress.gate().isRefusing()) {
             return Outcome.FULL;
         }
         try (Entry entry = ingress.admit(Policy.GUEST, guest.domain())) {
@@ -243,6 +243,11 @@ public final class GuestGate implements AutoCloseable {
         answer[envelope] = outcome;
         System.arraycopy(payload, 0, answer, envelope + 1, payload.length);
         asks.answered(question.number(), type, EncodedMessage.open(answer), 0);
+    }
+
+    /** Whether all that was sent to guests has reached their receivers. */
+    public boolean isIdle() {
+        return departures.isIdle();
     }
 
     /** Delivers nothing more. Call before the memory of messages is returned. */

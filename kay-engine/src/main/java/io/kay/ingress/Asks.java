@@ -55,7 +55,7 @@ public final class Asks {
         }
         MessageType type = registry.finder().find(question.getClass());
         Throwable refused = refusal(to.bits(), type, question);
-        return refused != null ? CompletableFuture.failedFuture(refused)
+        return refused != null ? questions.refused(refused)
                 : submit(null, ingress.encode(Envelope.QUESTION, to.bits(), type, question), timeout);
     }
 
@@ -64,7 +64,7 @@ public final class Asks {
         KeyedRecipient to = registry.recipient(address);
         MessageType type = registry.finder().find(question.getClass());
         Throwable refused = refusal(to.to(), type, question);
-        return refused != null ? CompletableFuture.failedFuture(refused)
+        return refused != null ? questions.refused(refused)
                 : submit(null, ingress.encode(Envelope.QUESTION, to, type, question), timeout);
     }
 
@@ -75,7 +75,7 @@ public final class Asks {
         Input asked = ingress.encode(Envelope.QUESTION, birth, question);
         Throwable paused = expiry.refusal(birth.to(), birth.type());
         Throwable refused = paused == null ? refusal(asked.to(), asked.type(), question) : paused;
-        return refused != null ? CompletableFuture.failedFuture(refused) : submit(birth, asked, timeout);
+        return refused != null ? questions.refused(refused) : submit(birth, asked, timeout);
     }
 
     /**
@@ -86,15 +86,15 @@ public final class Asks {
     public <A> CompletableFuture<Id<A>> spawn(Object spawning, byte kind, Duration timeout) {
         Input birth = ingress.encode(kind, spawning);
         Throwable refused = expiry.refusal(birth.to(), birth.type());
-        return refused != null ? CompletableFuture.failedFuture(refused) : submit(null, birth, timeout);
+        return refused != null ? questions.refused(refused) : submit(null, birth, timeout);
     }
 
     /** Callers refuse first what a panic holds up, as the inbox of a paused partition may stay full. */
     private <R> CompletableFuture<R> submit(@Nullable Input birth, Input question, Duration timeout) {
-        try (Entry entry = ingress.admit(Policy.USER, question.to(), question.typeAfter(birth))) {
+        try (Entry entry = ingress.admit(Policy.ASK, question.to(), question.typeAfter(birth))) {
             Throwable meanwhile = expiry.refusal(question.to(), question.typeAfter(birth));
             if (meanwhile != null) {
-                return CompletableFuture.failedFuture(meanwhile);
+                return questions.refused(meanwhile);
             }
             AskFuture answer = expiry.expect(question.to(), question.type(), timeout);
             if (birth == null) {
@@ -159,7 +159,7 @@ public final class Asks {
         MessageType type = registry.finder().find(question.getClass());
         Throwable refused = refusal(to.bits(), type, question);
         if (refused != null) {
-            return CompletableFuture.failedFuture(refused);
+            return questions.refused(refused);
         }
         EncodedMessage encoded = to.isAll() || type.runsUserCode() ? ingress.encoded(type, question) : null;
         try (Entry entry = ingress.admit(Policy.QUERY, to.bits(), type)) {
@@ -184,7 +184,7 @@ public final class Asks {
         Throwable misdirected = questions.misdirection(to.bits(), type, question);
         Throwable refused = misdirected == null ? expiry.refusal(to.bits(), type) : misdirected;
         if (refused != null) {
-            return CompletableFuture.failedFuture(refused);
+            return questions.refused(refused);
         }
         return pages.next(to.bits(), ingress.encoded(type, question), cursor, limit);
     }

@@ -2,6 +2,7 @@ package io.kay.reply;
 
 import io.kay.AskTimeoutException;
 import io.kay.guard.Durations;
+import io.kay.guard.UserCode;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,16 @@ public final class AskFuture extends SystemFuture<Object> {
         results().release(this, answer, refusal);
     }
 
+    /** The same for an outcome that needs only the commit of a mark. */
+    public void release(@Nullable Object answer, @Nullable Throwable refusal, long mark) {
+        results().release(this, answer, refusal, mark);
+    }
+
+    /** Completes it with what the gate of another domain has released. On a callback thread. */
+    void passOn(UserCode.Outcome<Object> outcome) {
+        results().complete(this, outcome);
+    }
+
     boolean essential() {
         return essential;
     }
@@ -67,12 +78,17 @@ public final class AskFuture extends SystemFuture<Object> {
 
     /** The exception for an ask that has timed out. */
     AskTimeoutException late(Diagnosis diagnosis) {
-        return PendingAsks.timeout(question.getSimpleName(), timeout, diagnosis.of(to));
+        return late(diagnosis.of(to));
+    }
+
+    AskTimeoutException late(String reason) {
+        return PendingAsks.timeout(question.getSimpleName(), timeout, reason);
     }
 
     @Override
     public String about() {
-        return "Still waiting for the answer to " + question.getSimpleName() + ": " + results().diagnosis().of(to);
+        return "Still waiting for the answer to " + question.getSimpleName() + ": "
+                + (isDecided() ? results().whyHeld() : results().diagnosis().of(to));
     }
 
     @Override

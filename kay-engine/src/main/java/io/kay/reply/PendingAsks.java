@@ -69,7 +69,7 @@ public final class PendingAsks {
             case Envelope.INSTANCE -> new UserCode.Outcome<>(InstanceOutcome.read(block, offset).id(), null);
             default -> new UserCode.Outcome<>(null, NoAnswer.reason(ask.question(), ask.to(), block, offset));
         };
-        callbacks.run(() -> ask.release(outcome.value(), outcome.failure()));
+        callbacks.run(() -> ask.passOn(outcome));
     }
 
     /** The pending questions to many instances of other domains. */

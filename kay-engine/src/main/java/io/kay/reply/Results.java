@@ -1,5 +1,7 @@
 package io.kay.reply;
 
+import io.kay.PanickedException;
+import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.Outputs;
@@ -16,6 +18,8 @@ public final class Results {
     private final Waiting waiting;
     private final Scheduler workers;
     private final Outputs outputs;
+    private final HeldResults held;
+    private final boolean gated;
     private final Diagnosis.Source diagnoses;
 
     /** How threads wait for results. */
@@ -34,11 +38,13 @@ public final class Results {
     }
 
     public Results(LifeCycle lifeCycle, Waiting waiting, Scheduler workers, Outputs outputs,
-            Diagnosis.Source diagnoses) {
+            Diagnosis.Source diagnoses, HeldResults held) {
         this.lifeCycle = lifeCycle;
         this.waiting = waiting;
         this.workers = workers;
         this.outputs = outputs;
+        this.held = held;
+        this.gated = held.gate.isOn();
         this.diagnoses = diagnoses;
     }
 
@@ -52,10 +58,52 @@ public final class Results {
         return new OfPartitions<>(this, what, partitions);
     }
 
-    /** Lets an answer or a refusal leave. Runs continuations, so the caller holds no lock. Never throws. */
+    /** Lets the result for a handler bypass the gate: a crash undoes its cause and its effects together. */
+    public static void keepInside(CompletableFuture<?> result) {
+        ((SystemFuture<?>) result).keepInside();
+    }
+
+    /**
+     * Lets an answer or a refusal leave; with commits, once all that has happened so far is durable. The first one
+     * counts. May run continuations, so the caller holds no lock. Never throws.
+     */
     public <T> void release(CompletableFuture<T> future, @Nullable T answer, @Nullable Throwable refusal) {
+        release(future, answer, refusal, held.gate.open());
+    }
+
+    /** The same for one that follows only from the commits up to a mark. */
+    public <T> void release(CompletableFuture<T> future, @Nullable T answer, @Nullable Throwable refusal, long mark) {
+        if (gated && future instanceof SystemFuture<T> result && !result.isInternal()) {
+            held.hold(result, new UserCode.Outcome<>(answer, refusal), held.gate.neededFor(mark));
+        } else {
+            complete(future, new UserCode.Outcome<>(answer, refusal));
+        }
+    }
+
+    <T> void complete(CompletableFuture<T> future, UserCode.Outcome<T> outcome) {
         outputs.add();
-        UserCode.complete(future, new UserCode.Outcome<>(answer, refusal));
+        UserCode.complete(future, outcome);
+    }
+
+    /** The result of a question that was not sent. If a panic is the reason, it fails once that is durable. */
+    public <T> CompletableFuture<T> refused(Throwable reason) {
+        if (!gated || !(reason instanceof PanickedException)) {
+            return CompletableFuture.failedFuture(reason);
+        }
+        CompletableFuture<T> result = of("the commit of a panic", List.of());
+        release(result, null, reason, OutputGate.NO_COMMIT);
+        return result;
+    }
+
+    /** A value that inspection has read, once the state that it saw is durable. */
+    public <T> CompletableFuture<T> committed(T value) {
+        CompletableFuture<T> result = of("a commit", List.of());
+        release(result, value, null);
+        return result;
+    }
+
+    String whyHeld() {
+        return held.whyHeld();
     }
 
     /** Explains why results are missing. */
@@ -89,7 +137,8 @@ public final class Results {
 
         @Override
         public String about() {
-            return "Still waiting for " + what + ": " + results().diagnosis().of(partitions);
+            return "Still waiting for " + what + ": "
+                    + (isDecided() ? results().whyHeld() : results().diagnosis().of(partitions));
         }
     }
 }

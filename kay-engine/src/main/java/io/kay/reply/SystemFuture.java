@@ -1,5 +1,7 @@
 package io.kay.reply;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +13,13 @@ import java.util.concurrent.TimeoutException;
  */
 public abstract class SystemFuture<T> extends CompletableFuture<T> {
 
+    private static final VarHandle DECIDED = decidedHandle();
+
     private final Results results;
+    /** Whether the result stays within the system. Set before its question is published. */
+    private boolean internal;
+    /** Whether an outcome has reached the gate. */
+    private volatile boolean decided;
 
     SystemFuture(Results results) {
         this.results = results;
@@ -22,6 +30,31 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
 
     final Results results() {
         return results;
+    }
+
+    final void keepInside() {
+        internal = true;
+    }
+
+    final boolean isInternal() {
+        return internal;
+    }
+
+    /** Whether the caller is the first to bring an outcome to the gate. */
+    final boolean decide() {
+        return DECIDED.compareAndSet(this, false, true);
+    }
+
+    final boolean isDecided() {
+        return decided;
+    }
+
+    private static VarHandle decidedHandle() {
+        try {
+            return MethodHandles.lookup().findVarHandle(SystemFuture.class, "decided", boolean.class);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("SystemFuture has this field", e);
+        }
     }
 
     /** A derived future waits for the same result. */

@@ -74,7 +74,7 @@ public final class PanicResolver {
                 new PanicResolution(open, partition.turn(), partition.waitlist()).carryOut(action, panics.open());
             } catch (Throwable failure) { // any of them: a panic that could not be resolved must remain open
                 panics.giveBack(open);
-                completions.afterTurn(() -> done.completeExceptionally(failure));
+                completions.afterTurn(() -> results.release(done, null, failure));
                 return;
             }
             resolved(open);
@@ -84,10 +84,10 @@ public final class PanicResolver {
         return done;
     }
 
-    private static void acknowledge(PanicLog log, long ticket, CompletableFuture<Void> done) {
+    private void acknowledge(PanicLog log, long ticket, CompletableFuture<Void> done) {
         try {
             log.await(ticket);
-            done.complete(null);
+            results.release(done, null, null);
         } catch (JournalException e) {
             done.completeExceptionally(e);
         }

@@ -7,6 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.kay.KayException;
+import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
 import io.kay.turn.ExitDetector;
 
@@ -14,18 +16,40 @@ import io.kay.turn.ExitDetector;
 public final class BlockingTasks {
 
     private final ExecutorService threads;
+    private final OutputGate gate;
     private final AtomicLong running = new AtomicLong();
     /** The threads of running work. */
     private final Set<Thread> working = ConcurrentHashMap.newKeySet();
     /** Those of them not waited for: they wait for the system to stop, or are in System.exit. */
     private final Set<Thread> excused = ConcurrentHashMap.newKeySet();
 
-    public BlockingTasks(ExecutorService threads) {
+    public BlockingTasks(ExecutorService threads, OutputGate gate) {
         this.threads = threads;
+        this.gate = gate;
     }
 
+    /** Runs work; with commits, once no crash can undo the handler that offloaded it. */
     <R> void run(Callable<R> work, CompletableFuture<R> result) {
         running.incrementAndGet();
+        if (!gate.isOn()) {
+            start(work, result);
+            return;
+        }
+        var _ = gate.hold(gate.open(), new OutputGate.Output() {
+            @Override
+            public void release() {
+                start(work, result);
+            }
+
+            @Override
+            public void fail(KayException reason) {
+                running.decrementAndGet();
+                result.completeExceptionally(reason);
+            }
+        });
+    }
+
+    private <R> void start(Callable<R> work, CompletableFuture<R> result) {
         try {
             threads.execute(UserCode.owned(() -> {
                 working.add(Thread.currentThread());

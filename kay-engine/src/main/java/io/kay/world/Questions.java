@@ -80,6 +80,11 @@ public final class Questions {
         return timeout;
     }
 
+    /** As {@link Results#refused}. */
+    public <T> CompletableFuture<T> refused(Throwable reason) {
+        return results.refused(reason);
+    }
+
     /** The exception for an ask to an address of many instances. */
     public static IllegalArgumentException many(Id<?> all) {
         return new IllegalArgumentException(
@@ -129,13 +134,16 @@ public final class Questions {
      *
      * @param encoded the question, null if it can be written directly
      */
-    CompletableFuture<Object> ask(Outbox outbox, long to, MessageType type, Object question,
+    private CompletableFuture<Object> ask(Outbox outbox, boolean byHandler, long to, MessageType type, Object question,
             @Nullable EncodedMessage encoded, Duration within) {
         Throwable refused = expiry.refusal(to, type);
         if (refused != null) {
-            return CompletableFuture.failedFuture(refused);
+            return byHandler ? CompletableFuture.failedFuture(refused) : results.refused(refused);
         }
         AskFuture ask = expiry.expect(to, type, within);
+        if (byHandler) {
+            Results.keepInside(ask);
+        }
         if (encoded == null) {
             outbox.ask(to, type, question, ask.number(), Envelope.ASKED_FROM_OUTSIDE);
         } else {
@@ -167,6 +175,7 @@ public final class Questions {
             return CompletableFuture.failedFuture(refused);
         }
         AskFuture birth = expiry.expect(to, spawning.type(), timeout);
+        Results.keepInside(birth);
         outbox.spawn(spawning, kind, birth.number());
         return (CompletableFuture<Id<A>>) (CompletableFuture<?>) birth;
     }
@@ -177,11 +186,11 @@ public final class Questions {
      */
     public CompletableFuture<Object> findHere(Outbox outbox, Mailbox owner, KeyedRecipient key) {
         CompletableFuture<Object> result = results.of("the " + owner.type().name() + " with a key", List.of(owner));
-        PanickedException paused = panics.reasonNowOrLater(key.to(), result, result::completeExceptionally);
+        PanickedException paused = panics.reasonNowOrLater(key.to(), result, reason -> fail(result, reason));
         if (paused == null) {
             outbox.operation(owner, false, new FindOperation(this, results, partitions.of(owner), key, result));
         } else {
-            result.completeExceptionally(paused);
+            fail(result, paused);
         }
         return result;
     }
@@ -215,7 +224,7 @@ public final class Questions {
         if (Id.slot(to) != Id.ALL_SLOTS) {
             @SuppressWarnings("unchecked") // it will be completed with the question's answer type
             CompletableFuture<R> answer =
-                    (CompletableFuture<R>) ask(outbox, to, type, question, known, timeout);
+                    (CompletableFuture<R>) ask(outbox, asker != null, to, type, question, known, timeout);
             return SingleCollect.one(answer, collector);
         }
         List<Partition> asked = partitions.of(registry.mailboxesOf(to));
@@ -223,6 +232,9 @@ public final class Questions {
         var collecting = new CollectOperation<>(results, encoded, collector, asked, elsewhere.lanes(to, encoded),
                 elsewhere);
         CompletableFuture<X> result = collecting.result();
+        if (asker != null) {
+            Results.keepInside(result);
+        }
         if (admit(to, type, result, asker)) {
             collecting.send(outbox, to);
         }
@@ -239,13 +251,17 @@ public final class Questions {
     public boolean admit(long to, MessageType type, CompletableFuture<?> result, @Nullable Mailbox asker) {
         Throwable refused = refusalNowOrLater(to, type, result, reason -> {
             if (asker == null || !asker.isPaused()) {
-                result.completeExceptionally(reason);
+                fail(result, reason);
             }
         });
         if (refused != null) {
-            result.completeExceptionally(refused);
+            fail(result, refused);
         }
         return refused == null;
+    }
+
+    private void fail(CompletableFuture<?> result, Throwable panic) {
+        results.release(result, null, panic);
     }
 
     /** Asks all instances of an address on behalf of another domain. */

@@ -33,6 +33,7 @@ import io.kay.reply.AskFuture;
 import io.kay.reply.CaptureCheck;
 import io.kay.reply.PendingReplies;
 import io.kay.reply.PendingReply;
+import io.kay.reply.Results;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
@@ -218,6 +219,7 @@ public final class TurnWorld implements World {
         EncodedMessage encoded = encoded(key, question);
         EncodedMessage spawning = birth == null ? null : encoded(key, birth);
         AskFuture answer = services.expiry.expect(key.to(), type, timeout);
+        Results.keepInside(answer);
         long to = spawning == null ? key.to() : outbox.spawnBefore(spawning, key, encoded);
         outbox.put(Envelope.QUESTION, services.registry.lane(to, type), to, encoded, answer.number(),
                 Envelope.ASKED_FROM_OUTSIDE);

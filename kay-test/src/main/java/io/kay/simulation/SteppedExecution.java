@@ -256,6 +256,11 @@ final class SteppedExecution implements Execution, StepSource {
         return sender;
     }
 
+    @Override
+    public boolean mayWait() {
+        return !schedule.isStepping();
+    }
+
     /** Waiting runs a step and lets time pass. */
     @Override
     public void pause(Object blocker, long nanos) {

@@ -1,0 +1,284 @@
+package io.kay.door;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+import io.kay.ActorSystemStoppedException;
+import io.kay.GateStatistics;
+import io.kay.JournalException;
+import io.kay.KayException;
+import io.kay.commit.Commits;
+import io.kay.guard.Durations;
+import io.kay.route.Scheduler;
+
+/**
+ * Holds back each output until the commit that contains its cause is durable. So nobody has seen what a crash undoes.
+ * A worker never waits here, as the cut waits for that worker. Any thread.
+ */
+public final class OutputGate implements Commits.Listener {
+
+    /** What an output needs that follows from no state of this domain. */
+    public static final long NO_COMMIT = 0;
+
+    /** A sender that does not want to wait for room must still wait for a flush. */
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
+    /** Simulated time stands still for so many steps of a wait, so that only a commit that is stuck moves it. */
+    private static final int TIMELESS_STEPS = 10_000;
+    private static final long STEP_NANOS = 1_000_000;
+
+    private final Commits commits;
+    private final IngressExecution execution;
+    private final Scheduler workers;
+    private final Duration timeout;
+
+    /** Guards the list and the counts. No other lock is taken under it, and no output is released. */
+    private final Object lock = new Object();
+    private List<Held> held = new ArrayList<>();
+    /** Also counts outputs that are being released, so that a drain sees either them or their effects. */
+    private long waiting;
+    private long released;
+    private long failed;
+    private Duration waited = Duration.ZERO;
+
+    /** These two are only set to the open commit, by threads for which a cut waits. So they never fall. */
+    private volatile long sharedMark;
+    private volatile long withQuestions;
+    private volatile boolean fencesReads;
+
+    /** Something that leaves. One of its methods is called, once; it must not block, throw or run code of users. */
+    public interface Output {
+
+        /** Its commit is durable. */
+        void release();
+
+        /** Its commit is not known to become durable. */
+        void fail(KayException reason);
+    }
+
+    private record Held(long commit, long since, Output output) {}
+
+    OutputGate(Commits commits, IngressExecution execution, Scheduler workers, Duration timeout) {
+        this.commits = commits;
+        this.execution = execution;
+        this.workers = workers;
+        this.timeout = timeout.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : timeout;
+        commits.listen(this);
+    }
+
+    /** Whether the system makes commits. Without them nothing may be held. */
+    public boolean isOn() {
+        return commits.isOn();
+    }
+
+    /** The commit that contains all that has happened so far. */
+    public long open() {
+        return commits.open();
+    }
+
+    /** Notes a change, and returns the commit that will contain it. In a turn, or under the lock of an outbox. */
+    public long change() {
+        commits.changed();
+        return commits.open();
+    }
+
+    /** As {@link #change}, for one on which the answers of any partition may depend. */
+    public void changeShared() {
+        sharedMark = change();
+    }
+
+    /** The commit that an answer needs, given the mark of its partition. */
+    public long neededFor(long mark) {
+        return fencesReads ? commits.open() : Math.max(mark, sharedMark);
+    }
+
+    /** Has reads wait for a commit too, whose fence proves that no other process has taken the domain over. */
+    public void fenceReads() {
+        fencesReads = true;
+    }
+
+    /** Whether the open commit must contain all unread questions, as {@code together} acknowledges one. At a cut. */
+    public boolean acknowledgesQuestions() {
+        return withQuestions > commits.durable();
+    }
+
+    void acknowledgeQuestions() {
+        withQuestions = commits.open();
+    }
+
+    /** Whether an output that needs a commit may leave. A process that has lost its directory may have stale state. */
+    public boolean passes(long commit) {
+        RuntimeException end = commits.end();
+        return commit <= commits.durable() && (end == null || end instanceof ActorSystemStoppedException);
+    }
+
+    /** Whether new work would only pile up, as commits fail. */
+    public boolean isRefusing() {
+        return commits.isRefusing();
+    }
+
+    /** Refuses new work from outside while commits fail, and after the last one. A worker would panic instead. */
+    public void requireWritable() {
+        RuntimeException end = commits.end();
+        if ((end == null && !commits.isRefusing()) || workers.isCurrent()) {
+            return;
+        }
+        if (end instanceof ActorSystemStoppedException) {
+            throw new ActorSystemStoppedException(String.valueOf(end.getMessage()));
+        } else if (end != null) {
+            throw new JournalException("The message was not sent, as commits have ended: " + end.getMessage(), end);
+        }
+        commits.requireWritable();
+    }
+
+    /**
+     * Releases an output once a commit is durable, and asks for that commit.
+     *
+     * @return false if it was released or failed at once
+     */
+    public boolean hold(long commit, Output output) {
+        boolean holds = !passes(commit) && enqueue(new Held(commit, execution.nanoTime(), output));
+        commits.want(commit);
+        if (holds) {
+            return true;
+        }
+        if (passes(commit)) {
+            output.release();
+        } else {
+            output.fail(outcomeUnknown());
+        }
+        return false;
+    }
+
+    private boolean enqueue(Held output) {
+        synchronized (lock) {
+            if (passes(output.commit) || commits.end() != null) {
+                return false;
+            }
+            held.add(output);
+            waiting++;
+            return true;
+        }
+    }
+
+    /**
+     * Waits until a commit is durable. An interrupt does not end the wait, and stays set.
+     *
+     * @throws KayException that may take effect, if the commit does not come in time
+     */
+    void await(long commit) {
+        if (workers.isCurrent() || !execution.mayWait()) {
+            return;
+        }
+        Sender sender = new Sender(Thread.currentThread());
+        var _ = hold(commit, sender);
+        long start = execution.nanoTime();
+        boolean interrupted = false;
+        try {
+            for (long steps = 0; !passes(commit); steps++) {
+                long left = Durations.nanos(timeout) - (execution.nanoTime() - start);
+                if ((left <= 0 || commits.end() != null) && !passes(commit)) {
+                    var _ = withdraw(sender::equals);
+                    throw outcomeUnknown();
+                }
+                interrupted |= Thread.interrupted();
+                execution.pause(this, !execution.isVirtual() ? left : steps < TIMELESS_STEPS ? 0 : STEP_NANOS);
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Is woken once, by its own commit, and needs no lock to go on. */
+    private record Sender(Thread thread) implements Output {
+
+        @Override
+        public void release() {
+            LockSupport.unpark(thread);
+        }
+
+        @Override
+        public void fail(KayException reason) {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    private KayException outcomeUnknown() {
+        RuntimeException end = commits.end();
+        String advice = ". The call may take effect or not; repeat it only with a request id";
+        if (end instanceof ActorSystemStoppedException) {
+            return KayException.inDoubt(new ActorSystemStoppedException("The system stopped before the commit" + advice));
+        }
+        return KayException.inDoubt(new JournalException(end == null
+                ? "No commit within " + timeout + " (kay.inbox.max-wait): " + delay() + advice
+                : "Commits have ended: " + end.getMessage() + advice, end));
+    }
+
+    /** Why a commit is late, for error messages. */
+    public String delay() {
+        return commits.isRefusing()
+                ? "commits cannot be written at present, see the log"
+                : "a slow handler or a slow disk delays the commit";
+    }
+
+    /** Takes out the outputs that wait no longer, for the caller to fail. */
+    public List<Output> withdraw(Predicate<Output> late) {
+        synchronized (lock) {
+            List<Output> taken = take(one -> late.test(one.output)).stream().map(Held::output).toList();
+            waiting -= taken.size();
+            failed += taken.size();
+            return taken;
+        }
+    }
+
+    private List<Held> take(Predicate<Held> which) {
+        List<Held> taken = new ArrayList<>();
+        List<Held> left = new ArrayList<>();
+        synchronized (lock) {
+            for (Held one : held) {
+                (which.test(one) ? taken : left).add(one);
+            }
+            held = left;
+        }
+        return taken;
+    }
+
+    @Override
+    public void durable(long commit) {
+        List<Held> due = take(one -> one.commit <= commit);
+        long now = execution.nanoTime();
+        long nanos = 0;
+        for (Held one : due) {
+            nanos += now - one.since;
+            one.output.release();
+        }
+        synchronized (lock) {
+            waiting -= due.size();
+            released += due.size();
+            waited = waited.plusNanos(nanos);
+        }
+    }
+
+    @Override
+    public void ended(RuntimeException reason) {
+        KayException unknown = outcomeUnknown();
+        withdraw(_ -> true).forEach(output -> output.fail(unknown));
+    }
+
+    /** Whether no output waits. */
+    public boolean isIdle() {
+        synchronized (lock) {
+            return waiting == 0;
+        }
+    }
+
+    public GateStatistics statistics() {
+        synchronized (lock) {
+            return new GateStatistics(waiting, released, waited, failed);
+        }
+    }
+}

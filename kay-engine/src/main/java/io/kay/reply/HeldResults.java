@@ -1,0 +1,103 @@
+package io.kay.reply;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.kay.AskTimeoutException;
+import io.kay.KayException;
+import io.kay.door.OutputGate;
+import io.kay.guard.Durations;
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.Callbacks;
+import io.kay.lifecycle.TimeSource;
+import io.kay.timer.Timers;
+
+/**
+ * The results that wait at the {@link OutputGate}. Each is completed on a callback thread of its own, as its
+ * continuation may wait for a later commit, or for another result of the same one. Any thread.
+ */
+public final class HeldResults {
+
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+
+    final OutputGate gate;
+    private final Callbacks callbacks;
+    private final Timers timers;
+    private final TimeSource time;
+    private final Duration timeout;
+    /** True while a check is due: set after a result is held, cleared by the check before it reads anything. */
+    private final AtomicBoolean checkDue = new AtomicBoolean();
+
+    /**
+     * The held results of one system.
+     *
+     * @param timeout how long a result is held that has no timeout of its own
+     */
+    public HeldResults(OutputGate gate, Callbacks callbacks, Timers timers, TimeSource time, Duration timeout) {
+        this.gate = gate;
+        this.callbacks = callbacks;
+        this.timers = timers;
+        this.time = time;
+        this.timeout = timeout;
+    }
+
+    /** Completes a future once a commit is durable, unless an earlier outcome waits for it. */
+    <T> void hold(SystemFuture<T> future, UserCode.Outcome<T> outcome, long commit) {
+        if (future.decide() && gate.hold(commit, new Result<>(future, outcome))) {
+            checkLater();
+        }
+    }
+
+    private void checkLater() {
+        if (!checkDue.get() && checkDue.compareAndSet(false, true)) {
+            timers.after(CHECK_INTERVAL, this::check);
+        }
+    }
+
+    private void check() {
+        checkDue.set(false);
+        long now = time.nanoTime();
+        for (OutputGate.Output late : gate.withdraw(output -> output instanceof Result<?> one && one.isLate(now))) {
+            late.fail(((Result<?>) late).timedOut());
+        }
+        if (!gate.isIdle()) {
+            checkLater();
+        }
+    }
+
+    private final class Result<T> implements OutputGate.Output {
+
+        private final SystemFuture<T> future;
+        private final UserCode.Outcome<T> outcome;
+        private final long since = time.nanoTime();
+
+        Result(SystemFuture<T> future, UserCode.Outcome<T> outcome) {
+            this.future = future;
+            this.outcome = outcome;
+        }
+
+        boolean isLate(long now) {
+            return future instanceof AskFuture ask ? ask.isLate(now) : now - since >= Durations.nanos(timeout);
+        }
+
+        AskTimeoutException timedOut() {
+            return future instanceof AskFuture ask
+                    ? ask.late(whyHeld())
+                    : new AskTimeoutException("No result within " + timeout + ": " + whyHeld());
+        }
+
+        @Override
+        public void release() {
+            callbacks.run(() -> UserCode.complete(future, outcome));
+        }
+
+        @Override
+        public void fail(KayException reason) {
+            callbacks.fail(future, reason);
+        }
+    }
+
+    String whyHeld() {
+        return "the outcome is not yet durable, as " + gate.delay();
+    }
+}

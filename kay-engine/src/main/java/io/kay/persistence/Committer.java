@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -506,18 +505,19 @@ public final class Committer {
 
     /** The journal, if there was one, is replayed. Returns when a snapshot has replaced it, or has failed. */
     public void replayed() {
-        AtomicBoolean waited = new AtomicBoolean();
-        locked(() -> {
-            if (mode == Mode.REPLAYING) {
-                mode = Mode.RUNNING;
-                dropped = true;
-                snapshotRequested = true;
-                waited.set(true);
+        CompletableFuture<?> taken;
+        lock.lock();
+        try {
+            if (mode != Mode.REPLAYING) {
+                return;
             }
-        });
-        if (waited.get()) {
-            commitNow();
+            mode = Mode.RUNNING;
+            taken = requestSnapshot();
+        } finally {
+            lock.unlock();
         }
+        taken.join();
+        locked(this::publish);
     }
 
     /** Tries once to make all that has happened durable. Not for a worker. */

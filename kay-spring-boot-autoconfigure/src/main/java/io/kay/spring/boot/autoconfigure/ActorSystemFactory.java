@@ -103,6 +103,7 @@ final class ActorSystemFactory {
                 .reversed()
                 .forEach(type -> builder.panicScope(type.getKey(), type.getValue()));
         keep(properties.snapshot(), properties.journal(), directory, builder);
+        builder.commits(properties.commits().enabled());
         if (properties.memoryLimit() != null) {
             builder.memoryLimit(properties.memoryLimit().toBytes());
         }

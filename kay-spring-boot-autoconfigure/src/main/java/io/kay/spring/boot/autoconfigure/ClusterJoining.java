@@ -79,6 +79,11 @@ final class ClusterJoining {
                     "kay.cluster.recovery is cluster, which would undo messages that the journal has acknowledged.",
                     "Set kay.cluster.recovery to domain, or kay.journal.enabled to false.");
         }
+        if (cluster.recovery() == Recovery.CLUSTER && properties.commits().enabled()) {
+            throw new ClusterStartException("kay.cluster.recovery is cluster, which would undo acknowledged commits.",
+                    "Set kay.cluster.recovery to domain: with commits, a crash leaves the domains consistent with each"
+                            + " other. Or set kay.commits.enabled to false.");
+        }
     }
 
     /** Adds which property to set. */

@@ -6,6 +6,7 @@ import java.util.List;
 import org.springframework.boot.context.properties.bind.Binder;
 
 import io.kay.JournalSync;
+import io.kay.SnapshotSettings.Verification;
 
 /** Finds properties that are set, but have no effect without another one, or because of another one. */
 final class IneffectiveProperties {
@@ -22,19 +23,21 @@ final class IneffectiveProperties {
     /** A warning for each cause. */
     static List<String> find(Binder binder, List<DeclaredProperty> declared, KayProperties properties) {
         IneffectiveProperties found = new IneffectiveProperties(binder, declared);
-        found.checkSwitches();
+        found.checkSwitches(properties);
         found.checkPersistence(properties);
         found.checkCluster(properties);
         found.checkAccess();
         return found.warnings;
     }
 
-    private void checkSwitches() {
+    private void checkSwitches(KayProperties properties) {
         for (String feature : List.of("kay.journal", "kay.cluster", "kay.browser")) {
             String enabled = feature + ".enabled";
             // Who writes false knows it, as in a profile for tests.
             if (text(enabled).isEmpty()) {
-                report(feature, "without " + enabled + ". Write " + enabled + "=true, or false if that is meant");
+                report(feature, feature.equals("kay.journal") && properties.commits().enabled()
+                        ? "with commits, which are always flushed. Remove the settings of the journal"
+                        : "without " + enabled + ". Write " + enabled + "=true, or false if that is meant");
             }
         }
         // Conditions compare the text, so what Spring otherwise reads as true leaves these off.
@@ -58,6 +61,9 @@ final class IneffectiveProperties {
         }
         if (properties.journal().enabled() && properties.journal().sync() != JournalSync.INTERVAL) {
             report("kay.journal.interval", "without kay.journal.sync=interval. Write that, or remove the interval");
+        }
+        if (properties.commits().enabled() && properties.snapshot().verify() == Verification.BACKGROUND) {
+            report("kay.snapshot.verify", "with commits, which verify the snapshot at the start. Remove it");
         }
     }
 

@@ -48,6 +48,7 @@ import io.kay.engine.ActorSystemBuilder;
  * @param maxMessageSize Maximum encoded size of a message from an external sender, 1KB to 64MB.
  * @param maxBodySize Maximum size of a request body that Spring MVC reads into the heap, 1KB or more. Defaults to 1/32 of
  *     the maximum heap for bodies with messages or addresses, and to 1/4 for others.
+ * @param commits Changed state since the last snapshot.
  */
 @ConfigurationProperties("kay")
 public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0") int domain,
@@ -58,7 +59,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         @DefaultValue Shutdown shutdown,
         @DefaultValue Snapshot snapshot, @DefaultValue Journal journal,
         @DefaultValue("0") int machine, @DefaultValue("64MB") DataSize maxMessageSize,
-        @Nullable DataSize maxBodySize) implements Validator {
+        @Nullable DataSize maxBodySize, @DefaultValue Commits commits) implements Validator {
 
     static final int MAX_DOMAIN = 8191;
     private static final int MAX_MACHINE = 16_382;
@@ -73,7 +74,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     public KayProperties {}
 
     /**
-     * Properties without {@code kay.machine}, and with the default sizes of messages and bodies.
+     * Properties without {@code kay.machine} and commits, and with the default sizes of messages and bodies.
      *
      * @param name as {@link #name()}
      * @param domain as {@link #domain()}
@@ -96,7 +97,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
             Inbox inbox, Ask ask, Duration slowHandler, Panic panic, Shutdown shutdown, Snapshot snapshot,
             Journal journal) {
         this(name, domain, packages, workers, partitions, turnMessages, blockSize, memoryLimit, inbox, ask, slowHandler,
-                panic, shutdown, snapshot, journal, 0, LARGEST_MESSAGE, null);
+                panic, shutdown, snapshot, journal, 0, LARGEST_MESSAGE, null, new Commits(false));
     }
 
     /**
@@ -166,6 +167,11 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         ranges.check("snapshot.max-age",
                 snapshot.maxAge == null || (snapshot.maxAge.isPositive() && snapshot.maxAge.compareTo(YEAR) <= 0),
                 "must be more than 0, up to 365d");
+        ranges.check("commits.enabled", !commits.enabled || snapshot.directory != null,
+                "must be false unless kay.snapshot.directory is set: commits are stored there");
+        ranges.check("journal.enabled", !journal.enabled || !commits.enabled,
+                "must be false while kay.commits.enabled is true: commits replace the journal, and take over what it"
+                        + " contains");
         ranges.check("journal.enabled", !journal.enabled || snapshot.directory != null,
                 "must be false unless kay.snapshot.directory is set: the journal is stored there");
         ranges.check("journal.interval",
@@ -289,4 +295,12 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
      */
     public record Journal(@DefaultValue("false") boolean enabled, @DefaultValue("always") JournalSync sync,
             @DefaultValue("100ms") Duration interval, @DefaultValue("16MB") DataSize fileSize) {}
+
+    /**
+     * Changed state since the last snapshot.
+     *
+     * @param enabled Whether to log changed state, and hold back acknowledgements and answers until it is on disk.
+     *     Needs a snapshot directory, and excludes the journal.
+     */
+    public record Commits(@DefaultValue("false") boolean enabled) {}
 }

@@ -44,11 +44,11 @@ public final class KayTestAutoConfiguration {
         return builder -> builder.workers(environment.getProperty("kay.workers", Integer.class, WORKERS));
     }
 
-    /** Disables snapshots and journal: a test neither restores the application's instances nor saves its own. */
+    /** Disables persistence: a test neither restores the application's instances nor saves its own. */
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
     ActorSystemBuilderCustomizer kayForgetfulCustomizer() {
-        return builder -> builder.snapshots(null).journal(null);
+        return builder -> builder.snapshots(null).journal(null).commits(false);
     }
 
     @Bean

@@ -1,5 +1,11 @@
 package io.kay.door;
 
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.guard.Durations;
@@ -9,10 +15,6 @@ import io.kay.message.MessageType;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
 import io.kay.route.Scheduler;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The one place where an acknowledgement waits: until the journal or a commit, and other domains, have what a thread
@@ -95,7 +97,7 @@ final class Confirmations {
 
     /** The commit that acknowledges what the caller has done under the lock of an outbox, which it still holds. */
     long commitFor(Policy policy) {
-        if (!gate.isOn() || !policy.journaled()) {
+        if (!gate.isOn() || !policy.journaled() || log.isOn()) {
             return OutputGate.NO_COMMIT;
         }
         if (workers.isCurrent()) { // it cannot wait, but the answer of its handler can

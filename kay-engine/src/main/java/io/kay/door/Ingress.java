@@ -305,6 +305,17 @@ public final class Ingress {
         confirmations.expectFrom(streams);
     }
 
+    /** Ends the journal while no thread appends to it. Commits acknowledge from now on. */
+    public void endJournal(Runnable closing) {
+        outboxes[0].lock.lock();
+        try {
+            closing.run();
+            log.end();
+        } finally {
+            outboxes[0].release();
+        }
+    }
+
     /**
      * Has messages from outside wait until {@link #publishAll}, as those of the journal were sent earlier. What handlers
      * and the engine send does not wait. Before the system is built.

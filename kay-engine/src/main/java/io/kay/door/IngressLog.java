@@ -26,6 +26,8 @@ public final class IngressLog {
     /** Set before the system is built, hence before any message from outside. */
     private @Nullable Journal journal;
     private @Nullable JournalClock clock;
+    /** Cleared under the lock of the first outbox, which producers take before they rely on it. */
+    private boolean on;
 
     IngressLog(Registry registry, Scheduler workers, long run) {
         this.registry = registry;
@@ -35,7 +37,13 @@ public final class IngressLog {
 
     void begin(@Nullable Journal begun, JournalClock itsClock) {
         journal = begun;
+        on = begun != null;
         clock = itsClock;
+    }
+
+    /** Journals nothing more. Tickets can still be awaited. */
+    void end() {
+        on = false;
     }
 
     JournalClock clock() {
@@ -44,7 +52,7 @@ public final class IngressLog {
 
     /** Whether there is a journal. */
     public boolean isOn() {
-        return journal != null;
+        return on;
     }
 
     /** What handlers send is not journaled: it follows from the messages that they handle. */

@@ -510,6 +510,9 @@ public final class ActorSystemBuilder {
                     opening, identity == null ? Set.of() : identity.read());
             if (identity == null) { // a cluster knows whether a domain is new, and refuses one that lacks its state
                 persistence.warnIfEmpty();
+                if (settings.commits()) {
+                    persistence = persistence.continuingJournal();
+                }
             }
             Engine engine = new Engine(new Assembly(settings, execution, types, persistence));
             built = true;

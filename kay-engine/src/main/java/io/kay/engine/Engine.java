@@ -122,6 +122,9 @@ public class Engine implements ActorSystem {
         }
         parts.createActors();
         if (parts.stored != null) {
+            if (parts.commits.isOn()) {
+                ingress.endJournal(parts.stored.journal()::end);
+            }
             parts.stored.replay().prepare();
         }
         if (!parts.lifeCycle.start()) {
@@ -144,10 +147,10 @@ public class Engine implements ActorSystem {
         }
         if (parts.lifeCycle.run(parts.execution.now())) {
             parts.execution.started(domain(), name());
-            parts.timers.start();
             if (committer != null) {
                 committer.replayed();
             }
+            parts.timers.start();
             if (parts.guests != null) {
                 parts.guests.forgetEarlier();
             }

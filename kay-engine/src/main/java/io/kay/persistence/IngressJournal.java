@@ -32,7 +32,8 @@ public final class IngressJournal implements AtCut {
 
     private final Partitions partitions;
     private final SnapshotDirectory directory;
-    private final @Nullable Journal journal;
+    /** Volatile: cleared by the thread that starts a system with commits, read by any thread. */
+    private volatile @Nullable Journal journal;
     private final RecordedTimes times;
     /** Only the thread that takes a snapshot, once the system is built. */
     private long unwritten;
@@ -144,6 +145,12 @@ public final class IngressJournal implements AtCut {
         } else {
             journal.completed(file);
         }
+    }
+
+    /** Closes the journal that has served a system with commits until its start. */
+    public void end() {
+        close();
+        journal = null;
     }
 
     public void close() {

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.JournalSettings;
+import io.kay.JournalSync;
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
 import io.kay.commit.StoredCommits;
@@ -81,6 +82,13 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
     /** The sections of all commits that the snapshot lacks, until the log is closed. */
     public StoredCommits commits() {
         return log.commits();
+    }
+
+    /** For a system with commits: none can precede a journal's replay, so that journal serves until the start. */
+    public Persistence continuingJournal() {
+        return journal.isEmpty() ? this
+                : new Persistence(settings, directory, newest, JournalSettings.of(JournalSync.ALWAYS), start, journal,
+                        ids, log);
     }
 
     /** Tells the operator if there is no state, as a volume that is not mounted looks like a first start. */

@@ -32,7 +32,7 @@ module io.kay.engine {
     // For kay's other modules
     exports io.kay.commit to io.kay.cluster, io.kay.test;
     exports io.kay.door to io.kay.test;
-    exports io.kay.file to io.kay.cluster;
+    exports io.kay.file to io.kay.cluster, io.kay.test;
     exports io.kay.guard to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.guest to io.kay.gateway, io.kay.spring.boot.autoconfigure;
     exports io.kay.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;

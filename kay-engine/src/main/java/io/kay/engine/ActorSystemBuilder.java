@@ -78,7 +78,7 @@ public final class ActorSystemBuilder {
     private PanicScope panicScope = PanicScope.SYSTEM;
     private final PanicScopes panicScopes = new PanicScopes();
     private Execution execution = new ThreadedExecution(types.keySet());
-    private Function<Path, SnapshotDirectory> opening = SnapshotDirectory::open;
+    private Function<Path, SnapshotDirectory> opening = path -> SnapshotDirectory.open(path, execution.disk());
     private ThreadFactory threads = Thread::new;
     private LongConsumer allocations = _ -> {
     };

@@ -3,10 +3,16 @@ package io.kay.persistence;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
+import io.kay.file.Disk;
 import io.kay.guard.UserCode;
 
 /** The threads that take the snapshots of a system. */
 public interface SnapshotExecution {
+
+    /** Makes the calls to the file system. */
+    default Disk disk() {
+        return Disk.REAL;
+    }
 
     /** Takes a system's snapshots, one after another. */
     Executor snapshotThread(String system);

@@ -15,6 +15,10 @@ final class Schedule {
     private final VirtualTime time = new VirtualTime();
     private final SimulationProbe probe = new SimulationProbe(this::steps);
     private final List<StepSource> sources = new ArrayList<>();
+    private Runnable mayCrash = () -> {
+    };
+    private Runnable recovery = () -> {
+    };
     private boolean stepping;
     private long steps;
 
@@ -24,6 +28,29 @@ final class Schedule {
 
     void add(StepSource source) {
         sources.add(source);
+    }
+
+    void remove(StepSource source) {
+        sources.remove(source);
+    }
+
+    /** The first action ends each step; the second restarts what has crashed. */
+    void crashBy(Runnable afterStep, Runnable restart) {
+        mayCrash = afterStep;
+        recovery = restart;
+    }
+
+    /** Restarts what has crashed. Not from within an engine, whose memory that would free. */
+    void recover() {
+        recovery.run();
+    }
+
+    /** As {@link #step}, for a caller that may {@link #recover}. */
+    boolean stepAndRecover() {
+        recover();
+        boolean done = step();
+        recover();
+        return done;
     }
 
     DecisionSource decisions() {
@@ -68,6 +95,7 @@ final class Schedule {
         stepping = true;
         try {
             possible.get(decisions.below(possible.size())).run();
+            mayCrash.run();
         } finally {
             stepping = false;
             probe.sender(Id.none());
@@ -84,7 +112,7 @@ final class Schedule {
         }
         long limit = steps + MAX_AWAITED_STEPS;
         while (!result.isDone()) {
-            if (!step()) {
+            if (!stepAndRecover() && !result.isDone()) {
                 throw new IllegalStateException("Nothing is left to do, and time does not pass by itself; use"
                         + " advance(...). " + result.about());
             }

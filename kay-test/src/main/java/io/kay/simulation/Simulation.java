@@ -13,6 +13,7 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.KeyAddress;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.file.Disk;
 import io.kay.route.KeySuffix;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.RegisteredType;
@@ -56,9 +57,22 @@ public final class Simulation {
 
     /** Has a system be run by this simulation, without threads of its own and with simulated time. */
     public ActorSystemBuilder drive(ActorSystemBuilder builder) {
-        SteppedExecution execution = new SteppedExecution(schedule);
+        return builder.execution(newExecution(Disk.REAL));
+    }
+
+    SteppedExecution newExecution(Disk disk) {
+        SteppedExecution execution = new SteppedExecution(schedule, disk);
         executions.addFirst(execution); // it replaces those of its domain that have stopped
-        return builder.execution(execution);
+        return execution;
+    }
+
+    void remove(SteppedExecution execution) {
+        executions.remove(execution);
+        schedule.remove(execution);
+    }
+
+    Schedule schedule() {
+        return schedule;
     }
 
     /** {@return what connects the systems of several simulated machines; without machines at first} */
@@ -81,7 +95,7 @@ public final class Simulation {
      * @throws IllegalStateException if called within a step
      */
     public boolean step() {
-        return schedule.step();
+        return schedule.stepAndRecover();
     }
 
     /** {@return the number of steps so far} */
@@ -123,6 +137,7 @@ public final class Simulation {
      * @param id an id
      */
     public <A> Optional<Instance<A>> instance(Id<A> id) {
+        schedule.recover();
         return systems().map(system -> system.partitions().of(id.bits()))
                 .filter(Objects::nonNull)
                 .findFirst()

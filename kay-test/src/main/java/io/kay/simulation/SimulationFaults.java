@@ -9,6 +9,8 @@ public final class SimulationFaults {
 
     private double delay;
     private double reorder;
+    private double crash;
+    private boolean mayCrash;
     private long panicAt;
     private @Nullable Predicate<Object> panicOn;
     private long handled;
@@ -49,6 +51,22 @@ public final class SimulationFaults {
     }
 
     /**
+     * Crashes the system after a step, and restarts it from its commits. Calls under way fail, and
+     * {@linkplain io.kay.KayException#mayTakeEffect may take effect}.
+     *
+     * @param probability for each step, 0 to 1
+     * @return this
+     * @throws IllegalStateException if the test was built without {@code commits()}
+     */
+    public SimulationFaults crash(double probability) {
+        if (!mayCrash) {
+            throw new IllegalStateException("A crash needs commits; build the test by ActorTestKit.of(…).commits()");
+        }
+        crash = checked("crash", probability);
+        return this;
+    }
+
+    /**
      * Throws instead of calling the handler of the n-th message from now on; 1 is the next one.
      *
      * @param n 1 for the next call
@@ -78,6 +96,14 @@ public final class SimulationFaults {
             throw new IllegalArgumentException(name + " is " + probability + "; use 0 to 1");
         }
         return probability;
+    }
+
+    void allowCrashes() {
+        mayCrash = true;
+    }
+
+    double crash() {
+        return crash;
     }
 
     double delay() {

@@ -16,8 +16,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
+import io.kay.KayException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.engine.Execution;
+import io.kay.file.Disk;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.persistence.Committer;
@@ -40,6 +42,7 @@ final class SteppedExecution implements Execution, StepSource {
     private static final long FIRST_OFFLOADED = 2;
 
     private final Schedule schedule;
+    private final Disk disk;
     private final VirtualClock clock;
     private final SteppedExecutor offloaded = new SteppedExecutor();
     private final List<SteppedWorker> workers = new ArrayList<>();
@@ -61,7 +64,8 @@ final class SteppedExecution implements Execution, StepSource {
     /** Whether it saves its state because it stops. What it handled now, it would handle again when it resumes. */
     private boolean savesLast;
 
-    SteppedExecution(Schedule schedule) {
+    SteppedExecution(Schedule schedule, Disk disk) {
+        this.disk = disk;
         this.schedule = schedule;
         this.clock = new VirtualClock(schedule.time());
     }
@@ -91,6 +95,14 @@ final class SteppedExecution implements Execution, StepSource {
     /** Lets the system stand still, its timers included, or lets it go on. */
     void freeze(boolean value) {
         frozen = value;
+    }
+
+    /** The system has crashed: it runs no further step, and acknowledges nothing more. */
+    void halt() {
+        frozen = true;
+        if (lifeCycle != null) {
+            lifeCycle.commits().end(KayException.inDoubt(lifeCycle.stopped()));
+        }
     }
 
     /** When the next timer fires; {@link Long#MAX_VALUE} if there is none, or if the system stands still. */
@@ -286,6 +298,11 @@ final class SteppedExecution implements Execution, StepSource {
     @Override
     public Executor snapshotThread(String system) {
         return Runnable::run;
+    }
+
+    @Override
+    public Disk disk() {
+        return disk;
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class ActorTestKit implements AutoCloseable {
         EngineModule.shareWith(ActorTestKit.class);
     }
 
-    private final Engine engine;
+    private final int machine;
     private final TestRun run;
 
     /**
@@ -58,11 +58,11 @@ public final class ActorTestKit implements AutoCloseable {
      * @param replay how to repeat the run
      */
     public ActorTestKit(Engine engine, Simulation simulation, String name, String replay) {
-        this(engine, new TestRun(List.of(engine), simulation, name, replay));
+        this(0, new TestRun(List.of(engine), null, simulation, name, replay));
     }
 
-    ActorTestKit(Engine engine, TestRun run) {
-        this.engine = engine;
+    ActorTestKit(int machine, TestRun run) {
+        this.machine = machine;
         this.run = run;
     }
 
@@ -86,7 +86,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @return the id of the new instance
      */
     public <A> Id<A> spawn(Spawning<A> spawning) {
-        return engine.spawn(spawning);
+        return system().spawn(spawning);
     }
 
     /**
@@ -100,7 +100,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @throws AssertionError if nothing is left to do before the birth
      */
     public <A> Id<A> trySpawn(Spawning<A> spawning) {
-        return await(spawning, engine.trySpawn(spawning));
+        return await(spawning, system().trySpawn(spawning));
     }
 
     /**
@@ -113,7 +113,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @throws AssertionError if nothing is left to do before the birth
      */
     public <A> Id<A> findOrSpawn(KeyedSpawning<A> spawning) {
-        return await(spawning, engine.findOrSpawn(spawning));
+        return await(spawning, system().findOrSpawn(spawning));
     }
 
     /**
@@ -127,7 +127,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @throws AssertionError if nothing is left to do before the birth
      */
     public <A> Id<A> trySpawn(KeyedSpawning<A> spawning) {
-        return await(spawning, engine.trySpawn(spawning));
+        return await(spawning, system().trySpawn(spawning));
     }
 
     /**
@@ -138,7 +138,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @return its id; empty if no instance has the key
      */
     public <A> Optional<Id<A>> find(KeyAddress<A> key) {
-        return await(key, engine.find(key));
+        return await(key, system().find(key));
     }
 
     /**
@@ -149,7 +149,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @param message what to send
      */
     public <A> void send(Id<A> to, Message<? super A> message) {
-        engine.send(to, message);
+        system().send(to, message);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @param message what to send
      */
     public <A> void send(KeyAddress<A> to, Message<? super A> message) {
-        engine.send(to, message);
+        system().send(to, message);
     }
 
     /**
@@ -175,7 +175,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @throws AssertionError if nothing is left to do before the answer
      */
     public <A, R> R ask(Id<A> to, Question<? super A, R> question) {
-        return await(question, engine.ask(to, question));
+        return await(question, system().ask(to, question));
     }
 
     /**
@@ -190,7 +190,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @throws AssertionError if nothing is left to do before the answer
      */
     public <A, R> R ask(KeyAddress<A> to, Question<? super A, R> question) {
-        return await(question, engine.ask(to, question));
+        return await(question, system().ask(to, question));
     }
 
     /**
@@ -205,7 +205,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @return the result of the collector
      */
     public <A, R, X> X collect(Id<A> to, Question<? super A, R> question, Collector<? super R, ?, X> collector) {
-        return await(question, engine.collect(to, question, collector));
+        return await(question, system().collect(to, question, collector));
     }
 
     /**
@@ -221,7 +221,7 @@ public final class ActorTestKit implements AutoCloseable {
      */
     public <A, R, X> X collect(KeyAddress<A> to, Question<? super A, R> question,
             Collector<? super R, ?, X> collector) {
-        return await(question, engine.collect(to, question, collector));
+        return await(question, system().collect(to, question, collector));
     }
 
     /**
@@ -235,7 +235,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @return the answer
      */
     public <A, R> R ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
-        return await(question, engine.ask(birth, question));
+        return await(question, system().ask(birth, question));
     }
 
     /**
@@ -246,7 +246,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @param message what to send
      */
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
-        engine.send(birth, message);
+        system().send(birth, message);
     }
 
     private <X> X await(Object question, CompletableFuture<X> future) {
@@ -274,7 +274,8 @@ public final class ActorTestKit implements AutoCloseable {
      * @throws IllegalArgumentException if there are not that many; see {@link ActorTestKitBuilder#machines}
      */
     public ActorTestKit machine(int number) {
-        return new ActorTestKit(run.engine(number), run);
+        run.requireMachine(number);
+        return new ActorTestKit(number, run);
     }
 
     /** {@return the network between the machines, to cut connections and to let machines stand still} */
@@ -323,6 +324,16 @@ public final class ActorTestKit implements AutoCloseable {
         run.advance(Durations.nanos(Durations.requireNotNegative("time", time)));
     }
 
+    /**
+     * Crashes the system now, and restarts it from its commits. Open futures fail, and their calls
+     * {@linkplain io.kay.KayException#mayTakeEffect may take effect}. No time passes.
+     *
+     * @throws IllegalStateException if the test was built without {@link ActorTestKitBuilder#commits}
+     */
+    public void crash() {
+        run.crash();
+    }
+
     // Inspecting
 
     /**
@@ -357,7 +368,7 @@ public final class ActorTestKit implements AutoCloseable {
      * @param actorType an actor type
      */
     public long count(Class<?> actorType) {
-        return engine.actors(actorType).count();
+        return system().actors(actorType).count();
     }
 
     /** {@return the messages that found no instance so far} */
@@ -372,7 +383,7 @@ public final class ActorTestKit implements AutoCloseable {
 
     /** {@return the handlers that have thrown since the system was started or resumed} */
     public List<Panic> panics() {
-        return engine.panics();
+        return system().panics();
     }
 
     /**
@@ -390,9 +401,9 @@ public final class ActorTestKit implements AutoCloseable {
         return run.simulation().faults();
     }
 
-    /** {@return the system, for code that needs one; only steps complete its futures} */
+    /** {@return the system, for code that needs one; only steps complete its futures} A crash replaces it. */
     public ActorSystem system() {
-        return engine;
+        return run.engine(machine);
     }
 
     /** {@return the number of steps so far} */

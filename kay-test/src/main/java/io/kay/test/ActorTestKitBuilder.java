@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
+import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.link.DomainIdentity;
 import io.kay.route.GuestType;
+import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
 
 /** The actor types of a test, and how it runs. Not thread-safe. */
@@ -29,6 +31,7 @@ public final class ActorTestKitBuilder {
     private Consumer<? super ActorSystemBuilder> settings = _ -> {
     };
     private int machines = 1;
+    private boolean commits;
 
     ActorTestKitBuilder(List<Class<?>> types) {
         this.types = List.copyOf(types);
@@ -87,6 +90,17 @@ public final class ActorTestKitBuilder {
     }
 
     /**
+     * Runs the test with commits on a simulated disk, so that it can {@linkplain ActorTestKit#crash crash}. Calls such as
+     * {@code send} and {@code spawn} then run steps until their commit is durable. Only for one machine.
+     *
+     * @return this
+     */
+    public ActorTestKitBuilder commits() {
+        commits = true;
+        return this;
+    }
+
+    /**
      * Runs everything in sequence, each turn to its end: the simplest possible order.
      *
      * @return the running system; the caller closes it
@@ -140,11 +154,14 @@ public final class ActorTestKitBuilder {
     }
 
     private ActorTestKit start(Simulation simulation, String name, String replay) {
+        if (commits) {
+            return startWithCommits(simulation, name, replay);
+        }
         List<Engine> engines = new ArrayList<>();
         boolean started = false;
         try {
             for (int machine = 0; machine < machines; machine++) {
-                Engine engine = engine(simulation, machine);
+                Engine engine = simulation.drive(builder(machine)).start();
                 engines.add(engine);
                 if (machines > 1) {
                     simulation.network().join(engine.gate(), engine.streams());
@@ -156,16 +173,30 @@ public final class ActorTestKitBuilder {
                 engines.forEach(Engine::close);
             }
         }
-        return new ActorTestKit(engines.getFirst(), new TestRun(engines, simulation, name, replay));
+        return new ActorTestKit(0, new TestRun(engines, null, simulation, name, replay));
     }
 
-    private Engine engine(Simulation simulation, int machine) {
+    private ActorTestKit startWithCommits(Simulation simulation, String name, String replay) {
+        if (machines > 1) {
+            throw new IllegalArgumentException(
+                    "machines is " + machines + ", but commits() simulates one machine; leave one of them out");
+        }
+        CrashingSystem system = new CrashingSystem(simulation,
+                directory -> builder(0).snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false)));
+        try {
+            return new ActorTestKit(0, new TestRun(List.of(system.engine()), system, simulation, name, replay));
+        } catch (RuntimeException | Error e) {
+            system.close();
+            throw e;
+        }
+    }
+
+    private ActorSystemBuilder builder(int machine) {
         ActorSystemBuilder builder = new ActorSystemBuilder().workers(WORKERS).blockBytes(BLOCK_BYTES);
         settings.accept(builder);
         if (machines > 1) {
             builder.domain(new DomainIdentity(machine, 1, machine, Map.of()));
         }
-        simulation.drive(builder);
         types.stream()
                 .filter(type -> !ActorTypeDefinitions.livesInPages(type))
                 .forEach(type -> builder.actorType(ActorTypeDefinitions.of(type), dependenciesOf(type)));
@@ -173,7 +204,7 @@ public final class ActorTestKitBuilder {
         if (!inPages.isEmpty()) {
             builder.guests(inPages);
         }
-        return builder.start();
+        return builder;
     }
 
     private Dependencies dependenciesOf(Class<?> actorType) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.KeyedSpawning;
 import io.kay.Panic;
 import io.kay.engine.Engine;
+import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.SimulationFaults;
 import io.kay.simulation.Trace.Event;
@@ -19,6 +20,7 @@ final class TestRun {
     private static final long MAX_STEPS = 1_000_000;
 
     private final List<Engine> engines;
+    private final @Nullable CrashingSystem crashing;
     private final Simulation simulation;
     private final String name;
     private final String replay;
@@ -27,10 +29,13 @@ final class TestRun {
 
     /**
      * @param engines one for each machine
+     * @param crashing replaces the only engine after each crash; null in a test without commits
      * @param name the name of the run in messages, such as its seed
      * @param replay how to repeat the run
      */
-    TestRun(List<Engine> engines, Simulation simulation, String name, String replay) {
+    TestRun(List<Engine> engines, @Nullable CrashingSystem crashing, Simulation simulation, String name,
+            String replay) {
+        this.crashing = crashing;
         this.engines = engines;
         this.simulation = simulation;
         this.probes = new Probes(simulation);
@@ -38,12 +43,23 @@ final class TestRun {
         this.replay = replay;
     }
 
-    Engine engine(int machine) {
+    void requireMachine(int machine) {
         if (machine < 0 || machine >= engines.size()) {
             throw new IllegalArgumentException("There is no machine " + machine + ": the test has " + engines.size()
                     + "; see machines(...) of its builder");
         }
-        return engines.get(machine);
+    }
+
+    Engine engine(int machine) {
+        return crashing == null ? engines.get(machine) : crashing.engine();
+    }
+
+    void crash() {
+        if (crashing == null) {
+            throw new IllegalStateException("A crash needs commits; build the test by ActorTestKit.of(…).commits()");
+        }
+        crashing.crash();
+        var _ = crashing.engine();
     }
 
     Simulation simulation() {
@@ -61,8 +77,8 @@ final class TestRun {
     /** Runs one step and returns whether there was one. Fails the test if a handler threw unexpectedly. */
     boolean step() {
         boolean done = simulation.step();
-        if (!panicsAllowed) {
-            engines.forEach(this::requireNoPanic);
+        for (int machine = 0; !panicsAllowed && machine < engines.size(); machine++) {
+            requireNoPanic(engine(machine));
         }
         return done;
     }
@@ -121,12 +137,18 @@ final class TestRun {
     /** A failure at this step. */
     ActorTestFailure failure(String text, @Nullable Throwable cause) {
         long step = simulation.steps();
+        String crashes = crashing == null || crashing.crashes() == 0 ? "" : ", after crash " + crashing.crashes();
         return new ActorTestFailure(
-                name + ", step " + step + ": " + text + "\nreplay with " + replay + "; " + probes.seen(), step, cause);
+                name + ", step " + step + crashes + ": " + text + "\nreplay with " + replay + "; " + probes.seen(),
+                step, cause);
     }
 
     /** Stops the systems; queued messages are dropped. */
     void close() {
-        engines.forEach(Engine::close);
+        if (crashing == null) {
+            engines.forEach(Engine::close);
+        } else {
+            crashing.close();
+        }
     }
 }

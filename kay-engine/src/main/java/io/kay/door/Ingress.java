@@ -323,6 +323,7 @@ public final class Ingress {
     public void hold() {
         publishAll(); // what the snapshot has sent is older than the journal
         holding = true;
+        gate.replaying(true);
         for (int i = 0; i < outboxes.length - 1; i++) {
             outboxes[i].hold();
         }
@@ -383,6 +384,7 @@ public final class Ingress {
 
     /** Publishes everything. After it returns, no thread that saw an earlier phase of the system is still writing. */
     public void publishAll() {
+        gate.replaying(false);
         holding = false;
         for (IngressOutbox outbox : outboxes) {
             outbox.lock.lock();

@@ -47,6 +47,7 @@ public final class OutputGate implements Commits.Listener {
     private volatile long sharedMark;
     private volatile long withQuestions;
     private volatile boolean fencesReads;
+    private volatile boolean replaying;
 
     /** Something that leaves. One of its methods is called, once; it must not block, throw or run code of users. */
     public interface Output {
@@ -71,6 +72,15 @@ public final class OutputGate implements Commits.Listener {
     /** Whether the system makes commits. Without them nothing may be held. */
     public boolean isOn() {
         return commits.isOn();
+    }
+
+    /** Whether the journal of an earlier run has yet to be replayed. The first commit comes after that. */
+    public boolean isReplaying() {
+        return replaying;
+    }
+
+    void replaying(boolean value) {
+        replaying = value;
     }
 
     /** The commit that contains all that has happened so far. */

@@ -72,6 +72,7 @@ import io.kay.route.TypeNumbers;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
+import io.kay.turn.CommitMarks;
 import io.kay.turn.PanicResolver;
 import io.kay.turn.Partition;
 import io.kay.turn.PartitionServices;
@@ -190,6 +191,7 @@ final class Assembly {
                 replies, expiry, diagnoses, ingress, workers, execution, execution, firstAsk));
         partitions.all().forEach(partition -> replies.add(partition.replies()));
         if (commits.isOn()) {
+            commitParts.addFirst(new CommitMarks(partitions));
             commitParts.add(new StateChanges(partitions));
         }
         execution.built(partitions);

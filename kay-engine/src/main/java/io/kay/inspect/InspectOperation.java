@@ -16,9 +16,9 @@ record InspectOperation<V>(Partition partition, CompletableFuture<V> result,
         Completions completions = partition.turn().completions();
         try {
             V seen = looking.apply(partition);
-            completions.afterTurn(() -> result.complete(seen));
+            completions.show(() -> result.complete(seen));
         } catch (Throwable thrown) { // everything, even a heap OutOfMemoryError: inspecting a system must not panic it
-            completions.afterTurn(() -> result.completeExceptionally(thrown));
+            completions.show(() -> result.completeExceptionally(thrown));
         }
     }
 

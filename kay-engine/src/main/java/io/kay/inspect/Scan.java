@@ -67,12 +67,12 @@ final class Scan<V> {
             Duration pause = SHARE.pauseAfter(time.nanoTime() - start);
             V found = at.equals(SlotCursor.END) ? finish() : null;
             if (found != null) {
-                partition.turn().completions().afterTurn(() -> result.complete(found));
+                partition.turn().completions().show(() -> result.complete(found));
             } else {
                 timers.after(pause, this::next);
             }
         } catch (Throwable thrown) { // any of them: an inspection must not panic the system
-            partition.turn().completions().afterTurn(() -> fail(thrown));
+            partition.turn().completions().show(() -> fail(thrown));
         }
     }
 

@@ -51,6 +51,12 @@ public final class PendingAsks {
         return ask;
     }
 
+    /** Whether a handler may have made an ask, although its envelope says that it comes from outside. */
+    public boolean isOfHandler(long number) {
+        AskFuture ask = pending.get(number);
+        return ask == null || ask.isInternal();
+    }
+
     /** Removes and returns the ask to answer, null if it is no longer pending. */
     @Nullable
     public AskFuture take(long number) {

@@ -8,4 +8,9 @@ public interface Operation {
 
     /** Called instead if the system stops first. */
     void abandon(Throwable reason);
+
+    /** Whether it changes nothing that a commit contains, other than through the handlers that it calls. */
+    default boolean onlyReads() {
+        return false;
+    }
 }

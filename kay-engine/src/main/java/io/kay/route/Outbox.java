@@ -39,6 +39,7 @@ public final class Outbox {
     private final boolean[] isTouched;
     private final int[] touched;
     private int touchedCount;
+    private int uses;
     private boolean births;
     private @Nullable Moment moment;
 
@@ -385,6 +386,7 @@ public final class Outbox {
         if (!isTouched[lane]) {
             isTouched[lane] = true;
             touched[touchedCount++] = lane;
+            uses++;
         }
         return block;
     }
@@ -427,6 +429,11 @@ public final class Outbox {
     /** How many lanes were written to since {@link #forgetTouched}. */
     public int touchedCount() {
         return touchedCount;
+    }
+
+    /** Changes whenever {@link #touchedCount} grows, so it tells of messages that are published already. */
+    public int uses() {
+        return uses;
     }
 
     /** One of those lanes, in the order of their first messages. */

@@ -40,6 +40,9 @@ public final class HandlerTimers extends TimerSetter {
 
         /** The wall clock of the running handler. */
         long now();
+
+        /** The running handler sets or cancels a timer. */
+        void changesTimers();
     }
 
     public HandlerTimers(Timers all, PartitionTimers own, PartitionTime time, Turn turn) {
@@ -61,6 +64,7 @@ public final class HandlerTimers extends TimerSetter {
 
     @Override
     Timer set(TimerSpec spec) {
+        turn.changesTimers();
         if (unstarted.size() == MAX_UNSTARTED) {
             turn.publish();
             start();
@@ -87,6 +91,7 @@ public final class HandlerTimers extends TimerSetter {
     @Override
     void cancel(String name) {
         if (turn.isInHandler()) {
+            turn.changesTimers();
             var _ = command(TimerCommand.cancel(name));
         } else {
             outside.cancel(name);

@@ -7,6 +7,7 @@ import io.kay.reply.PendingAsks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ public final class Completions {
     private final PendingAsks asks;
     private final Runnable between;
     private final Outputs outputs;
+    private final Executor viewers;
+    /** The commit that the answers need; negative if their turn did not reach its end. */
+    private long mark = -1;
     private final ArrayDeque<Runnable> actions = new ArrayDeque<>();
     private final List<Runnable> answers = new ArrayList<>();
     /** Number of answers that are delivered or under way. */
@@ -29,12 +33,16 @@ public final class Completions {
     /** The number of the callback that runs, 0 if none does. Opaque: observers look at it repeatedly. */
     private final AtomicInteger callback = new AtomicInteger();
 
-    private record Answer(AskFuture future, @Nullable Object answer,
+    private record Answer(Completions of, AskFuture future, @Nullable Object answer,
             @Nullable Throwable failure) implements Runnable {
 
         @Override
         public void run() {
-            future.release(answer, failure);
+            if (of.mark < 0) {
+                future.release(answer, failure);
+            } else {
+                future.release(answer, failure, of.mark);
+            }
         }
     }
 
@@ -44,11 +52,13 @@ public final class Completions {
      * @param asks the asks to answer
      * @param between called before each callback: a safepoint
      * @param outputs notes that answers and other results leave the system
+     * @param viewers completes the results of inspection
      */
-    public Completions(PendingAsks asks, Runnable between, Outputs outputs) {
+    public Completions(PendingAsks asks, Runnable between, Outputs outputs, Executor viewers) {
         this.asks = asks;
         this.between = between;
         this.outputs = outputs;
+        this.viewers = viewers;
     }
 
     /** Delivers an answer to an external asker after the turn. */
@@ -64,13 +74,23 @@ public final class Completions {
     private void add(long ask, @Nullable Object answer, @Nullable Throwable failure) {
         AskFuture future = asks.take(ask);
         if (future != null) {
-            answers.add(new Answer(future, answer, failure));
+            answers.add(new Answer(this, future, answer, failure));
         }
     }
 
     /** Runs an action after the turn: code that it notifies may rely on the turn's messages. */
     public void afterTurn(Runnable action) {
         actions.add(action);
+    }
+
+    /** As {@link #afterTurn}, for a result of inspection, which waits for no commit. */
+    public void show(Runnable completion) {
+        actions.add(() -> viewers.execute(completion));
+    }
+
+    /** Sets the commit that the answers of the turn need; negative for the open one. */
+    void need(long commit) {
+        mark = commit;
     }
 
     /** Runs an action after the turn, before any answer is delivered. */

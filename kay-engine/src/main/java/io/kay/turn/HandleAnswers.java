@@ -55,6 +55,7 @@ public final class HandleAnswers {
 
     /** See {@link io.kay.World#answer}. */
     public void answer(Answer<?> handle, Object value) {
+        turn.mark().raise(); // the handle may have come from a partition whose change is not durable
         Objects.requireNonNull(value,
                 "An answer must not be null: use an empty text or list, Id.none(), or a record that says so");
         MessageType asked = question(handle);
@@ -67,6 +68,7 @@ public final class HandleAnswers {
 
     /** See {@link io.kay.World#refuse}. */
     public void refuse(Answer<?> handle, String reason) {
+        turn.mark().raise();
         RefusedException refusal = new RefusedException(Objects.requireNonNull(reason, "A refusal needs a reason"));
         MessageType asked = question(handle);
         if (asked != null && AnswerHandles.leadsToRecord(handle)) {

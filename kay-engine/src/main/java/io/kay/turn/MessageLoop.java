@@ -208,6 +208,7 @@ final class MessageLoop {
 
     /** Does a part of a tick. One that does not end it counts against the turn, but not as a message of the inbox. */
     private void tick(Block block, int offset) {
+        turn.mark().raise();
         current = offset;
         if (firings.fire(Tick.read(block, offset))) {
             reached(block, offset, offset + Tick.BYTES, 1);
@@ -230,7 +231,10 @@ final class MessageLoop {
             case Envelope.SPAWN, Envelope.TRY_SPAWN, Envelope.FIND_OR_SPAWN -> spawn(from, block, offset);
             case Envelope.QUESTION -> ask(from, block, offset);
             case Envelope.FIND -> find(block, offset);
-            case Envelope.ANSWER -> replies.answered(block, offset);
+            case Envelope.ANSWER -> {
+                turn.mark().raise();
+                replies.answered(block, offset);
+            }
             case Envelope.OPERATION -> operate(block, offset);
             default -> throw new IllegalStateException("Unknown kind of message: " + kind);
         }
@@ -238,6 +242,7 @@ final class MessageLoop {
 
     /** Handles the messages decoded ahead, at least the first. */
     private void receive(InboxReader from, Block block, int count) {
+        turn.mark().raise();
         int message = 0;
         while (message < count && (message == 0 || !isWanted())) {
             if (batch.rows[message] == InstanceStore.NONE) {
@@ -323,6 +328,7 @@ final class MessageLoop {
     }
 
     private void broadcast(InboxReader from, Block block, int offset) {
+        turn.mark().raise();
         MessageType sent = messages.of(Envelope.tag(block, offset));
         new BroadcastPass(passes, type.handler(sent.tag()), EncodedMessage.readAt(sent, block, offset), from, null)
                 .run();
@@ -438,6 +444,9 @@ final class MessageLoop {
     private void operate(Block block, int offset) {
         Operation operation = routing.operations().take(Envelope.recipient(block, offset));
         if (operation != null) {
+            if (!operation.onlyReads()) {
+                turn.mark().raise();
+            }
             operation.run();
         }
     }

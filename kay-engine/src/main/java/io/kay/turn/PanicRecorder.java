@@ -134,6 +134,7 @@ public final class PanicRecorder {
     public PanickedException panic(PanicEvidence evidence) {
         Counters counters = turn.counters();
         counters.panics++;
+        turn.mark().raiseAll();
         turn.dispatcher().leave();
         PanicScope wanted = turn.type().panicScope();
         boolean alone = wanted == PanicScope.INSTANCE && !evidence.instance().isNone();

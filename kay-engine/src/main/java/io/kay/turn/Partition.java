@@ -88,7 +88,8 @@ public final class Partition implements Asker {
         this.store = new InstanceStore(services.storage(), type.definition().layout(),
                 Integer.numberOfTrailingZeros(type.mailboxes().size()), type.reservations(), type.keyFormat());
         this.counters = mailbox.counters();
-        this.turn = new TurnState(mailbox, store, blocks, time, new PartitionTime(timers.ticks()));
+        this.turn = new TurnState(mailbox, store, blocks, time, new PartitionTime(timers.ticks()),
+                services.sender().gate());
         this.replies = new PendingReplies(this, mailbox, services.diagnoses(), services.firstAsk());
         this.gate = new IngressGate(mailbox, services.sender());
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
@@ -193,6 +194,7 @@ public final class Partition implements Asker {
             runner.completions().announce(store::closeAbandoned);
         }
         mailbox.left(turn.user().oldest(), turn.paused().messages(turn.deferred()));
+        turn.mark().endTurn(runner);
         counters.turns++;
         long nanos = runner.readClock() - start;
         long handled = counters.handled - handledBefore;
@@ -258,9 +260,11 @@ public final class Partition implements Asker {
     /** Runs one task that copies, and all others. Returns whether there was one that copies. */
     private boolean runTasks() {
         boolean copied = mailbox.tasks().runCopy();
-        do {
+        turn.runner().standIfWanted();
+        while (mailbox.tasks().runNext()) {
+            turn.mark().raise();
             turn.runner().standIfWanted();
-        } while (mailbox.tasks().runNext());
+        }
         return copied;
     }
 

@@ -32,4 +32,9 @@ final class TimerTurn implements HandlerTimers.Turn {
     public long now() {
         return turn.now();
     }
+
+    @Override
+    public void changesTimers() {
+        turn.mark().raise();
+    }
 }

@@ -9,6 +9,7 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.World;
 import io.kay.dispatch.Dispatcher;
+import io.kay.door.OutputGate;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
 import io.kay.lifecycle.TimeSource;
@@ -41,6 +42,7 @@ public final class TurnState {
     private final PausedInstances paused = new PausedInstances();
     private final Watches watches = new Watches(this);
     private final Cause cause;
+    private final CommitMark mark;
     /** Set when the system starts, before the worker's thread starts. */
     private @Nullable Dispatcher dispatcher;
     /** The worker of the current or last turn. */
@@ -51,7 +53,9 @@ public final class TurnState {
     private int timedMessage;
     private long timedInstance;
 
-    TurnState(Mailbox mailbox, InstanceStore store, BlockPool blocks, TimeSource time, PartitionTime clock) {
+    TurnState(Mailbox mailbox, InstanceStore store, BlockPool blocks, TimeSource time, PartitionTime clock,
+            OutputGate gate) {
+        this.mark = new CommitMark(gate, store);
         this.clock = clock;
         this.cause = new Cause(clock, mailbox.counters());
         this.mailbox = mailbox;
@@ -79,6 +83,7 @@ public final class TurnState {
         }
         dispatcher().reached(0);
         cause.beginTurn(worker);
+        mark.beginTurn(worker);
         clock.expire();
     }
 
@@ -112,6 +117,10 @@ public final class TurnState {
     /** Whether user messages wait, other than those for paused instances. */
     public boolean hasUnread() {
         return !user.isEmpty();
+    }
+
+    public CommitMark mark() {
+        return mark;
     }
 
     public Cause cause() {

@@ -1,6 +1,7 @@
 package io.kay.worker;
 
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -102,7 +103,9 @@ public class Worker implements Runnable, Runner {
         this.index = index;
         this.publisher = publisher;
         this.world = new TurnWorld(this, publisher.outbox(), services.world());
-        this.completions = new Completions(services.asks(), this::standIfWanted, services.outputs());
+        // What a continuation sends on a worker could not be acknowledged by a commit.
+        Executor viewers = services.world().sender().gate().isOn() ? services.callbacks()::run : Runnable::run;
+        this.completions = new Completions(services.asks(), this::standIfWanted, services.outputs(), viewers);
         this.ready = ready;
         this.next = new NextPartition(workers, index, ready, services.partitions());
         this.search = new WorkSearch(workers, parked, safepoint, services.asks());

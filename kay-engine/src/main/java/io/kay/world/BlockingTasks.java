@@ -31,7 +31,7 @@ public final class BlockingTasks {
     /** Runs work; with commits, once no crash can undo the handler that offloaded it. */
     <R> void run(Callable<R> work, CompletableFuture<R> result) {
         running.incrementAndGet();
-        if (!gate.isOn()) {
+        if (!gate.isOn() || gate.isReplaying()) { // a replay waits for the work
             start(work, result);
             return;
         }

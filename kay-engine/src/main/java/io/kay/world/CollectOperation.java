@@ -3,6 +3,7 @@ package io.kay.world;
 import io.kay.IncompleteException;
 import io.kay.KayException;
 import io.kay.PanickedException;
+import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
 import io.kay.reply.Results;
 import io.kay.route.EncodedMessage;
@@ -37,6 +38,8 @@ public final class CollectOperation<R, C, X> {
     /** By container: the number of instances that did not answer, and the reason of one of them. */
     private final long[] leftOut;
     private final @Nullable PanickedException[] reasons;
+    /** By container: the commit that its answers need. */
+    private final long[] marks;
     /** Decremented when a container has been stored, and its partition's turn ended; the last one sees them all. */
     private final AtomicInteger outstanding;
 
@@ -53,6 +56,7 @@ public final class CollectOperation<R, C, X> {
         int parts = partitions.size() + away.length;
         this.containers = new Object[parts];
         this.leftOut = new long[parts];
+        this.marks = new long[parts];
         this.reasons = new PanickedException[parts];
         this.outstanding = new AtomicInteger(parts);
     }
@@ -168,6 +172,7 @@ public final class CollectOperation<R, C, X> {
             // Only after this partition's messages are flushed: code that receives the result may rely on that.
             partition.turn().completions().afterTurn(() -> {
                 containers[index] = container;
+                marks[index] = partition.turn().mark().commit();
                 if (outstanding.decrementAndGet() == 0) {
                     combine();
                 }
@@ -187,6 +192,11 @@ public final class CollectOperation<R, C, X> {
         }
 
         @Override
+        public boolean onlyReads() {
+            return true;
+        }
+
+        @Override
         public void abandon(Throwable reason) {
             result.completeExceptionally(reason);
         }
@@ -195,12 +205,14 @@ public final class CollectOperation<R, C, X> {
     private void combine() {
         UserCode.Outcome<X> made = UserCode.call(this::combined);
         long missing = Arrays.stream(leftOut).sum();
+        long mark = Arrays.stream(marks).max().orElse(OutputGate.NO_COMMIT);
         if (made.failure() != null || missing == 0) {
-            results.release(result, made.value(), made.failure());
+            results.release(result, made.value(), made.failure(), mark);
         } else {
             results.release(result, null,
                     new IncompleteException(question.type().codec().type().getSimpleName(), missing, made.value(),
-                            Arrays.stream(reasons).filter(Objects::nonNull).findFirst().orElse(null)));
+                            Arrays.stream(reasons).filter(Objects::nonNull).findFirst().orElse(null)),
+                    mark);
         }
     }
 

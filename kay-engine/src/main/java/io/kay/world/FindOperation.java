@@ -24,13 +24,20 @@ record FindOperation(Questions questions, Results results, Partition partition, 
         Id<?> found = partition.find(key);
         long next = partition.type().keyedAfter(key);
         if (!found.isNone() || next == Id.none().bits()) {
-            partition.turn().completions().afterTurn(() -> results.release(result, found, null));
+            partition.turn()
+                    .completions()
+                    .afterTurn(() -> results.release(result, found, null, partition.turn().mark().commit()));
         } else { // through the outbox of the turn, as the messages before and after it are passed on
             CompletableFuture<Object> answer = questions.findAway(partition.turn().runner().outbox(), next, key);
             partition.turn()
                     .completions()
                     .afterTurn(() -> UserCode.whenDone(answer, (id, failure) -> results.release(result, id, failure)));
         }
+    }
+
+    @Override
+    public boolean onlyReads() {
+        return true;
     }
 
     @Override

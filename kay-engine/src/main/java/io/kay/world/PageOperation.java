@@ -109,12 +109,17 @@ public final class PageOperation<R> implements Operation {
             }
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
             KayException reason = partition.panics().failed(thrown, turn.store().id(row), question);
-            turn.completions().afterTurn(() -> results.release(result, null, reason));
+            turn.completions().afterTurn(() -> results.release(result, null, reason, turn.mark().commit()));
             return;
         }
         long next = scan.cursor(from, partitions).encoded();
         AnswerPage<R> page = new AnswerPage<>(answers, next, leftOut);
-        turn.completions().afterTurn(() -> results.release(result, page, null));
+        turn.completions().afterTurn(() -> results.release(result, page, null, turn.mark().commit()));
+    }
+
+    @Override
+    public boolean onlyReads() {
+        return true;
     }
 
     @Override

@@ -1,0 +1,92 @@
+package io.kay.turn;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.door.OutputGate;
+import io.kay.route.Outbox;
+import io.kay.store.InstanceStore;
+
+/**
+ * The last commit that contains a change of one partition. Its answers wait for that commit, so reads of committed
+ * state leave at once. A mark that is too high costs a cut, but no write; one that is too low lets a crash contradict
+ * an answer. Owner only, or at a cut.
+ */
+public final class CommitMark {
+
+    private final OutputGate gate;
+    private final InstanceStore store;
+    private final boolean on;
+    private long commit = OutputGate.NO_COMMIT;
+    private boolean raised;
+    private boolean unreadInCommit;
+    private boolean passInCommit;
+    /** That of the turn under way, null between turns; and its {@link Outbox#uses} when the mark was last updated. */
+    private @Nullable Outbox outbox;
+    private int uses;
+
+    CommitMark(OutputGate gate, InstanceStore store) {
+        this.gate = gate;
+        this.store = store;
+        this.on = gate.isOn();
+    }
+
+    /** The turn does more than read. Changed bytes of instances and sent messages are noticed without this. */
+    public void raise() {
+        raised = true;
+    }
+
+    /** The turn does something on which the answers of other partitions depend too. */
+    void raiseAll() {
+        if (on) {
+            gate.changeShared();
+        }
+    }
+
+    /**
+     * At a cut: whether the commit contains unread messages of the partition. A restore would handle them again, and a
+     * refused withdrawal might then succeed. So even a turn that only reads needs the next commit.
+     */
+    public void unreadInCommit(boolean any) {
+        unreadInCommit = any;
+    }
+
+    /** What the answers of the last turn need. */
+    public long commit() {
+        return commit;
+    }
+
+    void beginTurn(Runner runner) {
+        if (on) {
+            outbox = runner.outbox();
+            uses = outbox.uses();
+            runner.completions().need(-1);
+            // A turn in which the engine failed leaves its answers and messages to the worker's next one.
+            raised |= !runner.completions().isEmpty() || outbox.touchedCount() > 0;
+        }
+    }
+
+    void endTurn(Runner runner) {
+        if (on) {
+            if (takeChange(runner.outbox())) {
+                commit = gate.change();
+            }
+            outbox = null;
+            runner.completions().need(commit);
+        }
+    }
+
+    /** A cut may fall within a turn, and makes the store forget what that has changed. */
+    void cut(boolean passUnderWay) {
+        if (outbox != null && takeChange(outbox)) {
+            commit = gate.open();
+        }
+        passInCommit = passUnderWay;
+    }
+
+    private boolean takeChange(Outbox ofTurn) {
+        boolean changed = raised || unreadInCommit || passInCommit || ofTurn.uses() != uses || store.hasChanged();
+        raised = false;
+        uses = ofTurn.uses();
+        return changed;
+    }
+}

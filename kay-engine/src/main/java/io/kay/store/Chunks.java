@@ -332,12 +332,16 @@ final class Chunks {
     }
 
     /** Marks words of a page in the chunk of an element. */
-    void mark(int element, int page, long mask) {
-        Objects.requireNonNull(dirty).mark(table, element >>> shift, page, mask);
+    void mark(int element, int firstWord, boolean strided, long mask, long bits) {
+        Objects.requireNonNull(dirty).mark(DirtyWords.key(table, element >>> shift, firstWord, strided), mask, bits);
     }
 
     MemorySegment numbered(int index) {
         return chunks[index];
+    }
+
+    int elementWords() {
+        return elementBytes / Long.BYTES;
     }
 
     /** The words of a full chunk. */
@@ -356,13 +360,14 @@ final class Chunks {
         trim(count);
     }
 
-    /** Sets a word of a commit, unless there is no room for it: then its element had been removed by the cut. */
-    void restoreWord(long word, long value) {
+    /** Sets bits of a word, unless there is no room for it: then its element had been removed by the cut. */
+    void restoreWord(long word, long value, long bits) {
         int index = (int) (word / chunkWords());
         long inChunk = word - index * chunkWords();
         if (inChunk < wordsIn(index)) {
             touchUnmarked(index << shift); // else the next snapshot would link the stale file
-            chunks[index].set(RowAccess.LONG, inChunk * Long.BYTES, value);
+            long offset = inChunk * Long.BYTES;
+            chunks[index].set(RowAccess.LONG, offset, (chunks[index].get(RowAccess.LONG, offset) & ~bits) | value);
         }
     }
 }

@@ -15,13 +15,15 @@ import io.kay.state.RowAccess;
 
 /**
  * The words of some numbered {@link Chunks} that were written since the last cut. A hash table has a bit mask for each
- * page of 64 words with a change, so time and memory follow the changes and not the state. One thread at a time.
+ * page of 64 words with a change, so time and memory follow the changes and not the state. The words of a page are
+ * neighbours, or <em>strided</em>: the same word of 64 elements, as broadcasts change them. One thread at a time.
  *
  * <p>A commit has the new values, page by page. They are absolute, so they may be applied to a state that has some of
  * them already. Words count from element 0, as the next run may have chunks of another size.
  *
  * <pre>
- * page: table (1) | first word (7) | mask (8) | a word for each bit, in the byte order of the snapshot
+ * page: strided (1 bit), table (7), first word (56) | mask (8) | lowest byte (4 bits), number of bytes (4)
+ *       | for each bit of the mask, these bytes of its word, lowest first
  * </pre>
  */
 public final class DirtyWords {
@@ -29,18 +31,22 @@ public final class DirtyWords {
     static final int PAGE = Long.SIZE;
 
     private static final int TABLE_SHIFT = 56;
-    private static final int CHUNK_SHIFT = 24;
-    private static final int PAGE_HEADER = 2 * Long.BYTES;
+    private static final int CHUNK_SHIFT = 28;
+    private static final int LOW_BITS = (1 << CHUNK_SHIFT) - 1;
+    private static final long STRIDED = Long.MIN_VALUE;
+    private static final int PAGE_HEADER = 2 * Long.BYTES + 1;
     private static final int FIRST_PAGES = 16;
-    private static final int HEAP_PER_PAGE = 2 * Long.BYTES + 2 * Integer.BYTES;
+    private static final int HEAP_PER_PAGE = 3 * Long.BYTES + 2 * Integer.BYTES;
     /** Large arrays outlast so many cuts that hardly use them, as broadcasts alternate with small changes. */
     private static final int SPARSE_CUTS = 256;
-    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private final TrackingBudget budget;
     private @Nullable Chunks[] tables = new Chunks[0];
-    /** Key and mask of each page, in the order of their first changes. A key has table, chunk and page. */
+    /** Key and mask of each page, in the order of their first changes. A key has table, chunk and first word. */
     private long[] pages = new long[2 * FIRST_PAGES];
+    /** For each page, the bits that may have changed in any of its words. Most changes leave the high bytes alone. */
+    private long[] changedBits = new long[FIRST_PAGES];
     /** The positions of masks in {@link #pages}, by linear probing; 0 is free. */
     private int[] index = new int[2 * FIRST_PAGES];
     private int end;
@@ -67,25 +73,38 @@ public final class DirtyWords {
         int word = (int) (offset >>> 3);
         while (length > 0 && word < to) {
             int words = Math.min(to - word, PAGE - word % PAGE);
-            mark(table, chunk, word / PAGE, -1L >>> (PAGE - words) << (word % PAGE));
+            mark(key(table, chunk, word - word % PAGE, false), -1L >>> (PAGE - words) << (word % PAGE), -1L);
             word += words;
         }
     }
 
+    static long key(int table, int chunk, int firstWord, boolean strided) {
+        return (strided ? STRIDED : 0) | (long) table << TABLE_SHIFT | (long) chunk << CHUNK_SHIFT | firstWord;
+    }
+
+    private static int table(long key) {
+        return (int) ((key & ~STRIDED) >>> TABLE_SHIFT);
+    }
+
+    private static int step(long key, Chunks chunks) {
+        return (key & STRIDED) == 0 ? 1 : chunks.elementWords();
+    }
+
     /** Marks words of a page. Never fails for lack of memory, as handlers call it. */
-    void mark(int table, int chunk, int page, long mask) {
+    void mark(long key, long mask, long bits) {
         if (end == pages.length && !grow()) {
             return;
         }
-        long key = (long) table << TABLE_SHIFT | (long) chunk << CHUNK_SHIFT | page;
         int slot = slot(index, key);
         if (index[slot] == 0) {
             pages[end] = key;
             pages[end + 1] = mask;
+            changedBits[end / 2] = bits;
             index[slot] = end + 1;
             end += 2;
         } else {
             pages[index[slot]] |= mask;
+            changedBits[index[slot] / 2] |= bits;
         }
     }
 
@@ -112,6 +131,7 @@ public final class DirtyWords {
             for (int at = 0; at < end; at += 2) {
                 larger[slot(larger, pages[at])] = at + 1;
             }
+            changedBits = Arrays.copyOf(changedBits, larger.length / 2);
             pages = Arrays.copyOf(pages, larger.length);
             index = larger;
         } catch (OutOfMemoryError _) { // a snapshot needs no marks
@@ -131,27 +151,32 @@ public final class DirtyWords {
             throw new CommitOutput.TooLargeException(budget.limit());
         }
         for (int at = 0; at < end; at += 2) {
-            write(pages[at], pages[at + 1], out);
+            write(pages[at], pages[at + 1], changedBits[at / 2], out);
         }
     }
 
-    private void write(long key, long marked, CommitOutput out) {
-        long table = key >>> TABLE_SHIFT;
-        Chunks chunks = Objects.requireNonNull(tables[(int) table]);
-        int number = (int) (key >>> CHUNK_SHIFT);
-        long first = (key & ((1 << CHUNK_SHIFT) - 1)) * PAGE;
+    private void write(long key, long marked, long bits, CommitOutput out) {
+        Chunks chunks = Objects.requireNonNull(tables[table(key)]);
+        int number = (int) (key >>> CHUNK_SHIFT) & LOW_BITS;
+        long first = key & LOW_BITS;
+        long step = step(key, chunks);
         long left = chunks.wordsIn(number) - first;
         if (left <= 0) {
             return;
         }
-        long mask = left < PAGE ? marked & ((1L << left) - 1) : marked;
+        long mask = left > (PAGE - 1) * step ? marked : marked & ((1L << Math.ceilDiv(left, step)) - 1);
+        int lowest = Long.numberOfTrailingZeros(bits) / Byte.SIZE;
+        int length = Long.BYTES - Long.numberOfLeadingZeros(bits) / Byte.SIZE - lowest;
         ByteBuffer buffer = out.room(PAGE_HEADER + (long) Long.bitCount(mask) * Long.BYTES);
-        buffer.putLong(table << TABLE_SHIFT | (number * chunks.chunkWords() + first)).putLong(mask);
+        buffer.putLong((key & (-1L << TABLE_SHIFT)) | (number * chunks.chunkWords() + first))
+                .putLong(mask)
+                .put((byte) (lowest << 4 | length));
         MemorySegment chunk = chunks.numbered(number);
         byte[] bytes = buffer.array();
         int to = buffer.position();
-        for (; mask != 0; mask &= mask - 1, to += Long.BYTES) {
-            WORD.set(bytes, to, chunk.get(RowAccess.LONG, (first + Long.numberOfTrailingZeros(mask)) * Long.BYTES));
+        for (; mask != 0; mask &= mask - 1, to += length) {
+            long word = chunk.get(RowAccess.LONG, (first + Long.numberOfTrailingZeros(mask) * step) * Long.BYTES);
+            WORD.set(bytes, to, word >>> (lowest * Byte.SIZE)); // the next one overwrites what is too much
         }
         buffer.position(to);
     }
@@ -163,17 +188,31 @@ public final class DirtyWords {
      */
     static void apply(ByteBuffer section, @Nullable Chunks[] targets) {
         while (section.hasRemaining()) {
-            long key = section.order(ByteOrder.BIG_ENDIAN).getLong();
+            long key = section.getLong();
             long mask = section.getLong();
-            Chunks target = targets[(int) (key >>> TABLE_SHIFT)];
-            section.order(ByteOrder.nativeOrder());
-            for (long first = key & ((1L << TABLE_SHIFT) - 1); mask != 0; mask &= mask - 1) {
-                long value = section.getLong();
+            int span = section.get();
+            int shift = (span >>> 4) * Byte.SIZE;
+            int length = span & 0xF;
+            long bits = -1L >>> (Long.SIZE - length * Byte.SIZE) << shift;
+            Chunks target = targets[table(key)];
+            for (long first = key & ~(-1L << TABLE_SHIFT); mask != 0; mask &= mask - 1) {
+                long value = read(section, length) << shift;
                 if (target != null) {
-                    target.restoreWord(first + Long.numberOfTrailingZeros(mask), value);
+                    target.restoreWord(first + (long) Long.numberOfTrailingZeros(mask) * step(key, target), value, bits);
                 }
             }
         }
+    }
+
+    private static long read(ByteBuffer section, int bytes) {
+        if (bytes == Long.BYTES) {
+            return Long.reverseBytes(section.getLong());
+        }
+        long value = 0;
+        for (int i = 0; i < bytes; i++) {
+            value |= (section.get() & 0xFFL) << (i * Byte.SIZE);
+        }
+        return value;
     }
 
     /** Forgets all marks, at each cut. */
@@ -195,7 +234,9 @@ public final class DirtyWords {
     public void reset() {
         long taken = (long) (pages.length / 2 - FIRST_PAGES) * HEAP_PER_PAGE;
         int[] empty = new int[2 * FIRST_PAGES];
+        long[] noBits = new long[FIRST_PAGES];
         pages = new long[empty.length];
+        changedBits = noBits;
         index = empty;
         end = 0;
         sparseCuts = 0;

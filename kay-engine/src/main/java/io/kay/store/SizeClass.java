@@ -21,8 +21,8 @@ final class SizeClass {
     private final int bytes;
     final Chunks elements;
     private int count;
-    private int firstHole = NONE;
-    private int holes;
+    int firstHole = NONE;
+    int holes;
     /** Whether the three numbers above may differ from those in the last commit. */
     private boolean recounted;
 

@@ -40,7 +40,7 @@ final class TailStore extends Tails {
 
     private final ChunkStorage storage;
     private final InstanceStore instances;
-    private final @Nullable SizeClass[] classes = new SizeClass[CLASSES];
+    final @Nullable SizeClass[] classes = new SizeClass[CLASSES];
     /** Tails that may have shrunk for good: slot, and offset of the field. */
     private long[] shrinking = new long[0];
     private int shrinkingCount;

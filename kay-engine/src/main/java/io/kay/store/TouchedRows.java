@@ -17,6 +17,8 @@ final class TouchedRows {
 
     /** As many as a batch has messages. */
     private static final int RUNS = 64;
+    /** So many rows are worth a page for each field. */
+    private static final int MANY = 16;
     private static final int MIN_BYTES = 32 << 10;
     private static final int MAX_BYTES = 128 << 10;
 
@@ -104,43 +106,58 @@ final class TouchedRows {
         for (int run = 0; run < runs; run++) {
             int alive = Math.min(counts[run], store.count() - firsts[run]);
             for (int piece = 0; piece < pieces; piece++, at += counts[run] * width) {
-                if (alive > 0) {
-                    compare(firsts[run], (int) (offset(firsts[run], piece) / Long.BYTES), at, alive * width);
+                int word = (int) (offset(firsts[run], piece) / Long.BYTES);
+                if (alive >= MANY) {
+                    compareByField(firsts[run], word, at, alive * width);
+                } else if (alive > 0) {
+                    compare(firsts[run], word, at, alive * width, 1);
                 }
             }
         }
     }
 
-    private void compare(int row, int firstWord, int firstCopy, int words) {
+    /** Only fields that differ somewhere are compared word by word. The search skips the others by vectors. */
+    private void compareByField(int row, int word, int copy, int words) {
         MemorySegment chunk = rows.chunk(row);
-        long mask = 0;
         int done = 0;
-        while (done < words) {
-            if (mask == 0 && words - done > PAGE) {
-                done += equalWords(chunk, firstWord + done, firstCopy + done, words - done);
-            }
-            int word = firstWord + done;
-            int length = Math.min(words - done, PAGE - word % PAGE);
-            mask = differences(chunk, word, firstCopy + done, length);
-            if (mask != 0) {
-                rows.mark(row, word / PAGE, mask << (word % PAGE));
-            }
+        while ((done += equalWords(chunk, word + done, copy + done, words - done)) < words) {
+            compare(row, word + done, copy + done, Math.ceilDiv(words - done, width), width);
+        }
+    }
+
+    private int equalWords(MemorySegment chunk, int word, int copy, long words) {
+        long at = MemorySegment.mismatch(chunk, (long) word * Long.BYTES, (word + words) * Long.BYTES, copiedBytes,
+                (long) copy * Long.BYTES, (copy + words) * Long.BYTES);
+        return (int) (at < 0 ? words : at / Long.BYTES);
+    }
+
+    /** Marks those of some words, a step apart, that differ from their copies, and updates the copies. */
+    private void compare(int row, int word, int copy, int count, int step) {
+        int inPage = word / step % PAGE;
+        int done = 0;
+        while (done < count) {
+            int length = Math.min(count - done, PAGE - inPage);
+            comparePage(row, word + done * step, copy + done * step, length, step, inPage);
             done += length;
+            inPage = 0;
         }
     }
 
-    private int equalWords(MemorySegment chunk, long word, long copy, int words) {
-        long at = MemorySegment.mismatch(chunk, word * Long.BYTES, (word + words) * Long.BYTES, copiedBytes,
-                copy * Long.BYTES, (copy + words) * Long.BYTES);
-        return at < 0 ? words : (int) (at / Long.BYTES);
-    }
-
-    private long differences(MemorySegment chunk, long word, int copy, int words) {
+    private void comparePage(int row, int word, int copy, int count, int step, int inPage) {
+        MemorySegment chunk = rows.chunk(row);
+        long[] before = copies;
+        long distance = (long) (word - copy) * Long.BYTES;
         long mask = 0;
-        for (int i = words - 1; i >= 0; i--) {
-            long difference = chunk.get(RowAccess.LONG, word * Long.BYTES + (long) i * Long.BYTES) ^ copies[copy + i];
-            mask = 2 * mask + ((difference | -difference) >>> (Long.SIZE - 1));
+        long bits = 0;
+        for (int at = copy + (count - 1) * step; at >= copy; at -= step) {
+            long now = chunk.get(RowAccess.LONG, distance + (long) at * Long.BYTES);
+            long difference = now ^ before[at];
+            before[at] = now;
+            bits |= difference;
+            mask = 2 * mask + (difference == 0 ? 0 : 1);
         }
-        return mask;
+        if (mask != 0) {
+            rows.mark(row, word - inPage * step, step > 1, mask << inPage, bits);
+        }
     }
 }

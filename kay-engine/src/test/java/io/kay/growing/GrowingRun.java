@@ -22,10 +22,10 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.ReplicaCheck;
 
 /**
  * One seed of {@link GrowingRunsTest}. One thread sends single messages and broadcasts, so that what every instance must
@@ -55,19 +55,19 @@ final class GrowingRun implements AutoCloseable {
     private int step;
 
     GrowingRun(long seed, int workers) {
-        this(new Random(seed), workers);
+        this(seed, new Random(seed), workers);
     }
 
-    private GrowingRun(Random random, int workers) {
-        this(random, workers, random.nextInt(10) == 0 ? random.nextInt(MANY) : 0, 20 + random.nextInt(180),
+    private GrowingRun(long seed, Random random, int workers) {
+        this(seed, random, workers, random.nextInt(10) == 0 ? random.nextInt(MANY) : 0, 20 + random.nextInt(180),
                 1 << random.nextInt(3), random.nextBoolean() ? SMALLEST_CHUNK : SMALLEST_CHUNK << random.nextInt(11));
     }
 
-    private GrowingRun(Random random, int workers, int first, int steps, int partitions, int chunkBytes) {
+    private GrowingRun(long seed, Random random, int workers, int first, int steps, int partitions, int chunkBytes) {
         this.random = random;
         this.first = first;
         this.steps = steps;
-        engine = new ActorSystemBuilder().name("growing")
+        ActorSystemBuilder builder = new ActorSystemBuilder().name("growing")
                 .workers(workers)
                 .partitions(partitions)
                 .turnMessages(1 + random.nextInt(50))
@@ -82,14 +82,14 @@ final class GrowingRun implements AutoCloseable {
                         panics.add(panic);
                     }
                 })
-                .actorType(ActorTypeDefinitions.of(Shelf.class), library)
-                .start();
+                .actorType(ActorTypeDefinitions.of(Shelf.class), library);
+        engine = ReplicaCheck.start(builder, seed);
         all = engine.all(Shelf.class);
     }
 
     /** A run with many instances in one partition, and few steps. */
     static GrowingRun ofCrowd(long seed, int workers, int instances) {
-        return new GrowingRun(new Random(seed), workers, instances, 20, 1, 1 << 20);
+        return new GrowingRun(seed, new Random(seed), workers, instances, 20, 1, 1 << 20);
     }
 
     void play() {

@@ -27,6 +27,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
+import io.kay.engine.ReplicaCheck;
 import io.kay.file.FastDisk;
 import io.kay.fixtures.Seeds;
 import io.kay.simulation.Simulation;
@@ -214,7 +215,7 @@ class SnapshotRunsTest {
                 simulation = Simulation.seeded(random.nextLong());
                 simulation.drive(builder);
             }
-            return FastDisk.use(builder)
+            FastDisk.use(builder)
                     .name("growing")
                     .workers(workers)
                     .partitions(1 << random.nextInt(3))
@@ -223,8 +224,8 @@ class SnapshotRunsTest {
                     .chunkBytes(4096)
                     .askTimeout(Duration.ofMinutes(1))
                     .snapshots(settings)
-                    .actorType(ActorTypeDefinitions.of(Shelf.class), library)
-                    .start();
+                    .actorType(ActorTypeDefinitions.of(Shelf.class), library);
+            return ReplicaCheck.start(builder, seed);
         }
     }
 }

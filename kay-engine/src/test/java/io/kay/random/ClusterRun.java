@@ -16,6 +16,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.ReplicaCheck;
 import io.kay.file.FastDisk;
 import io.kay.inspect.Inspector;
 import io.kay.link.DomainIdentity;
@@ -80,7 +81,7 @@ final class ClusterRun {
                 builder.snapshots(SnapshotSettings.in(directory.resolve("domain-" + number)));
                 FastDisk.use(builder);
             }
-            return builder.start();
+            return ReplicaCheck.start(builder, plan.program().seed());
         }
 
         private Dependencies behaviour(ActorKind actorKind) {

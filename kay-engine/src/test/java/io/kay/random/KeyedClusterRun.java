@@ -23,6 +23,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.ReplicaCheck;
 import io.kay.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.random.Twin.Add;
@@ -86,7 +87,7 @@ final class KeyedClusterRun {
                 builder.snapshots(SnapshotSettings.in(directory.resolve("domain-" + number)));
                 FastDisk.use(builder);
             }
-            return builder.start();
+            return ReplicaCheck.start(builder, seed);
         }
 
         void next() {

@@ -19,6 +19,7 @@ import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
+import io.kay.engine.ReplicaCheck;
 import io.kay.file.Copies;
 import io.kay.file.FastDisk;
 import io.kay.fixtures.Seeds;
@@ -53,7 +54,7 @@ class KeyedRunsTest {
 
     private static void run(long seed) {
         KeyedRun run = new KeyedRun(seed, true);
-        try (Engine system = run.builder().start()) {
+        try (Engine system = ReplicaCheck.start(run.builder(), seed)) {
             run.work(system, THREADS);
             awaitEqual(run, system);
         }
@@ -69,7 +70,8 @@ class KeyedRunsTest {
         KeyedRun run = new KeyedRun(seed, true);
         Path own = directory.resolve("restart-" + seed);
         for (int life = 0; life < 3; life++) {
-            try (Engine system = FastDisk.use(run.builder()).snapshots(SnapshotSettings.in(own)).start()) {
+            try (Engine system =
+                    ReplicaCheck.start(FastDisk.use(run.builder()).snapshots(SnapshotSettings.in(own)), seed)) {
                 assertThat(run.found(system)).as(run.toString()).isEqualTo(run.register().twins());
                 run.work(system, THREADS);
                 system.stop(PATIENCE);

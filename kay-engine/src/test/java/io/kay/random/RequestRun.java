@@ -20,6 +20,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.ReplicaCheck;
 import io.kay.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.random.Cashier.Receipt;
@@ -37,6 +38,7 @@ final class RequestRun {
     private static final long MOST_STEPS = 500_000;
 
     private final Path directory;
+    private final long seed;
     private final SplittableRandom random;
     private final Simulation simulation;
     private final RequestOracle oracle = new RequestOracle();
@@ -78,7 +80,7 @@ final class RequestRun {
             if (journaled) {
                 builder.journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 16));
             }
-            return builder.build();
+            return ReplicaCheck.build(builder, seed);
         }
 
         void act() {
@@ -171,6 +173,7 @@ final class RequestRun {
 
     private RequestRun(long seed, Path directory) {
         this.directory = directory;
+        this.seed = seed;
         this.random = new SplittableRandom(seed);
         this.simulation = Simulation.seeded(seed);
         this.machines = random.nextInt(1, 4);

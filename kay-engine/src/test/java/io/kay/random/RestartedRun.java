@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import io.kay.KayException;
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
 import io.kay.engine.QuietProbe;
+import io.kay.engine.ReplicaCheck;
 import io.kay.file.FastDisk;
 import io.kay.inspect.Inspector;
 import io.kay.random.ExternalSender.Awaited;
@@ -56,7 +56,7 @@ final class RestartedRun {
     }
 
     private Engine engine() {
-        Engine engine = FastDisk.use(new ActorSystemBuilder())
+        ActorSystemBuilder builder = FastDisk.use(new ActorSystemBuilder())
                 .name("seed-" + plan.seed())
                 .workers(plan.workers())
                 .partitions(plan.partitions())
@@ -69,8 +69,8 @@ final class RestartedRun {
                 .deadLetters(context::dead)
                 .snapshots(settings)
                 .actorType(ActorTypeDefinitions.of(Cell.class), behaviour(ActorKind.CELL))
-                .actorType(ActorTypeDefinitions.of(Clerk.class), behaviour(ActorKind.CLERK))
-                .start();
+                .actorType(ActorTypeDefinitions.of(Clerk.class), behaviour(ActorKind.CLERK));
+        Engine engine = ReplicaCheck.start(builder, plan.seed());
         context.begun();
         return engine;
     }

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-import io.kay.ActorSystem;
 import io.kay.KayException;
 import io.kay.Panic;
 import io.kay.ResumeAction;
@@ -19,6 +18,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.QuietProbe;
+import io.kay.engine.ReplicaCheck;
 import io.kay.inspect.Inspector;
 import io.kay.random.ExternalSender.Awaited;
 import io.kay.random.PartitionBehaviour.PlannedPanic;
@@ -46,7 +46,7 @@ final class SeededRun {
         this.context = new RunContext(plan);
         this.random = new SeededRandom(plan.seed() + 1);
         this.left = new CountDownLatch(plan.externalThreads());
-        this.engine = new ActorSystemBuilder().name("seed-" + plan.seed())
+        ActorSystemBuilder builder = new ActorSystemBuilder().name("seed-" + plan.seed())
                 .workers(plan.workers())
                 .partitions(plan.partitions())
                 .turnMessages(plan.turnMessages())
@@ -57,8 +57,8 @@ final class SeededRun {
                 .deadLetters(context::dead)
                 .panicScope(plan.scope())
                 .actorType(ActorTypeDefinitions.of(Cell.class), behaviour(ActorKind.CELL))
-                .actorType(ActorTypeDefinitions.of(Clerk.class), behaviour(ActorKind.CLERK))
-                .build();
+                .actorType(ActorTypeDefinitions.of(Clerk.class), behaviour(ActorKind.CLERK));
+        this.engine = ReplicaCheck.build(builder, plan.seed());
         this.inspector = engine.inspector();
         this.keeper = new ExternalSender(context, engine, random);
     }

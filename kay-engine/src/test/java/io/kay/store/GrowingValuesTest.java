@@ -61,6 +61,7 @@ class GrowingValuesTest {
             SlotReservations reservations = new SlotReservations(0, 1, "Car");
             SlotRange range = new SlotRange(reservations);
             InstanceStore store = new InstanceStore(storage, LAYOUT, 0, reservations);
+            StoreReplica replica = seed % 3 == 0 ? new StoreReplica(store, null, storage) : null;
             Map<Long, Model> models = new HashMap<>();
             int most = 1 + random.nextInt(random.nextBoolean() ? 8 : 300);
             for (int step = 0; step < 3000; step++) {
@@ -73,10 +74,15 @@ class GrowingValuesTest {
                     models.remove(store.id(row));
                     store.remove(row);
                 } else {
+                    store.touchOnly(row, 1);
                     call(seed, random, store, row, models.get(store.id(row)));
                 }
                 if (random.nextInt(50) == 0) {
                     store.tidy();
+                }
+                if (replica != null && step % 23 == 0) {
+                    replica.commit();
+                    replica.requireEqual();
                 }
             }
             assertThat(store.count()).isEqualTo(models.size());

@@ -41,6 +41,7 @@ class TimerTableTest {
                 new TreeSet<>(Comparator.comparingLong(Expected::due).thenComparingLong(Expected::number));
         try (ChunkStorage storage = new ChunkStorage(4096)) {
             TimerTable table = new TimerTable(storage, named);
+            TimerReplica replica = new TimerReplica(table, storage);
             for (long number = 1; number < 40_000; number++) {
                 if (byTime.isEmpty() || random.nextInt(10) < (number / 4000 % 2 == 0 ? 7 : 3)) {
                     Expected timer = new Expected(random.nextInt(20), number, spec(random, named, number));
@@ -58,6 +59,9 @@ class TimerTableTest {
                     assertThat(table.find(ended.number)).isEqualTo(TimerTable.NONE);
                 }
                 table.compact(random.nextInt(5));
+                if (number % 397 == 0) {
+                    replica.check();
+                }
                 if (!byTime.isEmpty()) {
                     assertThat(table.rows.number(table.firstToFire(20))).isEqualTo(byTime.first().number);
                 }

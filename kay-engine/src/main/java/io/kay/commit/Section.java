@@ -3,7 +3,8 @@ package io.kay.commit;
 /** The kinds of sections in a commit. Their codes are stored. */
 public enum Section {
 
-    STORE(1), TIMERS(2), MESSAGES(3), PASSES(4), REPLIES(5), PANICS(6), IDS(7), CLOCK(8), STREAMS(9), FORWARDING(10);
+    STORE(1), TIMERS(2), MESSAGES(3), PASSES(4), REPLIES(5), PANICS(6), EXTENTS(7), CLOCK(8),
+    DEFERRED(20), WAITING(21), STREAMS(9), FORWARDING(10);
 
     private final byte code;
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.commit.Edits;
 import io.kay.guard.Invariants;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -18,6 +19,8 @@ public final class InboxReader {
     public final boolean essential;
     private final ArrayDeque<Block> first = new ArrayDeque<>();
     private @Nullable Block current;
+    /** Null without commits. */
+    private @Nullable CommittedInbox committed;
 
     public InboxReader(Inbox inbox, boolean essential) {
         this.inbox = inbox;
@@ -54,6 +57,9 @@ public final class InboxReader {
 
     /** The block has been read to its end. Owner only. */
     public void next() {
+        if (committed != null && current != null) {
+            committed.finished(current);
+        }
         current = null;
     }
 
@@ -158,6 +164,44 @@ public final class InboxReader {
         assert first.stream().distinct().count() == first.size() && !first.contains(current)
                 : Invariants.broken("an inbox holds a block once");
         first.forEach(block -> retained.add(RetainedBlock.of(block)));
+    }
+
+    /**
+     * Brings a commit up to date with the unread messages. At a cut.
+     *
+     * @param isTransient accepts the questions that may be left out if nothing else follows them; null to leave out none
+     * @param edits null to begin anew, as a snapshot has the messages
+     */
+    public void commit(@Nullable MessageVisitor isTransient, @Nullable Edits edits) {
+        if (edits == null || committed == null) {
+            committed = new CommittedInbox(queue(essential));
+        }
+        if (isEmpty() && committed.bytes() == 0) {
+            return;
+        }
+        for (Block block = inbox.poll(); block != null; block = inbox.poll()) {
+            first.addLast(block);
+        }
+        if (current != null) {
+            first.addFirst(current);
+        }
+        try {
+            committed.commit(first, isTransient, edits);
+        } finally {
+            if (current != null) {
+                first.removeFirst();
+            }
+        }
+    }
+
+    /** The number of an inbox among the queues of a commit. */
+    public static int queue(boolean ofEssential) {
+        return ofEssential ? 1 : 0;
+    }
+
+    /** The bytes of messages that were committed as unread at the last cut. Owner only. */
+    public long committedBytes() {
+        return committed == null ? 0 : committed.bytes();
     }
 
     private static boolean walk(Block block, MessageVisitor visitor) {

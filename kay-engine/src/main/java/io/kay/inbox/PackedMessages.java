@@ -4,9 +4,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.commit.Edits;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 
@@ -21,6 +23,11 @@ public final class PackedMessages {
     private final BlockPool pool;
     private final ArrayDeque<Block> blocks = new ArrayDeque<>();
     private int messages;
+    /** What commits have: from the first of these blocks to an offset in the last. */
+    private @Nullable Block firstCommitted;
+    private @Nullable Block lastCommitted;
+    private int committedEnd;
+    private long committedBytes;
 
     public PackedMessages(BlockPool pool) {
         this.pool = pool;
@@ -85,6 +92,35 @@ public final class PackedMessages {
     /** Retains the blocks for a snapshot. Under a cut. */
     public void retain(List<RetainedBlock> retained) {
         blocks.forEach(block -> retained.add(RetainedBlock.of(block)));
+    }
+
+    /**
+     * Adds to a commit what was added here since the last cut. Not after {@link #take}.
+     *
+     * @param edits null to begin anew, as a snapshot has the messages
+     */
+    public void commit(long queue, @Nullable Edits edits) {
+        if (edits == null) {
+            lastCommitted = null;
+            committedBytes = 0;
+        }
+        if (lastCommitted != null) {
+            committedBytes += StoredBytes.add(lastCommitted, committedEnd, false, queue, edits);
+            for (Block block : CommittedInbox.before(firstCommitted, blocks.iterator()).reversed()) {
+                committedBytes += StoredBytes.add(block, 0, true, queue, edits);
+            }
+        }
+        for (Block block : CommittedInbox.before(lastCommitted, blocks.descendingIterator()).reversed()) {
+            committedBytes += StoredBytes.add(block, 0, false, queue, edits);
+        }
+        firstCommitted = blocks.peekFirst();
+        lastCommitted = blocks.peekLast();
+        committedEnd = lastCommitted == null ? 0 : lastCommitted.end();
+    }
+
+    /** The bytes that commits have. */
+    public long committedBytes() {
+        return committedBytes;
     }
 
     /** Removes and returns all blocks, in order. The caller then owns them. */

@@ -76,6 +76,8 @@ public final class Envelope {
     private static final byte HOPELESS = 1;
     /** Flag: a guest sent the message, so it may have been made to harm. */
     private static final byte FROM_GUEST = 2;
+    /** Flag: only its answer acknowledges the question, so a crash may lose it while it is unread. */
+    private static final byte TRANSIENT = 4;
 
     /** The asker of a question from outside. */
     public static final int ASKED_FROM_OUTSIDE = -1;
@@ -137,6 +139,11 @@ public final class Envelope {
     /** Whether users send messages of this kind, as opposed to the engine itself. */
     public static boolean isFromUser(byte kind) {
         return kind == MESSAGE || isSpawn(kind) || kind == QUESTION || kind == TIMED || kind == FIND;
+    }
+
+    /** Whether snapshots and commits keep unread messages of this kind. Others mean nothing to another process. */
+    public static boolean isStored(byte kind) {
+        return isFromUser(kind) || kind == TICK;
     }
 
     /** Whether messages of this kind create their recipient. */
@@ -266,6 +273,16 @@ public final class Envelope {
     /** Marks a message that a guest sent. */
     public static void markFromGuest(Block block, int offset) {
         block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | FROM_GUEST));
+    }
+
+    /** Whether a commit may leave the unread question out. */
+    public static boolean isTransient(Block block, int offset) {
+        return (block.getByte(offset + FLAGS) & TRANSIENT) != 0;
+    }
+
+    /** Marks a question that only its answer acknowledges. */
+    public static void markTransient(Block block, int offset) {
+        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | TRANSIENT));
     }
 
     /** Sets the recipient of a message. */

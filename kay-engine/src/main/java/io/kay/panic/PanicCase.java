@@ -57,6 +57,11 @@ public final class PanicCase {
         evidence = earlier;
     }
 
+    /** Whether it happened in an earlier process. */
+    public boolean isRestored() {
+        return panic.cause() instanceof RestoredCause;
+    }
+
     public boolean isBirth() {
         return evidence.kind() == PanicEvidence.Kind.BIRTH;
     }
@@ -67,7 +72,7 @@ public final class PanicCase {
      * @throws IllegalArgumentException if it cannot
      */
     void check(ResumeAction action) {
-        if (action == ResumeAction.RETRY_MESSAGE && evidence.kind() == PanicEvidence.Kind.REPLY) {
+        if (action == ResumeAction.RETRY_MESSAGE && lacksMessage()) {
             throw new IllegalArgumentException("Panic " + panic.number() + " was on a " + panic.subject()
                     + ", which cannot be repeated; resolve it with " + ResumeAction.SKIP_MESSAGE + " or "
                     + ResumeAction.KILL_INSTANCE);
@@ -76,5 +81,12 @@ public final class PanicCase {
             throw new IllegalArgumentException("Panic " + panic.number() + " was on " + panic.subject()
                     + ", not on a message of an instance; resolve it with " + ResumeAction.SKIP_MESSAGE);
         }
+    }
+
+    private boolean lacksMessage() {
+        return switch (evidence.kind()) {
+            case MESSAGE, BIRTH, REPLY -> evidence.encoded() == null;
+            case ALARM, OTHER -> false;
+        };
     }
 }

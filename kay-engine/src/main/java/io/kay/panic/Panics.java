@@ -1,9 +1,9 @@
 package io.kay.panic;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
@@ -40,7 +40,7 @@ public final class Panics {
     private final Registry registry;
     private final TimeSource time;
     private final List<PanicListener> listeners;
-    private final Map<Long, PanicCase> cases = new LinkedHashMap<>();
+    private final Map<Long, PanicCase> cases = new TreeMap<>();
     private long numbers;
     /** Whether what is queued now is left to the next system. */
     private boolean left;
@@ -99,6 +99,16 @@ public final class Panics {
             teller.execute(() -> tell("PanicListener.onPanic", listener -> listener.onPanic(panic)));
         }
         return recorded;
+    }
+
+    /** Opens a panic of an earlier process again, without telling the listeners. */
+    public synchronized void restore(Panic panic, Mailbox mailbox, PanicEvidence evidence) {
+        numbers = Math.max(numbers, panic.number());
+        cases.put(panic.number(), new PanicCase(panic, mailbox, evidence, true));
+        refresh();
+        LOG.error("Panic {} from before the restart is unresolved: {} {} threw on {}. Its scope {} handles only"
+                + " essential messages until this is resolved by ActorSystem.resume", panic.number(), panic.type(),
+                panic.id(), panic.subject(), panic.scope(), panic.cause());
     }
 
     /** Not under the lock: a listener may read the panics. */

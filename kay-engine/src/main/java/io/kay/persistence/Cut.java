@@ -19,7 +19,6 @@ import io.kay.inbox.RetainedBlock;
 import io.kay.ingress.DomainGate;
 import io.kay.link.DomainStreams;
 import io.kay.panic.PanicCase;
-import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
 import io.kay.route.Outbox;
 import io.kay.route.RegisteredType;
@@ -161,7 +160,7 @@ public final class Cut {
     private EngineImage image(List<PartitionImage> images, List<Outbox> outboxes, List<PanicCase> open,
             @Nullable DomainImage domain) {
         return new EngineImage(images, ids(images, outboxes), timers.ticks().time().uptime(),
-                open.stream().map(Cut::image).toList(), domain);
+                open.stream().map(EngineImage.PanicImage::of).toList(), domain);
     }
 
     private List<Outbox> outboxes() {
@@ -185,10 +184,5 @@ public final class Cut {
             ids.put(type.number(), new EngineImage.Ids(type.reservations().fresh(), batches));
         }
         return ids;
-    }
-
-    private static EngineImage.PanicImage image(PanicCase panic) {
-        PanicEvidence evidence = panic.evidence();
-        return new EngineImage.PanicImage(panic, evidence, evidence.state() == null ? null : evidence.state().image());
     }
 }

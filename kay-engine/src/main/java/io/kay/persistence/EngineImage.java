@@ -32,7 +32,14 @@ record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, long 
      *
      * @param before the state before the handler, relative to the state at the cut; null if there was no instance
      */
-    record PanicImage(PanicCase panic, PanicEvidence evidence, StateBefore.@Nullable Image before) {}
+    record PanicImage(PanicCase panic, PanicEvidence evidence, StateBefore.@Nullable Image before) {
+
+        /** At a cut. */
+        static PanicImage of(PanicCase panic) {
+            PanicEvidence evidence = panic.evidence();
+            return new PanicImage(panic, evidence, evidence.state() == null ? null : evidence.state().image());
+        }
+    }
 
     /** The ids that an actor type can still give out. */
     record Ids(int fresh, List<long[]> batches) {

@@ -26,11 +26,14 @@ import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
+import io.kay.commit.StoredQueues;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
+import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
+import io.kay.reply.CommittedReplies;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySchema;
 import io.kay.route.RegisteredType;
@@ -42,6 +45,7 @@ import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkLoader;
 import io.kay.store.ChunkStorage;
+import io.kay.store.CommittedIds;
 import io.kay.store.InstanceStore;
 import io.kay.store.StoreChanges;
 import io.kay.turn.BroadcastPassImage;
@@ -58,6 +62,7 @@ public final class ImageReader {
     private static final int BATCH = 256;
 
     private final Registry registry;
+    private final BlockPool blocks;
     private final Partitions partitions;
     private final Ingress ingress;
     private final int chunkBytes;
@@ -76,6 +81,7 @@ public final class ImageReader {
     /** Partitions with work to do. */
     private final Set<Partition> busy = new LinkedHashSet<>(); // in order, so that simulations can be repeated
     private final List<String> report = new ArrayList<>();
+    private final List<CommittedIds> committedIds = new ArrayList<>();
 
     /**
      * The restoring of a snapshot.
@@ -86,6 +92,7 @@ public final class ImageReader {
             int chunkBytes, SnapshotReader snapshot, StoredCommits commits, StoredMessages messages,
             Set<String> discarded) {
         this.registry = routing.registry();
+        this.blocks = routing.blocks();
         this.partitions = partitions;
         this.ingress = ingress;
         this.chunkBytes = chunkBytes;
@@ -132,8 +139,8 @@ public final class ImageReader {
                 type(type, now);
             }
         }
-        section("replies", this::replies);
-        section(ImageWriter.LOST_REPLIES, this::lostReplies);
+        replies();
+        ClockChanges.restore(commits, partitions.timers().ticks().time());
         new TimersReader(partitions.timers(), snapshot, commits, messages, gone).read();
         report.forEach(line -> LOG.info("Snapshot {}: {}", manifest.name(), line));
     }
@@ -165,6 +172,11 @@ public final class ImageReader {
 
     private KeyMigration keyMigration(RegisteredType<?> type, LayoutMigration layout) {
         return new KeyMigration(type.name(), messages.keys().of(type), KeySchema.of(type.definition()), layout);
+    }
+
+    /** Applies the births and deaths of the commits to the free ids. Call after {@link IdReservations} was built. */
+    public void correctIds() {
+        committedIds.forEach(CommittedIds::correct);
     }
 
     /** What was done with the actor types, line by line. */
@@ -201,8 +213,9 @@ public final class ImageReader {
     private void type(Manifest.Type old, RegisteredType<?> type) {
         LayoutMigration migration = new LayoutMigration(type.name(), old.layout(), type.definition().layout());
         KeyMigration key = keyMigration(type, migration);
+        OpenPanicsReader open = new OpenPanicsReader(PanicChanges.read(old, snapshot, commits), migration);
         try {
-            instances(old, type, migration, key.isChanged());
+            instances(old, type, migration, key.isChanged(), open);
         } catch (SnapshotException e) {
             throw key.isChanged() ? new SnapshotException(mismatch(key.change() + ". " + e.getMessage()), e) : e;
         }
@@ -211,19 +224,55 @@ public final class ImageReader {
         }
         for (Partition partition : partitions.of(type)) {
             messages.answers().convert(partition.store(), type.name());
+            open.open(partition, messages, blocks, report);
             partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
             if (partition.turn().alarms().indexLoaded()) {
                 busy.add(partition);
             }
-            String name = old.number() + "-" + partition.mailbox().index();
-            section("sweeps-" + name, in -> passes(in, partition));
-            snapshot.section("user-" + name).ifPresent(letters -> lanes.read(letters, partition, false));
-            snapshot.section("essential-" + name).ifPresent(letters -> lanes.read(letters, partition, true));
+        }
+        if (commits.isPresent()) {
+            committedQueues(old, type, open);
+        } else {
+            partitions.of(type).forEach(this::queues);
         }
         byte[] ids = snapshot.section("ids-" + old.number()).orElseThrow();
         type.reservations().restore(old.freshSlot(), batches(longs(ids)));
         unborn.forEach(id -> remove(partitions.of(type).get(Id.slot(id) & (old.partitions() - 1)), id));
         unborn.clear();
+    }
+
+    private static String name(Partition partition) {
+        return partition.type().number() + "-" + partition.mailbox().index();
+    }
+
+    private byte[] lane(String prefix, Partition partition) {
+        return snapshot.section(prefix + name(partition)).orElse(new byte[0]);
+    }
+
+    private void queues(Partition partition) {
+        section("sweeps-" + name(partition), in -> passes(in, partition));
+        lanes.read(lane("user-", partition), partition, false);
+        lanes.read(lane("essential-", partition), partition, true);
+    }
+
+    private void committedQueues(Manifest.Type old, RegisteredType<?> type, OpenPanicsReader open) {
+        CommittedIds ids =
+                new CommittedIds(type.reservations(), partitions.of(type).stream().map(Partition::store).toList());
+        committedIds.add(ids);
+        open.births().forEach(ids::unborn);
+        for (Manifest.Store store : stores(old)) {
+            Partition partition = partitions.of(type).get(store.partition());
+            QueuesReader queues = new QueuesReader(partition, commits, ids);
+            queues.messages(lane("user-", partition), lane("essential-", partition), lanes);
+            if (queues.passes(messages)) {
+                busy.add(partition);
+            }
+            if (!changes(store).isEmpty()) {
+                try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
+                    ids.compare(store.partition(), store.image(), memory, snapshot.loader(memory));
+                }
+            }
+        }
     }
 
     private static void remove(Partition partition, long id) {
@@ -232,10 +281,14 @@ public final class ImageReader {
         partition.mailbox().counters().publish(store.count(), store.bytes());
     }
 
-    private void instances(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, boolean rekeyed) {
+    private void instances(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, boolean rekeyed,
+            OpenPanicsReader open) {
         long instances = count(old);
         // A new key is indexed by the conversion, after panics were rolled back: their handlers may have set its field.
         boolean newKey = rekeyed && type.keyFormat() != null;
+        if (newKey) {
+            open.refuseNewKey();
+        }
         // Commits need the old layout even if they leave no instance.
         boolean unused = instances == 0 && stores(old).stream().allMatch(store -> changes(store).isEmpty());
         if ((migration.isIdentity() && !newKey) || unused) {
@@ -243,16 +296,16 @@ public final class ImageReader {
             for (Manifest.Store store : stores(old)) {
                 partitions.of(type).get(store.partition()).store().restore(store.image(), loader, changes(store));
             }
-            panics(old, type, partitions.of(type).stream().map(Partition::store).toList());
+            panics(old, type, partitions.of(type).stream().map(Partition::store).toList(), open);
         } else {
             report.add(type.name() + ": " + instances + " instances converted");
             migration.changes().forEach(change -> report.add(type.name() + ": " + change));
-            migrate(old, type, migration);
+            migrate(old, type, migration, open);
         }
     }
 
     /** Restores instances in their old layout and converts them one by one. */
-    private void migrate(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration) {
+    private void migrate(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, OpenPanicsReader open) {
         try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
             List<InstanceStore> before = new ArrayList<>();
             for (Manifest.Store store : stores(old)) {
@@ -261,7 +314,7 @@ public final class ImageReader {
                 as.restore(store.image(), snapshot.loader(memory), changes(store));
                 before.add(as);
             }
-            panics(old, type, before);
+            panics(old, type, before, open);
             for (Partition partition : partitions.of(type)) {
                 partition.store().takeOver(before.get(partition.mailbox().index()), migration::convert);
                 partition.turn().alarms().converted(partitions.timers().ticks().resumed() / 1000);
@@ -269,8 +322,11 @@ public final class ImageReader {
         }
     }
 
-    private void panics(Manifest.Type old, RegisteredType<?> type, List<InstanceStore> stores) {
-        section("panics", in -> new PanicsReader(old, partitions.of(type), stores, messages, busy, unborn).read(in));
+    private void panics(Manifest.Type old, RegisteredType<?> type, List<InstanceStore> stores, OpenPanicsReader open) {
+        open.readState(stores);
+        if (!commits.isPresent()) {
+            section("panics", new PanicsReader(old, partitions.of(type), stores, messages, busy, unborn)::read);
+        }
     }
 
     private static long[] longs(byte[] bytes) {
@@ -322,22 +378,44 @@ public final class ImageReader {
         }
     }
 
-    private void replies(DataInputStream in) throws IOException {
-        while (in.available() > 0) {
-            byte[] letter = letter(in);
-            long to = recipient(letter);
-            StoredMessages.Letter stored =
-                    isKnown(to) ? messages.read(EncodedMessage.open(letter), 0, "the orElseSend of a reply") : null;
-            if (stored != null) {
-                EncodedMessage message = stored.message();
-                ingress.submit(Policy.ENGINE, new Input(Envelope.MESSAGE, to, message, false));
+    /** Unless commits have changed the replies, the snapshot knows more: a last one has the results of functions. */
+    private void replies() {
+        List<Integer> keys = commits.keys(Section.REPLIES);
+        if (keys.stream().allMatch(key -> commits.sections(Section.REPLIES, key).size() == 1)) {
+            section("replies", in -> {
+                while (in.available() > 0) {
+                    orElseSend(letter(in));
+                }
+            });
+            section(ImageWriter.LOST_REPLIES, in -> lostReplies(in.available() > 0 ? in.readLong() : 0));
+            return;
+        }
+        long lost = 0;
+        for (int key : keys) {
+            StoredQueues replies = new StoredQueues().apply(commits.sections(Section.REPLIES, key));
+            for (long number : replies.numbers()) {
+                byte[] reply = replies.bytes(number);
+                if (CommittedReplies.isMessage(reply)) {
+                    orElseSend(reply);
+                } else {
+                    lost++;
+                }
             }
+        }
+        lostReplies(lost);
+    }
+
+    private void orElseSend(byte[] letter) {
+        long to = recipient(letter);
+        StoredMessages.Letter stored =
+                isKnown(to) ? messages.read(EncodedMessage.open(letter), 0, "the orElseSend of a reply") : null;
+        if (stored != null) {
+            ingress.submit(Policy.ENGINE, new Input(Envelope.MESSAGE, to, stored.message(), false));
         }
     }
 
-    private void lostReplies(DataInputStream in) throws IOException {
-        if (in.available() > 0) {
-            long lost = in.readLong();
+    private void lostReplies(long lost) {
+        if (lost > 0) {
             LOG.warn(
                     "{} replies that handlers waited for were lost when the process ended. A message given to"
                             + " orElseSend would be sent now; the result of a function given to it is unknown",

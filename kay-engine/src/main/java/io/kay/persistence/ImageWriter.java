@@ -14,7 +14,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
-import io.kay.KeyAddress;
 import io.kay.SnapshotException;
 import io.kay.guard.UserCode;
 import io.kay.inbox.BlockPool;
@@ -26,11 +25,9 @@ import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
 import io.kay.reply.PendingReply;
 import io.kay.route.EncodedMessage;
-import io.kay.route.KeyedRecipient;
 import io.kay.route.Registry;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotWriter;
-import io.kay.state.StateBefore;
 import io.kay.turn.BroadcastPassImage;
 import io.kay.turn.PartitionImage;
 
@@ -43,10 +40,6 @@ public final class ImageWriter {
     /** The section with the number of replies lost on a restart. */
     static final String LOST_REPLIES = "lost-replies";
 
-    /** Written instead of the old length of a growing value if the handler that threw did not change it. */
-    static final int UNCHANGED = -1;
-    /** Written instead of that length if the changes follow. */
-    static final int CHANGED = -2;
 
     private final Sections sections;
     private final EngineImage image;
@@ -100,6 +93,7 @@ public final class ImageWriter {
         section("replies", out -> replies(out, isLast));
         section(Manifest.CLOCK, out -> out.writeLong(image.uptime()));
         section("panics", this::panics);
+        PanicChanges.writeRestored(image.panics(), writer);
         image.ids().forEach(this::ids);
         if (image.domain() != null) {
             StreamsWriter.write(image.domain(), sections.registry().messages(), isLast, writer);
@@ -150,7 +144,7 @@ public final class ImageWriter {
             for (int at = range.from(); at < range.to();) {
                 int length = Envelope.length(block, at);
                 boolean fromUser = Envelope.isFromUser(Envelope.kind(block, at));
-                if (fromUser || Envelope.kind(block, at) == Envelope.TICK) {
+                if (Envelope.isStored(Envelope.kind(block, at))) {
                     block.copyTo(at, all, end, length);
                     end += length;
                     messages += fromUser ? 1 : 0;
@@ -223,12 +217,7 @@ public final class ImageWriter {
                     reply.what() + " was requested before the system was restarted from a snapshot"));
             EncodedMessage encoded =
                     EncodedMessage.of(sections.blocks(), sections.registry().messages().of(message), message);
-            KeyAddress<?> key = reply.key();
-            if (key == null) { // a dead letter later if the recipient has no handler
-                return encoded.letter(Envelope.MESSAGE, reply.recipient());
-            }
-            KeyedRecipient to = sections.registry().recipient(key);
-            return encoded.before(to.suffix()).letter(Envelope.MESSAGE, to.to());
+            return reply.letter(encoded, sections.registry());
         });
         if (made.failure() != null) {
             UserCode.report("The function for " + reply.what() + " given to orElseSend", reply.onFailure(),
@@ -242,20 +231,12 @@ public final class ImageWriter {
             PanicCase panic = taken.panic();
             PanicEvidence evidence = taken.evidence();
             EncodedMessage message = evidence.encoded();
-            if (message == null && evidence.kind() != PanicEvidence.Kind.ALARM) {
+            if (panic.isRestored() || (message == null && evidence.kind() != PanicEvidence.Kind.ALARM)) {
                 continue;
             }
-            StateBefore.Image before = taken.before();
             out.writeInt(panic.mailbox().type().number());
             out.writeInt(panic.mailbox().index());
-            out.writeInt(before == null ? -1 : before.row().length);
-            if (before != null) {
-                out.write(before.row());
-                out.writeInt(before.contents().size());
-                for (StateBefore.Content content : before.contents()) {
-                    content(out, content);
-                }
-            }
+            RollbackFormat.write(out, taken.before());
             if (message == null) { // an alarm: only the id, which is shorter than any message
                 out.writeInt(Long.BYTES);
                 out.writeLong(evidence.instance().bits());
@@ -265,21 +246,6 @@ public final class ImageWriter {
             letter(out, kind, evidence.instance().bits(), message);
             messages++;
         }
-    }
-
-    /** The old content of a growing value, as far as known. Earlier versions wrote all of it, after its length. */
-    private static void content(DataOutputStream out, StateBefore.@Nullable Content content) throws IOException {
-        if (content == null) {
-            out.writeInt(UNCHANGED);
-            return;
-        }
-        out.writeInt(CHANGED);
-        out.writeInt(content.used());
-        out.writeInt(content.savedFrom());
-        out.writeInt(content.saved().length);
-        out.write(content.saved());
-        out.writeInt(content.log().length);
-        out.write(content.log());
     }
 
     private void ids(int type, EngineImage.Ids ids) {

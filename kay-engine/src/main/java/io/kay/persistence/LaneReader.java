@@ -1,6 +1,9 @@
 package io.kay.persistence;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +51,26 @@ final class LaneReader {
      * @throws SnapshotException if the partition can no longer handle one of them
      */
     void read(byte[] letters, Partition partition, boolean essential) {
+        read(letters, partition, (essential ? partition.mailbox().essential() : partition.mailbox().user())::offer);
+    }
+
+    /** As {@link #read(byte[], Partition, boolean)}, for messages that wait until an instance resumes. */
+    void defer(byte[] letters, Partition partition, long id) {
+        List<Block> deferred = new ArrayList<>();
+        read(letters, partition, deferred::add);
+        if (partition.turn().paused().reason(id) == null) {
+            deferred.forEach(partition.mailbox().user()::offer);
+        } else {
+            partition.turn().deferred().restore(id, deferred);
+        }
+    }
+
+    private void read(byte[] letters, Partition partition, Consumer<Block> queue) {
         Block from = EncodedMessage.open(letters);
         from.load(0, letters.length);
         moment = null;
         BlockFiller filler = new BlockFiller(blocks, block -> {
-            (essential ? partition.mailbox().essential() : partition.mailbox().user()).offer(timed(block));
+            queue.accept(timed(block));
             busy.add(partition);
         });
         String place = "an inbox of " + partition.type().name();

@@ -3,7 +3,6 @@ package io.kay.persistence;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,48 +58,32 @@ final class PanicsReader {
         while (in.available() > 0) {
             int number = in.readInt();
             int partition = in.readInt();
-            int bytes = in.readInt();
-            byte[] row = bytes < 0 ? new byte[0] : in.readNBytes(bytes);
-            List<StateBefore.@Nullable Content> contents = new ArrayList<>();
-            for (int left = bytes < 0 ? 0 : in.readInt(); left > 0; left--) {
-                contents.add(content(in));
-            }
+            StateBefore.Image before = RollbackFormat.read(in, type.layout());
             byte[] letter = in.readNBytes(in.readInt());
             if (number == type.number() && letter.length == Long.BYTES) {
-                restoreAlarm(partition, row, contents, ByteBuffer.wrap(letter).getLong());
+                restoreAlarm(partition, before, ByteBuffer.wrap(letter).getLong());
             } else if (number == type.number()) {
-                restore(partition, row, contents, letter);
+                restore(partition, before, letter);
             }
         }
     }
 
-    private static StateBefore.@Nullable Content content(DataInputStream in) throws IOException {
-        int length = in.readInt();
-        return switch (length) {
-            case ImageWriter.UNCHANGED -> null;
-            case ImageWriter.CHANGED -> new StateBefore.Content(in.readInt(), in.readInt(),
-                    in.readNBytes(in.readInt()), in.readNBytes(in.readInt()));
-            default -> StateBefore.Content.whole(in.readNBytes(length));
-        };
-    }
-
-    private void rollBack(InstanceStore store, long id, byte[] image, List<StateBefore.@Nullable Content> contents) {
+    private void rollBack(InstanceStore store, long id, StateBefore.@Nullable Image before) {
         int row = store.find(id);
-        if (image.length > 0 && row != InstanceStore.NONE && rolledBack.add(id)) {
+        if (before != null && row != InstanceStore.NONE && rolledBack.add(id)) {
             store.touch(row);
-            StateBefore.Image.of(type.layout(), image, contents)
-                    .restore(store.chunk(row), store.offset(row), store.tails());
+            before.restore(store.chunk(row), store.offset(row), store.tails());
         }
     }
 
     /** The panic of an alarm has an id in place of a message: the rollback makes the alarm due again. */
-    private void restoreAlarm(int index, byte[] image, List<StateBefore.@Nullable Content> contents, long id) {
-        rollBack(stores.get(index), id, image, contents);
+    private void restoreAlarm(int index, StateBefore.@Nullable Image before, long id) {
+        rollBack(stores.get(index), id, before);
         partitions.get(index).turn().alarms().retry(id);
         busy.add(partitions.get(index));
     }
 
-    private void restore(int index, byte[] image, List<StateBefore.@Nullable Content> contents, byte[] letter) {
+    private void restore(int index, StateBefore.@Nullable Image before, byte[] letter) {
         Partition partition = partitions.get(index);
         InstanceStore store = stores.get(index);
         Block block = EncodedMessage.open(letter);
@@ -115,7 +98,7 @@ final class PanicsReader {
         if (message == null && birth && row != InstanceStore.NONE) {
             unborn.add(id.bits());
         } else {
-            rollBack(store, id.bits(), image, contents);
+            rollBack(store, id.bits(), before);
         }
         if (message != null) {
             partition.turn().deferred().readFirst(id, birth, message.message(), false);

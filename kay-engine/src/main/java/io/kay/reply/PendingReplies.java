@@ -20,6 +20,7 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.route.Mailbox;
 import io.kay.route.Operation;
+import io.kay.route.Routing;
 
 /**
  * The replies that the instances of one partition wait for. A reply to an ask sits in a slot, and its number contains
@@ -49,6 +50,8 @@ public final class PendingReplies {
     private final Map<Long, PendingReply<Object>> delivered = new HashMap<>();
     private long numbers;
     private @Nullable ReplyLog<PendingReply<?>> log;
+    /** Null without commits. */
+    private @Nullable CommittedReplies commits;
 
     /**
      * The replies of one start of a system.
@@ -76,6 +79,7 @@ public final class PendingReplies {
     public PendingReply<Object> add(long deadline) {
         int slot = freed > 0 ? free[--freed] : grown();
         PendingReply<Object> reply = unused();
+        begun(reply);
         asked.set(slot, reply);
         deadlines[slot] = deadline;
         reply.number(++sequence << SLOT_BITS | slot);
@@ -110,6 +114,7 @@ public final class PendingReplies {
         if (reply == null || reply.number() != number) {
             return null;
         }
+        ended(reply);
         asked.set(slot, null);
         free[freed++] = slot;
         if (spare.size() < FEW && reply.awaited() == null) { // a log may hold it back
@@ -134,15 +139,36 @@ public final class PendingReplies {
     /** Creates the delivery for a value or failure of work done elsewhere. */
     public Delivery expect(PendingReply<Object> reply) {
         long number = ++numbers;
+        begun(reply);
         delivered.put(number, reply);
         return new Delivery(this, number);
     }
 
     /** All pending replies. Under a cut. */
     public List<PendingReply.Unanswered> unanswered() {
-        return Stream.concat(delivered.values().stream(), asked.stream().filter(Objects::nonNull))
-                .map(PendingReply::unanswered)
-                .toList();
+        return all().map(PendingReply::unanswered).toList();
+    }
+
+    private Stream<PendingReply<Object>> all() {
+        return Stream.concat(delivered.values().stream(), asked.stream().filter(Objects::nonNull));
+    }
+
+    /** Tracks from this cut on which replies begin and end. */
+    public CommittedReplies track(Routing routing) {
+        commits = new CommittedReplies(routing, all());
+        return commits;
+    }
+
+    private void begun(PendingReply<?> reply) {
+        if (commits != null) {
+            commits.begun(reply);
+        }
+    }
+
+    private void ended(PendingReply<?> reply) {
+        if (commits != null) {
+            commits.ended(reply);
+        }
     }
 
     /** Whether no asks are pending. Any thread. */
@@ -288,6 +314,7 @@ public final class PendingReplies {
         @Override
         public void run() {
             PendingReply<Object> reply = Objects.requireNonNull(replies.delivered.remove(number));
+            replies.ended(reply);
             if (failure != null) {
                 replies.fail(reply, failure);
             } else {

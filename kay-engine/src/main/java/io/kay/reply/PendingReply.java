@@ -14,6 +14,10 @@ import io.kay.Reply;
 import io.kay.World;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
+import io.kay.message.Envelope;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeyedRecipient;
+import io.kay.route.Registry;
 
 /**
  * A reply that a handler waits for, and the messages to send when it comes. It belongs to the handler's partition,
@@ -245,6 +249,15 @@ public final class PendingReply<R> implements Reply<R> {
      */
     public record Unanswered(String what, long recipient, @Nullable KeyAddress<?> key,
             @Nullable Function<? super Throwable, ?> onFailure, @Nullable Object fixed) {
+
+        /** The message with an envelope for its recipient. It is a dead letter later if that has no handler. */
+        public byte[] letter(EncodedMessage message, Registry registry) {
+            if (key == null) {
+                return message.letter(Envelope.MESSAGE, recipient);
+            }
+            KeyedRecipient to = registry.recipient(key);
+            return message.before(to.suffix()).letter(Envelope.MESSAGE, to.to());
+        }
 
         /** The message for a reason. Call only if there is one to send. */
         public Object message(Throwable reason) {

@@ -4,6 +4,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
@@ -52,6 +53,35 @@ public final class StateBefore {
     /** The undo that must be informed, because a growing value is about to change. */
     TailUndo undo(int field, Tails tails) {
         return undos.computeIfAbsent(field, _ -> new TailUndo(tails));
+    }
+
+    /** Grows whenever its {@link #image} changes. */
+    public long progress() {
+        long sum = 0;
+        for (TailUndo undo : undos.values()) {
+            sum += undo.progress();
+        }
+        return sum;
+    }
+
+    /**
+     * Keeps a state that an earlier process had saved for the instance in a row.
+     *
+     * @param after the state with which that process ended; growing values that are equal in both count as unchanged
+     */
+    public static StateBefore restored(RowImage before, RowImage after, MemorySegment chunk, long at, Tails tails) {
+        StateBefore state = tails.keep(chunk, at);
+        System.arraycopy(before.row(), StateLayout.FIRST_FIELD, state.row, StateLayout.FIRST_FIELD,
+                state.row.length - StateLayout.FIRST_FIELD);
+        Iterator<byte[]> earlier = before.contents().iterator();
+        Iterator<byte[]> later = after.contents().iterator();
+        for (StateField field : state.layout.fields().stream().filter(each -> each.kind().hasTail()).toList()) {
+            byte[] content = earlier.next();
+            if (!Arrays.equals(content, later.next())) {
+                state.undo(field.offset(), tails).saveAll(content);
+            }
+        }
+        return state;
     }
 
     /** An image of what is known now, for any thread. Later changes do not affect it. */
@@ -115,6 +145,21 @@ public final class StateBefore {
             byte[] saved = new byte[undo.savedBytes()];
             undo.copySaved(MemorySegment.ofArray(saved), 0, undo.savedFrom(), saved.length);
             return new Content(undo.used(), undo.savedFrom(), saved, Arrays.copyOf(undo.log(), undo.logEnd()));
+        }
+
+        /** All of this state, given the one that the instance had when the image was taken. */
+        public RowImage whole(RowImage then) {
+            List<byte[]> values = new ArrayList<>(then.contents());
+            for (int i = 0; i < values.size(); i++) {
+                TailUndo.Image undo = contents.get(i);
+                if (undo != null) {
+                    values.set(i, Arrays.copyOf(values.get(i), undo.used()));
+                    MemorySegment value = MemorySegment.ofArray(values.get(i));
+                    undo.copySaved(value, undo.savedFrom(), undo.savedFrom(), undo.savedBytes());
+                    undo.applyLog(value, 0, undo.used());
+                }
+            }
+            return RowImage.of(layout, row, values);
         }
 
         /** Restores this state of the instance, in a row. Companions that it has got since are given up. */

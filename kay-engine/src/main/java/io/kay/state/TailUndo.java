@@ -98,6 +98,18 @@ final class TailUndo {
         }
     }
 
+    /** Saves the whole earlier value at once. */
+    void saveAll(byte[] content) {
+        begin(content.length);
+        saved = content;
+        savedFrom = 0;
+    }
+
+    /** Grows whenever more is known. */
+    long progress() {
+        return changed ? 1L + used - savedFrom + logEnd : 0;
+    }
+
     /** A handler call is about to change the value. */
     void enter(long number, MemorySegment ofChunk, long ofRow) {
         if (!isOf(number, ofChunk, ofRow)) {

@@ -298,6 +298,11 @@ public final class InstanceStore implements Rows {
         return Math.max(NONE, slots.get(localSlot) - 1);
     }
 
+    /** What the {@link SlotMap} has for a slot of this partition. */
+    int slotEntry(int localSlot) {
+        return slots.get(localSlot);
+    }
+
     /** Creates the row of an unborn instance, with all state zero. The row needs no {@link #touch}. */
     public int spawn(long id) {
         if (!unborn(id)) {

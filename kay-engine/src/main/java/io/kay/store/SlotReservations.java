@@ -1,12 +1,12 @@
 package io.kay.store;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,6 +54,8 @@ public final class SlotReservations {
     /** Null if nothing outlives the process. Written before any ids are taken. */
     private @Nullable IdMarks marks;
     private GivenIds before = GivenIds.NONE;
+    /** By how many versions {@link #goOn} has advanced the free ids. */
+    private int skipped;
     /** How many versions a slot freed now may have gone through. Raised before {@link #durable}: opaque. */
     private final AtomicInteger versions = new AtomicInteger(GivenIds.NONE.versions());
     /** The number that is on disk. Release once it is there, acquire before ids of dead instances are given out. */
@@ -194,6 +196,7 @@ public final class SlotReservations {
         versions.set(Math.max(given.versions(), noted));
         before = new GivenIds(versions.get(), renewedBelow, renewed, given.penalty() + penalty,
                 since > 0 ? Math.max(given.penaltyBelow(), slots) : given.penaltyBelow());
+        skipped = left;
         marks = here;
         reserved = 0;
     }
@@ -214,14 +217,31 @@ public final class SlotReservations {
     public void exclude(Set<Long> born) {
         Set<Integer> slots = born.stream().map(Id::slot).collect(Collectors.toSet());
         int end = slots.stream().mapToInt(slot -> slot).max().orElse(-1) + 1;
-        List<long[]> free = new ArrayList<>(recycled());
+        revise(end, id -> slots.contains(Id.slot(id)) ? RETIRED : id);
+    }
+
+    /** Replaces each free id below a slot, fresh ones included, and each recycled one. {@link #RETIRED} removes it. */
+    void revise(int end, LongUnaryOperator revision) {
+        List<long[]> free = recycled();
         clear();
+        free.forEach(ids -> release(Arrays.stream(ids).map(revision).toArray()));
         while (fresh.get() < end) {
-            free.add(range(fresh.getAndAdd(RANGE)));
+            release(Arrays.stream(range(fresh.getAndAdd(RANGE))).map(revision).toArray());
         }
-        for (long[] ids : free) {
-            add(Arrays.stream(ids).filter(id -> !slots.contains(Id.slot(id))).toArray(), Batch.RESTORED);
+    }
+
+    /** Adds ids that no process has given out, and ignores {@link #RETIRED}. */
+    void release(long[] ids) {
+        long[] usable = Arrays.stream(ids).filter(id -> id != RETIRED).toArray();
+        for (int at = 0; at < usable.length; at += RANGE) {
+            add(Arrays.copyOfRange(usable, at, Math.min(usable.length, at + RANGE)), Batch.RESTORED);
         }
+    }
+
+    /** The first safe id of a slot that had a version in the snapshot or since, or {@link #RETIRED}. */
+    long after(int slot, int version) {
+        long next = successor(Id.bits(domain, type, slot, version));
+        return next == RETIRED ? RETIRED : later(next, skipped);
     }
 
     /** A snapshot begins: nothing is running, and what is free now is free in the snapshot. */

@@ -1,5 +1,8 @@
 package io.kay.turn;
 
+import java.util.ArrayDeque;
+import java.util.List;
+
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.AlarmRules;
 import io.kay.state.AlarmClock;
@@ -7,7 +10,6 @@ import io.kay.state.RowAlarm;
 import io.kay.store.AlarmIndex;
 import io.kay.store.InstanceStore;
 import io.kay.timer.PartitionTime;
-import java.util.ArrayDeque;
 
 /**
  * Knows when the alarms of one partition are due, and restarts idle times. {@code AlarmPass} fires them.
@@ -121,6 +123,10 @@ public final class Alarms implements AlarmClock {
     /** Has the overdue alarm of an instance that was rolled back fire before the next user message. */
     public void retry(long id) {
         retries.add(id);
+    }
+
+    List<Long> retries() {
+        return retries.isEmpty() ? List.of() : List.copyOf(retries);
     }
 
     boolean hasRetries() {

@@ -1,5 +1,15 @@
 package io.kay.turn;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.commit.Edits;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
@@ -7,12 +17,6 @@ import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.route.Operation;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Messages of one partition to instances that may still be born. They overtook the birth, which is still in another
@@ -39,6 +43,7 @@ public final class BirthWaitlist {
     private final Ingress sender;
     private final BlockPool blocks;
     private final TimeSource time;
+    private final CommittedWaitlist commits = new CommittedWaitlist();
     private @Nullable GracePeriodMessages collected;
     /** Messages waiting for the end of {@link #turnsUnderWay}. */
     private @Nullable GracePeriodMessages inGrace;
@@ -89,7 +94,7 @@ public final class BirthWaitlist {
 
     private GracePeriodMessages collected() {
         if (collected == null) {
-            collected = new GracePeriodMessages(blocks);
+            collected = new GracePeriodMessages(blocks, commits);
         }
         return collected;
     }
@@ -158,6 +163,11 @@ public final class BirthWaitlist {
         inGrace = null;
     }
 
+    /** Whether any message may be waiting. */
+    boolean isInUse() {
+        return collected != null || inGrace != null || marked != null;
+    }
+
     /** Whether the partition must run again for some messages to make progress. */
     boolean needsFence() {
         return marked == null && (inGrace != null || collected != null);
@@ -177,6 +187,24 @@ public final class BirthWaitlist {
     /** Retains waiting messages for a snapshot. At a safepoint. */
     void retain(List<RetainedBlock> ofUsers, List<RetainedBlock> ofEssential) {
         all().forEach(messages -> messages.retain(ofUsers, ofEssential));
+    }
+
+    /** Writes the changes since the last cut. Without edits, begins anew. */
+    void commit(@Nullable Edits edits) {
+        if (edits == null) {
+            commits.reset(rooms());
+        } else {
+            commits.commit(edits);
+        }
+    }
+
+    /** The committed bytes of each queue of a lane, in the order of {@link #retain}. */
+    Map<Long, Long> extents(boolean ofEssential) {
+        return commits.extents(rooms(), ofEssential);
+    }
+
+    private List<CommittedWaitlist.Room> rooms() {
+        return all().stream().flatMap(messages -> messages.rooms().stream()).toList();
     }
 
     /** Number of messages waiting, of one of the two lanes. */

@@ -32,6 +32,7 @@ public final class BroadcastPass {
     private final Passes passes;
     private final TurnState turn;
     private final int handler;
+    private final long number;
     private final EncodedMessage message;
     private final InboxReader from;
     private final @Nullable Answers answers;
@@ -68,6 +69,7 @@ public final class BroadcastPass {
         this.passes = passes;
         this.turn = passes.turn();
         this.handler = handler;
+        this.number = passes.nextNumber();
         this.message = message;
         this.from = from;
         this.answers = answers;
@@ -85,6 +87,16 @@ public final class BroadcastPass {
         pass.remaining = image.ids();
         pass.next = image.row();
         return pass;
+    }
+
+    /** Passes of a partition that began earlier have lower numbers. */
+    long number() {
+        return number;
+    }
+
+    /** Where it stands, for a commit. The ids are not copied, and include those of paused instances. */
+    BroadcastPassImage position() {
+        return new BroadcastPassImage(message, from.essential, next, remaining);
     }
 
     /** The rest of the pass, for a snapshot. */

@@ -1,10 +1,14 @@
 package io.kay.turn;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
+import io.kay.commit.Edits;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
 import io.kay.inbox.PackedMessages;
@@ -26,6 +30,8 @@ public final class DeferredMessages {
     private final InboxReader user;
     private final InboxReader essential;
     private final Map<Long, PackedMessages> byId = new LinkedHashMap<>();
+    /** Recipients whose committed messages were released since the last cut. */
+    private final List<Long> released = new ArrayList<>();
 
     DeferredMessages(BlockPool pool, TimeSource time, InboxReader user, InboxReader essential) {
         this.pool = pool;
@@ -99,6 +105,9 @@ public final class DeferredMessages {
         PackedMessages waiting = byId.remove(recipient);
         if (waiting != null) {
             user.readFirst(waiting.take());
+            if (waiting.committedBytes() > 0) {
+                released.add(recipient);
+            }
         }
     }
 
@@ -107,10 +116,36 @@ public final class DeferredMessages {
         byId.values().forEach(waiting -> waiting.retain(ofUsers));
     }
 
+    /** Writes the changes since the last cut, a queue for each recipient. Without edits, begins anew. */
+    void commit(@Nullable Edits edits) {
+        if (edits != null) {
+            released.forEach(edits::clear);
+        }
+        released.clear();
+        byId.forEach((recipient, waiting) -> waiting.commit(recipient, edits));
+    }
+
+    /** The committed bytes of each queue, in the order of {@link #retain}. */
+    Map<Long, Long> extents() {
+        Map<Long, Long> extents = new LinkedHashMap<>();
+        byId.forEach((recipient, waiting) -> extents.put(recipient, waiting.committedBytes()));
+        return extents;
+    }
+
+    /** Defers the messages of an earlier process again. Before the first turn. */
+    public void restore(long recipient, List<Block> blocks) {
+        blocks.forEach(block -> user.inbox.bypassed(block.messages(), block.end()));
+        addFirst(recipient, blocks);
+    }
+
     /** Number of messages deferred for this recipient. */
     long count(long recipient) {
         PackedMessages waiting = byId.get(recipient);
         return waiting == null ? 0 : waiting.messages();
+    }
+
+    boolean isEmpty() {
+        return byId.isEmpty();
     }
 
     /** Number of deferred messages. */

@@ -9,14 +9,13 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 
-import org.jspecify.annotations.Nullable;
-
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
 import io.kay.inbox.PackedMessages;
 import io.kay.inbox.RetainedBlock;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.turn.CommittedWaitlist.Room;
 
 /**
  * Messages to ids that share one grace period. A sender without valid ids can make up a million, so an id must cost
@@ -34,6 +33,7 @@ final class GracePeriodMessages {
     private static final int BORN = -1;
 
     private final BlockPool pool;
+    private final CommittedWaitlist commits;
     private final List<Room> rooms = new ArrayList<>();
     /** The rooms being filled, by lane. */
     private int userRoom = -1;
@@ -53,22 +53,13 @@ final class GracePeriodMessages {
     private int[] last = new int[2 * FEW];
     private int used;
 
-    /** A block, and the offsets of messages that no longer wait. Its bytes never change: a snapshot may retain it. */
-    private static final class Room {
-
-        final Block block;
-        final InboxReader lane;
-        @Nullable BitSet gone;
-        int waiting;
-
-        Room(Block block, InboxReader lane) {
-            this.block = block;
-            this.lane = lane;
-        }
+    GracePeriodMessages(BlockPool pool, CommittedWaitlist commits) {
+        this.pool = pool;
+        this.commits = commits;
     }
 
-    GracePeriodMessages(BlockPool pool) {
-        this.pool = pool;
+    List<Room> rooms() {
+        return rooms;
     }
 
     /** Whether no message waits here any longer. */
@@ -101,6 +92,7 @@ final class GracePeriodMessages {
         in.block.copyFrom(block, offset, start, length);
         in.block.append(start + length, false);
         in.waiting++;
+        commits.changed(in);
         index(id, room, start);
         from.inbox.handled(-1, -(length + INDEX_BYTES));
     }
@@ -186,12 +178,13 @@ final class GracePeriodMessages {
         essential.readFirst(ofEssential.take());
     }
 
-    private static void leave(Room room, int offset) {
+    private void leave(Room room, int offset) {
         if (room.gone == null) {
             room.gone = new BitSet();
         }
         room.gone.set(offset);
         room.waiting--;
+        commits.changed(room);
         room.lane.inbox.handled(0, INDEX_BYTES);
     }
 
@@ -218,6 +211,8 @@ final class GracePeriodMessages {
                     forget(room, at, whole, paused, kept, copies, now);
                 }
             }
+            room.waiting = 0;
+            commits.changed(room);
             List<Block> to = room.lane.essential ? ofEssential : ofUsers;
             if (whole) {
                 to.add(room.block);

@@ -159,4 +159,12 @@ public final class PanicRecorder {
         completions.afterTurn(() -> expiry.failConcerned(panic));
         return reason;
     }
+
+    /** Opens a panic of an earlier process again. Before the first turn. */
+    public void restore(Panic panic, PanicEvidence evidence) {
+        panics.restore(panic, turn.mailbox(), evidence);
+        if (panic.scope() == PanicScope.INSTANCE) {
+            turn.paused().add(panic.id().bits(), KayException.inDoubt(new PanickedException(panic)));
+        }
+    }
 }

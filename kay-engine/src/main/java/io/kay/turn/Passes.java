@@ -35,6 +35,7 @@ public final class Passes {
     private @Nullable BroadcastPass current;
     /** The broadcast that is at a safepoint for a cut. */
     private @Nullable BroadcastPass standing;
+    private long numbers;
 
     Passes(TurnState turn, PanicRecorder panics, Requests requests, BlockPool blocks, TimeSource time,
             TurnExecution execution) {
@@ -77,6 +78,10 @@ public final class Passes {
     /** Limits the rows a handler is called for before its broadcast checks whether the worker is wanted. */
     CallBudget budget(int handler) {
         return budgets[handler];
+    }
+
+    long nextNumber() {
+        return ++numbers;
     }
 
     /** A broadcast or collect begins or continues. */
@@ -131,6 +136,9 @@ public final class Passes {
 
     /** The broadcasts under way, without questions. Under a cut. */
     List<BroadcastPass> underWay() {
+        if (standing == null && interrupted.isEmpty() && suspended.isEmpty()) {
+            return List.of();
+        }
         List<BroadcastPass> passes = new ArrayList<>(interrupted);
         passes.addAll(suspended);
         if (standing != null) {

@@ -1,0 +1,14 @@
+package io.kay.panic;
+
+import org.jspecify.annotations.Nullable;
+
+/** Stands for what a handler of an earlier process threw, whose class may be gone: it has its text and stack trace. */
+public final class RestoredCause extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    public RestoredCause(String text, StackTraceElement[] trace, @Nullable Throwable cause) {
+        super(text, cause);
+        setStackTrace(trace);
+    }
+}

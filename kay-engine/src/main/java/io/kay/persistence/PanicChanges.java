@@ -1,0 +1,117 @@
+package io.kay.persistence;
+
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.commit.CommitOutput;
+import io.kay.commit.CommitPart;
+import io.kay.commit.Edits;
+import io.kay.commit.Section;
+import io.kay.commit.StoredCommits;
+import io.kay.commit.StoredQueues;
+import io.kay.panic.PanicCase;
+import io.kay.panic.Panics;
+import io.kay.snapshot.Manifest;
+import io.kay.snapshot.SnapshotReader;
+import io.kay.snapshot.SnapshotWriter;
+import io.kay.state.StateBefore;
+
+/**
+ * The part of a commit that has the open panics: in the section of its actor type, each is a queue with a
+ * {@link StoredPanic}. Essential messages add to its state for a rollback; then only that is replaced.
+ */
+public final class PanicChanges implements CommitPart {
+
+    /** In a snapshot, the panics that once were committed. They stay open although commits are switched off. */
+    private static final String RESTORED = "open-panics";
+
+    private final Panics panics;
+    private Map<PanicCase, Committed> committed = Map.of();
+
+    private record Committed(@Nullable StateBefore state, long progress, int stateBytes) {}
+
+    public PanicChanges(Panics panics) {
+        this.panics = panics;
+    }
+
+    @Override
+    public void write(CommitOutput out) {
+        Map<PanicCase, Committed> now = new LinkedHashMap<>();
+        for (PanicCase open : panics.open()) {
+            now.put(open, update(open, committed.get(open), out));
+        }
+        for (PanicCase known : committed.keySet()) {
+            if (!now.containsKey(known)) {
+                edits(known, out).clear(known.panic().number());
+            }
+        }
+        committed = now;
+    }
+
+    private static Committed update(PanicCase open, @Nullable Committed known, @Nullable CommitOutput out) {
+        StateBefore state = open.evidence().state();
+        long progress = state == null ? 0 : state.progress();
+        if (known != null && known.state == state && known.progress == progress) {
+            return known;
+        }
+        StoredPanic stored = StoredPanic.of(EngineImage.PanicImage.of(open));
+        byte[] bytes = stored.state();
+        if (out != null) {
+            Edits edits = edits(open, out);
+            long number = open.panic().number();
+            if (known == null) {
+                edits.append(number, stored.evidence());
+            } else {
+                edits.drop(number, known.stateBytes);
+            }
+            edits.prepend(number, bytes.length).write(bytes);
+        }
+        return new Committed(state, progress, bytes.length);
+    }
+
+    private static Edits edits(PanicCase panic, CommitOutput out) {
+        return new Edits(out, Section.PANICS, panic.mailbox().type().number());
+    }
+
+    @Override
+    public void reset() {
+        committed = new LinkedHashMap<>();
+        panics.open().forEach(open -> committed.put(open, update(open, null, null)));
+    }
+
+    @Override
+    public Base base() {
+        List<EngineImage.PanicImage> open = committed.keySet().stream().map(EngineImage.PanicImage::of).toList();
+        return out -> open.forEach(image -> writeWhole(image, out));
+    }
+
+    private static void writeWhole(EngineImage.PanicImage image, CommitOutput out) {
+        StoredPanic stored = StoredPanic.of(image);
+        Edits edits = edits(image.panic(), out);
+        edits.append(stored.panic().number(), stored.state());
+        edits.append(stored.panic().number(), stored.evidence());
+    }
+
+    static void writeRestored(List<EngineImage.PanicImage> open, SnapshotWriter writer) {
+        CommitOutput out = new CommitOutput(Integer.MAX_VALUE);
+        open.stream().filter(image -> image.panic().isRestored()).forEach(image -> writeWhole(image, out));
+        if (!out.isEmpty()) {
+            ByteBuffer bytes = out.finish();
+            writer.section(RESTORED, bytes.array(), bytes.limit());
+        }
+    }
+
+    /** The panics of an actor type that stay open, oldest first. */
+    static List<StoredPanic> read(Manifest.Type type, SnapshotReader snapshot, StoredCommits commits) {
+        StoredCommits source = commits.isPresent() ? commits : new StoredCommits();
+        if (!commits.isPresent()) {
+            snapshot.section(RESTORED).map(ByteBuffer::wrap).ifPresent(source::add);
+        }
+        StoredQueues stored = new StoredQueues().apply(source.sections(Section.PANICS, type.number()));
+        return stored.numbers().stream().map(number -> StoredPanic.read(number, stored.bytes(number), type)).toList();
+    }
+}

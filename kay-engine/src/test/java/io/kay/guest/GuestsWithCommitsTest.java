@@ -1,0 +1,45 @@
+package io.kay.guest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.Id;
+import io.kay.SnapshotSettings;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.engine.HeldCommits;
+import io.kay.route.GuestType;
+
+/** A page sees nothing that a crash could undo. */
+class GuestsWithCommitsTest {
+
+    @Test
+    void messagesAndAnswersLeaveInOrderAfterTheirCommitAndBeforeTheStop(@TempDir Path directory) {
+        Engine system = new ActorSystemBuilder().actorType(Board.class)
+                .guests(List.of(GuestType.of(Watcher.class)))
+                .snapshots(SnapshotSettings.in(directory))
+                .commits(true)
+                .start();
+        Id<Board> board = system.spawn(new Board.Open());
+        Page page = new Page(system);
+        try (HeldCommits commits = new HeldCommits(system)) {
+            page.send(board, new Board.Subscribe(page.watcher(1)));
+            page.send(board, new Board.Post(3));
+            page.ask(board, new Board.Total(), 77);
+            page.send(board, new Board.Post(1));
+            commits.awaitHeld(1);
+
+            assertThat(page.received).isEmpty();
+        } finally {
+            system.stop(Duration.ofMinutes(1));
+        }
+
+        assertThat(page.received).containsExactly(new Watcher.Posted(3), "77: 3", new Watcher.Posted(4));
+    }
+}

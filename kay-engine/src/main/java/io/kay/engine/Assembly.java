@@ -1,19 +1,9 @@
 package io.kay.engine;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.Snapshot;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Commits;
+import io.kay.commit.StoredCommits;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.door.Backpressure;
@@ -50,6 +40,7 @@ import io.kay.persistence.Snapshots;
 import io.kay.persistence.StateChanges;
 import io.kay.persistence.StoredKeys;
 import io.kay.persistence.StoredMessages;
+import io.kay.persistence.StreamChanges;
 import io.kay.persistence.StreamsReader;
 import io.kay.replay.Events;
 import io.kay.reply.AskExpiry;
@@ -85,6 +76,15 @@ import io.kay.world.BlockingTasks;
 import io.kay.world.DomainQuestions;
 import io.kay.world.Questions;
 import io.kay.world.TurnWorld;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of one system, built in the order in which they need each other, and restored from what is on disk. Each part
@@ -201,17 +201,23 @@ final class Assembly {
         questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, settings.askTimeout());
         AnswerPages pages = new AnswerPages(questions, elsewhere, ingress);
         asks = new Asks(ingress, questions, expiry, pages);
-        gate = identity == null ? null : new DomainGate(ingress, questions, pages, pendingAsks, expiry, timers);
+        gate = identity == null ? null
+                : new DomainGate(ingress, questions, pages, pendingAsks, expiry, timers, commits);
         SnapshotReader newest = persistence == null ? null : persistence.newest();
         StoredMessages messages =
                 orReturnMemory(() -> StoredMessages.of(newest, StoredKeys.of(registry, newest, settings.chunkBytes()),
                         persistence == null ? Set.of() : persistence.settings().discardMessages()));
-        streams = gate == null ? null : orReturnMemory(() -> StreamsReader.resume(gate, run, newest, messages));
+        streams = gate == null ? null
+                : orReturnMemory(() -> StreamsReader.resume(gate, run, newest,
+                        persistence == null ? new StoredCommits() : persistence.commits(), messages));
         guests = settings.guestTypes() == null ? null : guests(settings.guestTypes(), persistence);
         hire();
         scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
         resolver = new PanicResolver(panics, partitions, results, execution);
         stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
+        if (commits.isOn() && gate != null && streams != null) {
+            commitParts.add(new StreamChanges(gate, streams)); // the last: it looks whether others have written
+        }
         committer = stored == null || persistence == null || !commits.isOn() ? null
                 : stored.snapshots().withCommits(commitParts, persistence);
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
@@ -276,6 +282,7 @@ final class Assembly {
         ForwardingSection forwarding = gate == null ? null : new ForwardingSection(registry, gate.forwarding());
         if (forwarding != null) {
             forwarding.restore(newest, persistence.journal());
+            forwarding.apply(persistence.commits());
         }
         JournalReplay replay = new JournalReplay(ingress, events(persistence, times), ids, streams,
                 gate == null ? null : gate.forwarding(), persistence.journal(), messages);

@@ -1,17 +1,8 @@
 package io.kay.ingress;
 
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.function.IntConsumer;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.kay.DomainLostException;
 import io.kay.JournalException;
+import io.kay.commit.Commits;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.Inbox;
@@ -19,6 +10,7 @@ import io.kay.inbox.InboxReader;
 import io.kay.inbox.RetainedBlock;
 import io.kay.link.Arrival;
 import io.kay.link.Channel;
+import io.kay.link.Departure;
 import io.kay.link.DomainEndpoint;
 import io.kay.link.PeerMessages;
 import io.kay.link.StreamId;
@@ -30,6 +22,15 @@ import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
 import io.kay.timer.Timers;
 import io.kay.world.Questions;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Where messages to other domains leave a system, and where those of other domains arrive. Any thread. */
 public final class DomainGate implements DomainEndpoint {
@@ -48,6 +49,8 @@ public final class DomainGate implements DomainEndpoint {
     private final AskExpiry expiry;
     private final Timers timers;
     private final Forwarding forwarding;
+    /** Null without commits. */
+    private final @Nullable FrameGate frames;
     /** Whether the journal refused what arrived last, and since when. Any thread; a late value costs one more try. */
     private volatile boolean refusing;
     private volatile long refusedAt;
@@ -60,7 +63,7 @@ public final class DomainGate implements DomainEndpoint {
     };
 
     public DomainGate(Ingress ingress, Questions questions, AnswerPages pages, PendingAsks asks, AskExpiry expiry,
-            Timers timers) {
+            Timers timers, Commits commits) {
         this.timers = timers;
         this.registry = ingress.routing().registry();
         this.blocks = ingress.routing().blocks();
@@ -70,6 +73,20 @@ public final class DomainGate implements DomainEndpoint {
         this.asks = asks;
         this.expiry = expiry;
         this.forwarding = new Forwarding(ingress);
+        this.frames = commits.isOn() ? new FrameGate(commits, ingress.gate(), asks) : null;
+        if (frames != null) {
+            commits.listen(frames);
+        }
+    }
+
+    /** What holds back frames. Only with commits. */
+    public FrameGate frames() {
+        return Objects.requireNonNull(frames);
+    }
+
+    /** As {@link io.kay.door.OutputGate#fenceReads}. */
+    public void fenceReads() {
+        ingress.gate().fenceReads();
     }
 
     /** What the domain remembers of messages that are forwarded by key. */
@@ -122,6 +139,23 @@ public final class DomainGate implements DomainEndpoint {
     public void onDeparture(IntConsumer ready) {
         registry.others().onReady(ready);
         forwarding.gate().onReady(ready);
+        if (frames != null) {
+            frames.onReady(ready);
+        }
+    }
+
+    @Override
+    public @Nullable Departure numbered(int to, Channel channel, Block block) {
+        if (frames == null) {
+            return null;
+        }
+        InboxReader reader = reader(to, channel); // null if that domain has just ended
+        return frames.numbered(to, reader == null ? new Inbox() : reader.inbox, block);
+    }
+
+    @Override
+    public @Nullable Block afterCrash(Block sent) {
+        return frames == null ? null : Calls.without(sent, blocks);
     }
 
     @Override
@@ -157,6 +191,9 @@ public final class DomainGate implements DomainEndpoint {
         }
         try {
             ofStream.deliver(arrival, theirs);
+            if (frames != null) {
+                frames.delivered(arrival.messages());
+            }
             refusing = false;
             return true;
         } catch (JournalException e) {
@@ -172,12 +209,12 @@ public final class DomainGate implements DomainEndpoint {
 
     @Override
     public boolean isKept(Runnable then) {
-        return ingress.log().isKept(then);
+        return frames == null ? ingress.log().isKept(then) : frames.isDurable(then);
     }
 
     @Override
     public boolean hasRoom(Channel channel) {
-        return (channel == Channel.ESSENTIAL || ingress.room().isLeft())
+        return (channel == Channel.ESSENTIAL || ingress.room().isLeft()) && !ingress.gate().isRefusing()
                 && (!refusing || ingress.time().nanoTime() - refusedAt > RETRY_NANOS);
     }
 

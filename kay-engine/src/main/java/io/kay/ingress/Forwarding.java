@@ -28,6 +28,7 @@ public final class Forwarding {
 
     private final BlockPool blocks;
     private final IngressLog log;
+    private final boolean commits;
     private final Stamper stamper;
     private final StampGate gate;
     private final SuccessorLog successors;
@@ -36,6 +37,7 @@ public final class Forwarding {
     Forwarding(Ingress ingress) {
         this.blocks = ingress.routing().blocks();
         this.log = ingress.log();
+        this.commits = ingress.gate().isOn();
         this.stamper = log.stamper();
         this.gate = new StampGate(log);
         this.successors = new SuccessorLog(ingress.routing().registry(), ingress);
@@ -57,7 +59,7 @@ public final class Forwarding {
 
     /** The stamps that a stream has delivered. */
     public SeenStamps seen(StreamId stream) {
-        return seen.computeIfAbsent(stream, _ -> new SeenStamps());
+        return seen.computeIfAbsent(stream, _ -> new SeenStamps(commits));
     }
 
     /** The stamps that all streams have delivered. */

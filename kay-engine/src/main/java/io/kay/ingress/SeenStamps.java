@@ -1,14 +1,15 @@
 package io.kay.ingress;
 
+import io.kay.route.Stamp;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-
 import org.jspecify.annotations.Nullable;
-
-import io.kay.route.Stamp;
 
 /**
  * The stamps of the forwarded messages that one stream has delivered since its sender's last snapshot, at a bit each. The
@@ -33,7 +34,16 @@ public final class SeenStamps {
     private final TreeMap<Range, BitSet> seen =
             new TreeMap<>(Comparator.comparingLong(Range::first).thenComparingLong(Range::run));
 
-    SeenStamps() {}
+    /** Those that no commit contains yet; null without commits. */
+    private final @Nullable List<Stamp> added;
+
+    SeenStamps(boolean commits) {
+        added = commits ? new ArrayList<>() : null;
+    }
+
+    SeenStamps() {
+        this(false);
+    }
 
     private static int bit(Stamp stamp) {
         return Math.floorMod(stamp.number(), RANGE_BITS);
@@ -54,6 +64,16 @@ public final class SeenStamps {
             seen.pollFirstEntry();
         }
         seen.computeIfAbsent(Range.of(stamp), _ -> new BitSet()).set(bit(stamp));
+        if (added != null) {
+            added.add(stamp);
+        }
+    }
+
+    /** The stamps that were added since the last call. Only with commits. */
+    public List<Stamp> takeAdded() {
+        List<Stamp> taken = List.copyOf(Objects.requireNonNull(added));
+        added.clear();
+        return taken;
     }
 
     /** A copy for a snapshot. */

@@ -69,7 +69,7 @@ public final class SuccessorLog {
         return domains;
     }
 
-    /** The domains that were recorded last; null if files of format 1 do not tell them. */
+    /** The domains that were recorded last; null if commits or files of format 1 do not tell them. */
     public @Nullable Set<Integer> recorded() {
         return recorded;
     }
@@ -80,6 +80,12 @@ public final class SuccessorLog {
             partitions.forEach(partition -> homes.successors().limit(partition.lane(), domains));
         }
         recorded = domains;
+    }
+
+    /** The restored state does not tell to which domains it has forwarded, so each partition knows all. */
+    public void forget() {
+        recorded = null;
+        homes.successors().removeLimits();
     }
 
     /** As {@link DomainGate#shareKeys}. */

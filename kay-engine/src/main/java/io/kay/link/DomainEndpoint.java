@@ -39,6 +39,24 @@ public interface DomainEndpoint {
         return true;
     }
 
+    /**
+     * A block from {@link #next} has become a frame. No cut is made between the two calls.
+     *
+     * @return null if the domain makes no commits
+     */
+    default @Nullable Departure numbered(int to, Channel channel, Block block) {
+        return null;
+    }
+
+    /**
+     * What is sent in the place of a frame whose receiver has crashed after it may have got it.
+     *
+     * @return a block with as many messages, which the caller must {@link #release}; null to send the same
+     */
+    default @Nullable Block afterCrash(Block sent) {
+        return null;
+    }
+
     /** Takes back a block from {@link #next}, or one of the {@link StreamsImage} that the domain began with. Any thread. */
     void release(Block block);
 

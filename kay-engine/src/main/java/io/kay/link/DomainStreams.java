@@ -25,6 +25,7 @@ public final class DomainStreams {
     private final StreamGate gate = new StreamGate();
     private final Map<StreamId, Outgoing> outgoing = new ConcurrentHashMap<>();
     private final Map<StreamId, Incoming> incoming = new ConcurrentHashMap<>();
+    private boolean expectsGaps;
 
     /** The streams of a domain that begins. */
     public DomainStreams(DomainEndpoint endpoint, long run) {
@@ -52,6 +53,15 @@ public final class DomainStreams {
         this.window = window;
         image.sending().forEach(end -> outgoing(end.stream()).restore(end, incarnation == image.incarnation()));
         image.receiving().forEach(end -> incoming(end.stream()).restore(end));
+    }
+
+    /**
+     * The domain resumes from commits, which do not count the last calls if these changed nothing. So what a stream
+     * skips when it is first opened is not missing. Before it is connected.
+     */
+    public void expectGaps() {
+        expectsGaps = true;
+        incoming.values().forEach(Incoming::expectGap);
     }
 
     /** Counts what the domain has from its journal, in the order of the journal. Before it is connected. */
@@ -138,7 +148,13 @@ public final class DomainStreams {
     }
 
     public Incoming incoming(StreamId id) {
-        return incoming.computeIfAbsent(id, _ -> new Incoming(id, endpoint, gate, window));
+        return incoming.computeIfAbsent(id, _ -> {
+            Incoming stream = new Incoming(id, endpoint, gate, window);
+            if (expectsGaps) {
+                stream.expectGap();
+            }
+            return stream;
+        });
     }
 
     public Collection<Outgoing> outgoing() {

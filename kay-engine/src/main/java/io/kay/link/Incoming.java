@@ -62,6 +62,7 @@ public final class Incoming {
     private long allowed;
     /** Whether the last confirmation said nothing, as the streams were held. */
     private boolean silent;
+    private boolean expectsGap;
 
     /**
      * @param window bytes of user messages that may be on their way
@@ -82,6 +83,11 @@ public final class Incoming {
         note(image.run(), new Progress(image.received(), image.received(), image.missing()));
     }
 
+    /** See {@link DomainStreams#expectGaps}. */
+    synchronized void expectGap() {
+        expectsGap = true;
+    }
+
     /** Resumes from a journal, with each of its arrivals in their order. After the image, before all other calls. */
     synchronized void resume(Arrival arrival) {
         skip(arrival.run(), arrival.number());
@@ -99,6 +105,7 @@ public final class Incoming {
             allowed = 0;
             skip(run, open.number());
             keep(run, open.number());
+            expectsGap = false;
         }
     }
 
@@ -106,7 +113,7 @@ public final class Incoming {
     private void skip(long from, long number) {
         Progress before = before(from);
         if (!isForgotten(from) && number > before.received) {
-            note(from, before.upTo(number, number - expected(from, number)));
+            note(from, before.upTo(number, expectsGap ? 0 : number - expected(from, number)));
         }
     }
 
@@ -259,7 +266,7 @@ public final class Incoming {
     }
 
     /** The state of the stream. While its domain stands still. */
-    synchronized List<StreamsImage.Receiving> image() {
+    public synchronized List<StreamsImage.Receiving> image() {
         List<StreamsImage.Receiving> image = new ArrayList<>();
         for (Map<Long, Progress> runs : progress.values()) {
             runs.forEach((from, of) -> image.add(new StreamsImage.Receiving(id, from, of.received, of.missing)));

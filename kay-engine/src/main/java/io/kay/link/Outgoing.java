@@ -27,6 +27,7 @@ public final class Outgoing {
         private final long run;
         private final long number;
         private final Block block;
+        private @Nullable Departure departure;
         private boolean sentBefore;
         private int writers;
         private boolean confirmed;
@@ -56,6 +57,10 @@ public final class Outgoing {
     private long allowed;
     private long unconfirmedBytes;
     private long resent;
+    /** Messages that have their numbers, and that the endpoint still counts as waiting. */
+    private long departing;
+    /** Of the receiver, when the stream was opened last. */
+    private int incarnation;
 
     Outgoing(StreamId id, DomainEndpoint endpoint, StreamGate gate, long run) {
         this.id = id;
@@ -91,14 +96,21 @@ public final class Outgoing {
         if (!by.equals(route)) {
             return open(by);
         }
-        boolean ready =
-                answered && position < allowed && fetch() && endpoint.mayLeave(id.to(), unsent.getFirst().block);
+        boolean ready = answered && position < allowed && fetch() && mayLeave(unsent.getFirst());
         return ready ? send(by, unsent.removeFirst()) : null;
+    }
+
+    private boolean mayLeave(Kept frame) {
+        return frame.departure == null ? endpoint.mayLeave(id.to(), frame.block) : frame.departure.isDue();
     }
 
     private @Nullable Outbound open(Route by) {
         while (!sent.isEmpty()) {
             unsent.addFirst(sent.removeLast());
+        }
+        if (incarnation != by.target().incarnation()) {
+            replaceSent();
+            incarnation = by.target().incarnation();
         }
         boolean waiting = fetch();
         if (!waiting && number == 0) {
@@ -115,6 +127,32 @@ public final class Outgoing {
                 nextNumber));
     }
 
+    /** See {@link DomainEndpoint#afterCrash}. */
+    private void replaceSent() {
+        Deque<Kept> done = new ArrayDeque<>();
+        try {
+            while (!unsent.isEmpty() && unsent.getFirst().sentBefore) {
+                done.push(replacement(unsent.getFirst()));
+                unsent.removeFirst();
+            }
+        } finally { // without memory, the next opening tries again
+            done.forEach(unsent::addFirst);
+        }
+    }
+
+    private Kept replacement(Kept frame) {
+        Block block = endpoint.afterCrash(frame.block);
+        if (block == null) {
+            return frame;
+        }
+        Kept other = new Kept(frame.run, frame.number, block);
+        other.sentBefore = true;
+        unconfirmedBytes += block.end() - frame.block.end();
+        frame.confirmed = true;
+        releaseIfUnused(frame);
+        return other;
+    }
+
     /** Whether a frame can be sent; takes one from the endpoint if necessary. */
     private boolean fetch() {
         while (unsent.isEmpty()) {
@@ -122,14 +160,37 @@ public final class Outgoing {
             if (block == null) {
                 return false;
             }
-            if (block.messages() == 0) {
-                endpoint.release(block);
-            } else {
-                keep(new Kept(run, number, block));
-                number += block.messages();
-            }
+            number(block);
         }
         return true;
+    }
+
+    /** Makes frames of all blocks that wait, so that a commit contains their numbers. While its domain stands still. */
+    public synchronized void fetchAll() {
+        Block block;
+        while ((block = endpoint.next(id.to(), id.channel())) != null) {
+            number(block);
+        }
+    }
+
+    private void number(Block block) {
+        if (block.messages() == 0) {
+            endpoint.release(block);
+            return;
+        }
+        Kept frame = new Kept(run, number, block);
+        frame.departure = endpoint.numbered(id.to(), id.channel(), block);
+        departing += frame.departure == null ? 0 : block.messages();
+        keep(frame);
+        number += block.messages();
+    }
+
+    private void endDeparture(Kept frame) {
+        if (frame.departure != null) {
+            frame.departure.end();
+            frame.departure = null;
+            departing -= frame.block.messages();
+        }
     }
 
     private void keep(Kept frame) {
@@ -146,6 +207,7 @@ public final class Outgoing {
         position += frame.block.end();
         resent += frame.sentBefore ? 1 : 0;
         frame.sentBefore = true;
+        endDeparture(frame);
         frame.writers++;
         gate.beginWriting();
         sent.addLast(frame);
@@ -199,7 +261,7 @@ public final class Outgoing {
 
     /** As {@link DomainStreams#awaitConfirmed}. */
     synchronized boolean awaitConfirmed(long nanos) {
-        long upTo = number + endpoint.waiting(id.to(), id.channel());
+        long upTo = number - departing + endpoint.waiting(id.to(), id.channel());
         long start = System.nanoTime();
         long left = nanos;
         while (!isConfirmed(upTo) && left > 0) {
@@ -226,6 +288,7 @@ public final class Outgoing {
     private void release(Deque<Kept> frames, int count) {
         for (int i = 0; i < count; i++) {
             Kept frame = frames.removeFirst();
+            endDeparture(frame);
             unconfirmedBytes -= frame.block.end();
             assert (unconfirmedBytes == 0) == (sent.isEmpty() && unsent.isEmpty())
                     : Invariants.broken("the unconfirmed bytes are those of the frames");
@@ -284,6 +347,32 @@ public final class Outgoing {
                     .add(new StreamsImage.Unconfirmed(frame.run, frame.number, frame.block)));
         }
         return new StreamsImage.Sending(id, number, unconfirmed);
+    }
+
+    /**
+     * How far the stream is.
+     *
+     * @param sent as {@link StreamsImage.Sending#sent}
+     * @param unconfirmed the number of frames that it keeps
+     */
+    public record Progress(long sent, int unconfirmed) {}
+
+    public synchronized Progress progress() {
+        return new Progress(number, sent.size() + unsent.size());
+    }
+
+    /** The unconfirmed frames of this run from a number on, without a look at the others. As {@link #image}. */
+    public synchronized List<StreamsImage.Unconfirmed> framesFrom(long first) {
+        List<StreamsImage.Unconfirmed> newestFirst = new ArrayList<>();
+        for (Deque<Kept> frames : List.of(unsent, sent)) {
+            for (Kept frame : frames.reversed()) {
+                if (frame.run != run || frame.number < first) {
+                    break;
+                }
+                newestFirst.add(new StreamsImage.Unconfirmed(run, frame.number, frame.block));
+            }
+        }
+        return newestFirst.reversed();
     }
 
     /** Whether the receiver has confirmed all that the domain sent. */

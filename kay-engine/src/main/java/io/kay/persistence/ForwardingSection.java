@@ -1,17 +1,8 @@
 package io.kay.persistence;
 
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-
-import org.jspecify.annotations.Nullable;
-
+import io.kay.commit.CommitOutput;
+import io.kay.commit.Section;
+import io.kay.commit.StoredCommits;
 import io.kay.inbox.RetainedBlock;
 import io.kay.ingress.Forwarding;
 import io.kay.ingress.SeenStamps;
@@ -27,6 +18,17 @@ import io.kay.route.Stamp;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.turn.PartitionImage;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Saves and restores the {@link Forwarding} of a domain. One thread at a time.
@@ -39,6 +41,9 @@ import io.kay.turn.PartitionImage;
  *         int other domain, boolean essential
  *         int number of ranges of stamps, for each: long first number, long run, int bytes, the bits
  * </pre>
+ *
+ * <p>A commit has the stamps that were delivered, as their sender may have a journal: int other domain, boolean
+ * essential, long run, long number, long floor.
  */
 public final class ForwardingSection implements AtCut {
 
@@ -96,6 +101,32 @@ public final class ForwardingSection implements AtCut {
             out.writeInt(stream.getKey().from());
             out.writeBoolean(stream.getKey().channel() == Channel.ESSENTIAL);
             writeRanges(stream.getValue(), out);
+        }
+    }
+
+    static void writeChanges(Forwarding forwarding, CommitOutput out) {
+        out.section(Section.FORWARDING, 0);
+        forwarding.seen().forEach((stream, stamps) -> {
+            for (Stamp stamp : stamps.takeAdded()) {
+                out.writeInt(stream.from());
+                out.write(stream.channel() == Channel.ESSENTIAL ? 1 : 0);
+                out.writeLong(stamp.run());
+                out.writeLong(stamp.number());
+                out.writeLong(stamp.floor());
+            }
+        });
+    }
+
+    /** Applies the commits, after {@link #restore}. */
+    public void apply(StoredCommits commits) {
+        if (commits.isPresent()) { // keys may have been passed on to domains that the snapshot does not know
+            forwarding.successors().forget();
+        }
+        for (ByteBuffer in : commits.sections(Section.FORWARDING, 0)) {
+            while (in.hasRemaining()) {
+                forwarding.seen(new StreamId(in.getInt(), registry.domain(), StreamsReader.channel(in)))
+                        .add(new Stamp(in.getLong(), in.getLong(), in.getLong(), registry.domain()));
+            }
         }
     }
 

@@ -1,14 +1,14 @@
 package io.kay.persistence;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-
 import io.kay.SnapshotException;
 import io.kay.inbox.BlockPool;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Gives the unconfirmed frames of a snapshot the tags and payloads of this build, which is the one that their receiver
@@ -50,6 +50,9 @@ final class StoredFrames {
         for (int at = offset; at < offset + length; at += Envelope.length(stored, at)) {
             parts.add(Envelope.kind(stored, at) == Envelope.ANSWER ? answer(stored, at) : message(stored, at, place));
         }
+        if (length == 0) { // a commit has left out calls and their answers
+            parts.addAll(Collections.nCopies(count, unknown(0, Envelope.ASKED_FROM_OUTSIDE)));
+        }
         long bytes = parts.stream().mapToLong(Part::length).sum();
         if (bytes > BlockPool.MAX_MESSAGE_BYTES) {
             throw new SnapshotException("The snapshot contains " + place + " that has " + bytes + " bytes once it is"
@@ -67,12 +70,12 @@ final class StoredFrames {
         return frame;
     }
 
-    /** An answer to an asker of no domain, which every receiver ignores, takes the place of a discarded message. */
+    /** An answer to an asker of no domain, which every receiver ignores, replaces a call or a discarded message. */
     private Part message(Block stored, int at, String place) {
         if (Envelope.kind(stored, at) == Envelope.CANCEL_NAMED_TIMER) {
             return new Part(ANY_TAG, stored, at);
         }
-        StoredMessages.Letter letter = messages.read(stored, at, place);
+        StoredMessages.Letter letter = Envelope.isTransient(stored, at) ? null : messages.read(stored, at, place);
         return letter == null ? unknown(0, Envelope.ASKED_FROM_OUTSIDE)
                 : new Part(letter.type().tag(), letter.block(), letter.offset());
     }

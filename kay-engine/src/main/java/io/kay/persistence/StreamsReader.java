@@ -1,18 +1,8 @@
 package io.kay.persistence;
 
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-
-import org.jspecify.annotations.Nullable;
-
 import io.kay.SnapshotException;
+import io.kay.commit.Section;
+import io.kay.commit.StoredCommits;
 import io.kay.ingress.DomainGate;
 import io.kay.link.Channel;
 import io.kay.link.DomainStreams;
@@ -22,9 +12,18 @@ import io.kay.link.StreamsImage;
 import io.kay.link.StreamsImage.Receiving;
 import io.kay.link.StreamsImage.Sending;
 import io.kay.link.StreamsImage.Unconfirmed;
-import io.kay.message.Block;
 import io.kay.route.EncodedMessage;
 import io.kay.snapshot.SnapshotReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /** Restores the streams between a domain and others: the counterpart of {@link StreamsWriter}. One thread. */
 public final class StreamsReader {
@@ -35,6 +34,17 @@ public final class StreamsReader {
     /** By class of the question, what answers looked like. */
     private final Map<String, String> answersBefore = new HashMap<>();
     private final StoredFrames stored;
+    private final List<Integer> others = new ArrayList<>();
+    private final Map<StreamId, StoredStream> sending = new LinkedHashMap<>();
+    /** By stream and run of the sender. */
+    private final Map<Map.Entry<StreamId, Long>, Receiving> receiving = new LinkedHashMap<>();
+
+    private static final class StoredStream {
+        private final Queue<StoredFrame> frames = new ArrayDeque<>();
+        private long sent;
+    }
+
+    private record StoredFrame(long run, long number, int messages, ByteBuffer bytes) {}
 
     private StreamsReader(DomainGate gate, SnapshotReader snapshot, StoredMessages messages) {
         this.gate = gate;
@@ -48,77 +58,137 @@ public final class StreamsReader {
      *
      * @param run of the domain from now on
      * @param newest the snapshot from which it is restored, null if it begins
+     * @param commits those after that snapshot
      * @param messages those of that snapshot
      * @throws SnapshotException if they contain messages that can no longer be read, or if the incarnation is too low
      */
     public static DomainStreams resume(DomainGate gate, long run, @Nullable SnapshotReader newest,
-            StoredMessages messages) {
+            StoredCommits commits, StoredMessages messages) {
         byte[] section = newest == null ? null : newest.section(StreamsWriter.STREAMS).orElse(null);
         if (newest == null || section == null) { // a system without a cluster writes none
             return new DomainStreams(gate, run);
         }
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(section))) {
-            return new DomainStreams(gate, run,
-                    new StreamsReader(gate, newest, messages).read(in, Runs.incarnation(run)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        StreamsReader reader = new StreamsReader(gate, newest, messages);
+        long before = reader.read(ByteBuffer.wrap(section), Runs.incarnation(run));
+        commits.sections(Section.STREAMS, 0).forEach(reader::apply);
+        DomainStreams streams = new DomainStreams(gate, run, reader.image(before));
+        if (commits.isPresent()) {
+            streams.expectGaps();
         }
+        return streams;
     }
 
-    private StreamsImage read(DataInputStream in, int now) throws IOException {
+    /** Returns the run that took the snapshot. */
+    private long read(ByteBuffer in, int now) {
         long run = run(in);
-        in.readBoolean(); // a new run may follow any snapshot, whether it was a last one or not
+        in.get(); // a new run may follow any snapshot, whether it was a last one or not
         if (now < Runs.incarnation(run)) {
             throw new SnapshotException("Domain " + gate.domain() + " cannot go on from snapshot "
                     + snapshot.manifest().name() + " as incarnation " + now + ": it was taken by incarnation "
                     + Runs.incarnation(run) + ". Use a number that the domain has not had");
         }
-        for (int left = in.readInt(); left > 0; left--) {
-            gate.add(in.readInt());
-        }
-        for (int left = in.readInt(); left > 0; left--) {
+        readOthers(in);
+        for (int left = in.getInt(); left > 0; left--) {
             answersBefore.put(text(in), text(in));
         }
-        List<Sending> sending = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            sending.add(sending(in));
+        for (int left = in.getInt(); left > 0; left--) {
+            readSending(in);
         }
-        List<Receiving> receiving = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            receiving.add(new Receiving(new StreamId(in.readInt(), gate.domain(), channel(in)), run(in),
-                    in.readLong(), in.readLong()));
+        for (int left = in.getInt(); left > 0; left--) {
+            readReceiving(in);
         }
-        return new StreamsImage(run, sending, receiving);
+        return run;
     }
 
-    private long run(DataInputStream in) throws IOException {
-        return hasRuns ? in.readLong() : Runs.of(in.readInt(), 0);
+    /** Applies what {@link StreamChanges} has written. */
+    private void apply(ByteBuffer in) {
+        readOthers(in);
+        while (in.hasRemaining()) {
+            if (in.get() == StreamChanges.SENDING) {
+                applySending(in);
+            } else {
+                readReceiving(in);
+            }
+        }
     }
 
-    private static String text(DataInputStream in) throws IOException {
-        return new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
+    private void readOthers(ByteBuffer in) {
+        others.clear();
+        for (int left = in.getInt(); left > 0; left--) {
+            others.add(in.getInt());
+        }
     }
 
-    private static Channel channel(DataInputStream in) throws IOException {
-        return in.readBoolean() ? Channel.ESSENTIAL : Channel.USER;
+    private void readReceiving(ByteBuffer in) {
+        StreamId stream = new StreamId(in.getInt(), gate.domain(), channel(in));
+        long run = run(in);
+        receiving.put(Map.entry(stream, run), new Receiving(stream, run, in.getLong(), in.getLong()));
     }
 
-    private Sending sending(DataInputStream in) throws IOException {
-        StreamId stream = new StreamId(gate.domain(), in.readInt(), channel(in));
-        long sent = in.readLong();
-        int frames = in.readInt();
-        Block messages = EncodedMessage.open(
-                frames == 0 ? new byte[0] : snapshot.section(StreamsWriter.name(stream)).orElseThrow());
-        List<Unconfirmed> unconfirmed = new ArrayList<>();
-        int offset = 0;
+    private void readSending(ByteBuffer in) {
+        StreamId id = new StreamId(gate.domain(), in.getInt(), channel(in));
+        StoredStream stream = sending.computeIfAbsent(id, _ -> new StoredStream());
+        stream.sent = in.getLong();
+        int frames = in.getInt();
+        ByteBuffer messages =
+                ByteBuffer.wrap(frames == 0 ? new byte[0] : snapshot.section(StreamsWriter.name(id)).orElseThrow());
         for (int i = 0; i < frames; i++) {
-            long run = run(in);
-            long number = in.readLong();
-            int count = in.readInt();
-            int length = in.readInt();
-            unconfirmed.add(new Unconfirmed(run, number, stored.read(messages, offset, count, length, stream.to())));
-            offset += length;
+            stream.frames.add(frame(in, messages));
         }
-        return new Sending(stream, sent, unconfirmed);
+    }
+
+    private void applySending(ByteBuffer in) {
+        StoredStream stream =
+                sending.computeIfAbsent(new StreamId(gate.domain(), in.getInt(), channel(in)), _ -> new StoredStream());
+        long known = stream.sent;
+        stream.sent = in.getLong();
+        int unconfirmed = in.getInt();
+        for (int left = in.getInt(); left > 0; left--) {
+            StoredFrame frame = frame(in, in);
+            if (frame.number >= known) {
+                stream.frames.add(frame);
+            }
+        }
+        while (stream.frames.size() > unconfirmed) {
+            stream.frames.remove();
+        }
+    }
+
+    private StoredFrame frame(ByteBuffer in, ByteBuffer messages) {
+        return new StoredFrame(run(in), in.getLong(), in.getInt(), take(messages, in.getInt()));
+    }
+
+    /** Only the frames that are left at the end are converted, so a confirmed one prevents no upgrade. */
+    private StreamsImage image(long run) {
+        others.forEach(gate::add);
+        List<Sending> converted = new ArrayList<>();
+        sending.forEach((id, stream) -> converted
+                .add(new Sending(id, stream.sent, stream.frames.stream().map(frame -> convert(frame, id)).toList())));
+        return new StreamsImage(run, converted, List.copyOf(receiving.values()));
+    }
+
+    private Unconfirmed convert(StoredFrame frame, StreamId stream) {
+        byte[] bytes = new byte[frame.bytes.remaining()];
+        frame.bytes.get(bytes);
+        return new Unconfirmed(frame.run, frame.number,
+                stored.read(EncodedMessage.open(bytes), 0, frame.messages, bytes.length, stream.to()));
+    }
+
+    private long run(ByteBuffer in) {
+        return hasRuns ? in.getLong() : Runs.of(in.getInt(), 0);
+    }
+
+    private static ByteBuffer take(ByteBuffer in, int length) {
+        ByteBuffer taken = in.slice(in.position(), length);
+        in.position(in.position() + length);
+        return taken;
+    }
+
+    private static String text(ByteBuffer in) {
+        return StandardCharsets.UTF_8.decode(take(in, in.getInt())).toString();
+    }
+
+    static Channel channel(ByteBuffer in) {
+        return in.get() != 0 ? Channel.ESSENTIAL : Channel.USER;
     }
 }

@@ -1,0 +1,116 @@
+package io.kay.ingress;
+
+import io.kay.commit.Commits;
+import io.kay.door.OutputGate;
+import io.kay.inbox.Inbox;
+import io.kay.link.Departure;
+import io.kay.message.Block;
+import io.kay.reply.PendingAsks;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
+
+/**
+ * Holds back frames and confirmations until their commits are durable. So each message is with its committed sender or
+ * its committed receiver, and its number tells duplicates. A confirmation that arrives asks for no commit, or two
+ * domains would never rest. Any thread.
+ *
+ * <p>They do not wait at the {@link OutputGate}: a stop drains that one, while other domains go on sending.
+ */
+public final class FrameGate implements Commits.Listener {
+
+    private final Commits commits;
+    private final OutputGate outputs;
+    private final PendingAsks asks;
+    /** The domains for which a frame is held back. Links add one before they read the durable commit. */
+    private final Set<Integer> waiting = ConcurrentHashMap.newKeySet();
+    /** In the order of their commits. Under its own lock. */
+    private final Queue<Confirmation> confirmations = new ArrayDeque<>();
+    /** The last commits that must contain a frame. Volatile: set to the open one, while no cut is made. */
+    private volatile long lastSent;
+    private volatile long lastReceived;
+    /** Volatile: set when the domain is connected, called by the thread that commits. */
+    private volatile IntConsumer ready = _ -> {};
+
+    private record Confirmation(long commit, Runnable send) {}
+
+    FrameGate(Commits commits, OutputGate outputs, PendingAsks asks) {
+        this.commits = commits;
+        this.outputs = outputs;
+        this.asks = asks;
+    }
+
+    /** Has someone told the number of a domain for which a frame may leave now. */
+    void onReady(IntConsumer listener) {
+        ready = listener;
+    }
+
+    /** A block of an inbox has become a frame. It counts there until it is sent, so that the inbox's limit holds. */
+    Departure numbered(int to, Inbox inbox, Block block) {
+        boolean external = !outputs.acknowledgesQuestions() && Calls.mark(block, asks);
+        long commit = external ? OutputGate.NO_COMMIT : commits.open();
+        if (!Calls.isTransient(block)) {
+            lastSent = commit;
+        }
+        inbox.bypassed(block.messages(), block.end());
+        return new Departure() {
+            @Override
+            public boolean isDue() {
+                if (commit > commits.durable()) {
+                    waiting.add(to);
+                    commits.want(commit);
+                }
+                return commit <= commits.durable();
+            }
+
+            @Override
+            public void end() {
+                inbox.handled(block.messages(), block.end());
+            }
+        };
+    }
+
+    /** A frame was delivered, and no cut was made since. */
+    void delivered(Block block) {
+        if (!Calls.isTransient(block)) {
+            lastReceived = commits.open();
+            commits.want(lastReceived);
+        }
+    }
+
+    /** As {@link io.kay.link.DomainEndpoint#isKept}. */
+    boolean isDurable(Runnable then) {
+        synchronized (confirmations) {
+            long commit = lastReceived;
+            if (commit <= commits.durable()) {
+                return true;
+            }
+            confirmations.add(new Confirmation(commit, then));
+            return false;
+        }
+    }
+
+    /** Whether the open commit must be written even if nothing but streams has changed. At a cut. */
+    public boolean needsCommit() {
+        return Math.max(lastSent, lastReceived) == commits.open();
+    }
+
+    @Override
+    public void durable(long commit) {
+        List<Runnable> due = new ArrayList<>();
+        synchronized (confirmations) {
+            while (!confirmations.isEmpty() && confirmations.element().commit <= commit) {
+                due.add(confirmations.remove().send);
+            }
+        }
+        due.forEach(Runnable::run);
+        for (Integer to : List.copyOf(waiting)) {
+            waiting.remove(to);
+            ready.accept(to);
+        }
+    }
+}

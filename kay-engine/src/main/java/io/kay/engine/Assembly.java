@@ -1,5 +1,16 @@
 package io.kay.engine;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Snapshot;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Commits;
@@ -25,6 +36,7 @@ import io.kay.link.DomainIdentity;
 import io.kay.link.DomainStreams;
 import io.kay.link.Runs;
 import io.kay.panic.Panics;
+import io.kay.persistence.ClockChanges;
 import io.kay.persistence.Committer;
 import io.kay.persistence.Cut;
 import io.kay.persistence.ForwardingSection;
@@ -34,6 +46,7 @@ import io.kay.persistence.ImageWriter;
 import io.kay.persistence.IngressJournal;
 import io.kay.persistence.JournalReplay;
 import io.kay.persistence.MemoryCheck;
+import io.kay.persistence.PanicChanges;
 import io.kay.persistence.Persistence;
 import io.kay.persistence.RecordedTimes;
 import io.kay.persistence.Snapshots;
@@ -68,6 +81,7 @@ import io.kay.turn.PanicResolver;
 import io.kay.turn.Partition;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.Partitions;
+import io.kay.turn.QueueChanges;
 import io.kay.worker.AskDiagnosis;
 import io.kay.worker.SlowCalls;
 import io.kay.worker.Worker;
@@ -76,15 +90,6 @@ import io.kay.world.BlockingTasks;
 import io.kay.world.DomainQuestions;
 import io.kay.world.Questions;
 import io.kay.world.TurnWorld;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of one system, built in the order in which they need each other, and restored from what is on disk. Each part
@@ -193,6 +198,8 @@ final class Assembly {
         if (commits.isOn()) {
             commitParts.addFirst(new CommitMarks(partitions));
             commitParts.add(new StateChanges(partitions));
+            partitions.all().forEach(partition -> commitParts.add(new QueueChanges(partition, ingress, lifeCycle, pendingAsks)));
+            commitParts.add(new PanicChanges(panics));
         }
         execution.built(partitions);
         slowCalls = new SlowCalls(workers, partitions, execution, settings.slowHandler());
@@ -217,6 +224,9 @@ final class Assembly {
         stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
         if (commits.isOn() && gate != null && streams != null) {
             commitParts.add(new StreamChanges(gate, streams)); // the last: it looks whether others have written
+        }
+        if (commits.isOn()) {
+            commitParts.add(new ClockChanges(timers.ticks().time()));
         }
         committer = stored == null || persistence == null || !commits.isOn() ? null
                 : stored.snapshots().withCommits(commitParts, persistence);
@@ -279,6 +289,9 @@ final class Assembly {
         List<String> report = new ArrayList<>(newest == null || reader == null ? List.of()
                 : new MemoryCheck(storage, partitions, newest.manifest()).restore(reader));
         IdReservations ids = new IdReservations(registry, persistence.ids(), newest, !persistence.journal().isEmpty());
+        if (reader != null) {
+            reader.correctIds();
+        }
         ForwardingSection forwarding = gate == null ? null : new ForwardingSection(registry, gate.forwarding());
         if (forwarding != null) {
             forwarding.restore(newest, persistence.journal());

@@ -29,6 +29,8 @@ final class CommitFile {
     private final FileChannel channel;
     private int end = CommitFormat.RECORDS_AT;
     private int size = PAGE;
+    /** Bytes of the commits since the last large one. Zeros ahead of large ones would only double the writing. */
+    private int small;
 
     private CommitFile(Disk disk, Path path, CommitFormat format) throws IOException {
         this.disk = disk;
@@ -75,10 +77,11 @@ final class CommitFile {
     }
 
     void append(ByteBuffer commit) throws IOException {
+        small = commit.remaining() > Disk.PIECE ? 0 : Math.min(MOST_AHEAD, small + commit.remaining());
         write(format.recordHeader(end, commit));
         write(commit);
         if (end >= size) {
-            int wanted = end + Math.min(end, MOST_AHEAD);
+            int wanted = end + small;
             ByteBuffer zeros = ByteBuffer.allocate(PAGE);
             for (size = end; size < wanted; size += zeros.limit()) {
                 disk.write(channel, zeros.clear().limit(PAGE - size % PAGE), size);

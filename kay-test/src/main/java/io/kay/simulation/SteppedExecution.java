@@ -115,6 +115,11 @@ final class SteppedExecution implements Execution, StepSource {
         return delay == Committer.NEVER ? Long.MAX_VALUE : nanoTime() + delay;
     }
 
+    /** Before the start, a sender runs steps to get its commit. */
+    private boolean awaitsStart() {
+        return committer != null && lifeCycle != null && lifeCycle.phase() == LifeCycle.Phase.NEW;
+    }
+
     private boolean isStopping() {
         return lifeCycle != null && !lifeCycle.accepting();
     }
@@ -156,7 +161,7 @@ final class SteppedExecution implements Execution, StepSource {
                 steps.add(worker::step);
             }
         }
-        if (!free.isEmpty()) {
+        if (!free.isEmpty() && !awaitsStart()) {
             ready.forEach(mailbox -> steps.add(() -> begin(free.get(decisions().below(free.size())), mailbox)));
         }
         for (int i = 0; i < offloaded.size(); i++) {
@@ -167,7 +172,8 @@ final class SteppedExecution implements Execution, StepSource {
             steps.add(this::fire);
         }
         if (committer != null && committer.delay() == 0) {
-            steps.add(committer::step);
+            // Without a seed the first step is taken, and handlers that never rest would keep all commits away.
+            steps.add(steps() % LONGEST_DELAY_STEPS == 0 ? 0 : steps.size(), committer::step);
         }
     }
 

@@ -305,7 +305,7 @@ public final class Envelope {
     /** Makes a message from another domain one of this domain. */
     public static void adopt(Block block, int offset, short tag, long recipient) {
         block.putShort(offset + TAG, tag);
-        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) & FROM_GUEST));
+        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) & (FROM_GUEST | TRANSIENT)));
         block.putLong(offset + RECIPIENT, recipient);
     }
 

@@ -1,5 +1,7 @@
 package io.kay.turn;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Fate;
 import io.kay.dispatch.AlarmRules;
 import io.kay.store.AlarmIndex;
@@ -110,8 +112,12 @@ final class AlarmPass {
         }
     }
 
-    /** Ends the running handler as if it had done nothing: its thread never returns. */
-    void cutShort() {
+    /** Ends the running handler as if it had thrown, or else done nothing: its thread never returns. */
+    void cutShort(@Nullable Throwable panic) {
+        if (panic != null) {
+            var _ = panics.panicOnAlarm(panic, firing, rules.subject(firingAlarm));
+            return;
+        }
         int row = store.find(firing);
         turn.undo(row);
         rules.advance(firingAlarm, store.chunk(row), store.offset(row), turn.dispatcher());

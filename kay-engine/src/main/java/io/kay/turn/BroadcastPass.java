@@ -135,14 +135,14 @@ public final class BroadcastPass {
     }
 
     /** Abandons the running handler, whose thread never returns. The rest is visited later. */
-    void cutShort() {
+    void cutShort(@Nullable Throwable panic) {
         InstanceStore store = turn.store();
         if (remaining != null) {
-            turn.undo(store.find(remaining[next]));
+            passes.panics().cutShort(store.find(remaining[next]), message, panic);
             suspend(Arrays.copyOfRange(remaining, next + 1, remaining.length));
         } else if (next < store.count()) {
             int row = next + (int) ((turn.dispatcher().row() - store.offset(next)) / store.layout().step());
-            turn.undo(row);
+            passes.panics().cutShort(row, message, panic);
             suspend(idsFrom(store, row + 1));
         }
     }

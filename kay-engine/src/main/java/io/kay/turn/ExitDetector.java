@@ -68,6 +68,14 @@ public final class ExitDetector {
         return Call.OTHER;
     }
 
+    /** The cause of the panic that a call becomes. */
+    static Throwable cause(StackTraceElement[] stack) {
+        Throwable cause = new IllegalStateException("The handler called System.exit; a retry may end the process again."
+                + " Call Engine.stopInBackground instead, or exit on another thread");
+        cause.setStackTrace(stack);
+        return cause;
+    }
+
     private static Call ofLoop(String method) {
         return switch (method) {
             case "receive" -> Call.RECEIVE;

@@ -1,5 +1,7 @@
 package io.kay.turn;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Fate;
 import io.kay.Id;
 import io.kay.PanickedException;
@@ -162,31 +164,41 @@ final class MessageLoop {
     /**
      * Ends the handling of a block as if the running handler had done nothing: its thread never returns. Called only by
      * the thread that takes over from the owner.
+     *
+     * @param panic what the handler is taken to have thrown instead, if anything
      */
-    void cutShort(ExitDetector.Call call) {
+    void cutShort(ExitDetector.Call call, @Nullable Throwable panic) {
         InboxReader from = turn.reader(readingEssential);
         Block block = reading && from.isReading() ? from.current() : null;
         if (block == null) {
             return;
         }
         reading = false;
-        switch (call) {
-            case RECEIVE -> {
-                int failed = turn.dispatcher().reached();
-                int first = failed;
-                while (first > 0 && batch.offset(first) > block.readOffset()) {
-                    first--;
-                }
-                turn.undo(batch.rows[failed]);
-                reached(block, batch.offset(failed), batch.end(failed), failed - first + 1);
-            }
-            case SPAWN -> births.end(Envelope.recipient(block, current));
-            case ASK -> turn.undo(named.row(block, current));
-            case BROADCAST, PAGE, ALARM, OTHER -> {
-                // the code running there was rolled back already, or changes nothing
-            }
+        int row = switch (call) {
+            case RECEIVE -> endBatch(block);
+            case SPAWN -> store.find(Envelope.recipient(block, current));
+            case ASK -> named.row(block, current);
+            case BROADCAST, PAGE, ALARM, OTHER -> InstanceStore.NONE; // ended already, or changes nothing
+        };
+        if (panic != null && row != InstanceStore.NONE) {
+            panic(panic, from, block, current);
+        } else if (call == ExitDetector.Call.SPAWN) {
+            births.end(Envelope.recipient(block, current));
+        } else {
+            turn.undo(row);
         }
         read(from, block);
+    }
+
+    /** Records the messages of the batch as handled, up to the running one. Returns its row. */
+    private int endBatch(Block block) {
+        int failed = turn.dispatcher().reached();
+        int first = failed;
+        while (first > 0 && batch.offset(first) > block.readOffset()) {
+            first--;
+        }
+        reached(block, batch.offset(failed), batch.end(failed), failed - first + 1);
+        return batch.rows[failed];
     }
 
     /** Whether the turn handles more of this inbox. A waiting task ends it only after at least one message. */

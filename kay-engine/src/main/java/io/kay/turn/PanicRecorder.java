@@ -86,6 +86,21 @@ public final class PanicRecorder {
         return panic(thrown, instance, handled.shown(blocks), handled, kind);
     }
 
+    /**
+     * Ends a call for one of many instances whose thread never returns.
+     *
+     * @param handled null for a page of answers, which is not retried
+     * @param cause of its panic; null to roll it back instead
+     */
+    void cutShort(int row, @Nullable EncodedMessage handled, @Nullable Throwable cause) {
+        if (cause == null) {
+            turn.undo(row);
+        } else if (row != InstanceStore.NONE && row < turn.store().count()) {
+            var _ = panic(cause, turn.store().id(row), handled == null ? "page of answers" : handled.shown(blocks),
+                    handled, PanicEvidence.Kind.MESSAGE);
+        }
+    }
+
     /** Records that the handler of an alarm threw. Its scope is paused from now on. */
     PanickedException panicOnAlarm(Throwable thrown, long instance, String alarm) {
         return panic(thrown, instance, alarm, null, PanicEvidence.Kind.ALARM);

@@ -66,6 +66,7 @@ public final class Partition implements Asker {
     private final PartitionTimers ownTimers;
     private final HandlerTimers handlerTimers;
     private final OrphanSweep orphans;
+    private final boolean commits;
     /** Limits the messages per turn, so that the worker's other partitions do not wait long. */
     private final CallBudget budget = new CallBudget(FIRST_TURN_MESSAGES, Integer.MAX_VALUE / 2, TURN_NANOS);
     /** Whether the turn left memory to free, or rows to index. */
@@ -83,6 +84,7 @@ public final class Partition implements Asker {
         this.time = services.time();
         this.execution = services.execution();
         this.timers = services.timers();
+        this.commits = services.sender().gate().isOn();
         BlockPool blocks = routing.blocks();
         RegisteredType<?> type = mailbox.type();
         this.store = new InstanceStore(services.storage(), type.definition().layout(),
@@ -293,17 +295,21 @@ public final class Partition implements Asker {
 
     /**
      * Ends the current handler as if it had done nothing, and counts its message as handled: its thread never returns.
-     * Only the thread that replaces the owner may call this.
+     * With commits it panics instead, as its message may be acknowledged. Only the thread that replaces the owner may
+     * call this.
      */
-    public void cutShort(ExitDetector.Call call) {
+    public void cutShort(StackTraceElement[] stack) {
+        ExitDetector.Call call = ExitDetector.call(stack);
+        Throwable panic = commits ? ExitDetector.cause(stack) : null;
         if (call == ExitDetector.Call.BROADCAST) {
-            passes.cutShort();
+            passes.cutShort(panic);
         } else if (call == ExitDetector.Call.PAGE) {
-            turn.undo(turn.askedRow());
+            panics.cutShort(turn.askedRow(), null, panic);
         } else if (call == ExitDetector.Call.ALARM) {
-            alarmPass.cutShort();
+            alarmPass.cutShort(panic);
         }
-        loop.cutShort(call);
+        loop.cutShort(call, panic);
+        turn.mark().endTurn(turn.runner());
     }
 
     /** Asks all instances of this partition, for {@code CollectOperation}. */

@@ -128,9 +128,9 @@ public final class Passes {
     }
 
     /** Abandons the handler of the current broadcast, whose thread never returns. */
-    void cutShort() {
+    void cutShort(@Nullable Throwable panic) {
         if (current != null) {
-            current.cutShort();
+            current.cutShort(panic);
         }
     }
 

@@ -27,7 +27,6 @@ import io.kay.route.Outbox;
 import io.kay.route.Routing;
 import io.kay.route.SendProbe;
 import io.kay.turn.Completions;
-import io.kay.turn.ExitDetector;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
 import io.kay.turn.Runner;
@@ -298,7 +297,7 @@ public class Worker implements Runnable, Runner {
     }
 
     /**
-     * Ends the current handler as if it had done nothing: its thread is in {@link System#exit}. That thread's writes
+     * Ends the current handler, as its thread is in {@link System#exit}. That thread's writes
      * are visible here: it has started the shutdown hooks, or waits for a lock that the JVM took a snapshot of.
      */
     void cutShort() {
@@ -307,7 +306,7 @@ public class Worker implements Runnable, Runner {
             return;
         }
         try {
-            partition.cutShort(ExitDetector.call(thread.getStackTrace()));
+            partition.cutShort(thread.getStackTrace());
         } catch (Throwable thrown) { // the rest of the turn must not be lost as well
             LOG.error("The turn of {} could not be ended properly", partition, thrown);
         }

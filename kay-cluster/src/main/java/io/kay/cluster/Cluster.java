@@ -115,7 +115,7 @@ public interface Cluster {
     ClusterSnapshots snapshots();
 
     /**
-     * Undoes everything since the newest snapshot of the cluster, also what journals contain. All machines are
+     * Undoes everything since the newest snapshot of the cluster, also what was acknowledged. All machines are
      * {@linkplain Listener#removed removed}, and resume from that snapshot at their next start.
      *
      * @throws ClusterException if there is no snapshot, if this machine was removed, or if no majority answers

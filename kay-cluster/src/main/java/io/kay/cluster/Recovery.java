@@ -11,7 +11,7 @@ public enum Recovery {
 
     /**
      * All domains, as with {@link Cluster#rollBack}. Before the first snapshot of the cluster it is {@link #DOMAIN}.
-     * Do not combine it with a journal, as it undoes acknowledged messages.
+     * Do not combine it with a journal, as it undoes acknowledged messages. With commits it is refused.
      */
     CLUSTER;
 

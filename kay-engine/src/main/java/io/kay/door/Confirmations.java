@@ -156,8 +156,11 @@ final class Confirmations {
         if (streams == null || OtherDomains.isGuest(domain)) {
             return; // a guest confirms nothing
         }
-        if (!streams.awaitConfirmed(domain, essential ? Channel.ESSENTIAL : Channel.USER,
-                Durations.nanos(patience))) {
+        Channel channel = essential ? Channel.ESSENTIAL : Channel.USER;
+        if (gate.isOn()) {
+            // The commit has it, so it will arrive in any case. The wait lets a read through any machine find it.
+            var _ = streams.awaitConfirmed(domain, channel, gate.isSimulated() ? 0 : Durations.nanos(patience));
+        } else if (!streams.awaitConfirmed(domain, channel, Durations.nanos(patience))) {
             throw KayException.inDoubt(new JournalException("The message was sent, but domain " + domain
                     + " has not yet confirmed that it has it (waited up to " + patience
                     + "). It is lost if this process ends before that"));

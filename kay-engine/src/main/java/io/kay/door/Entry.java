@@ -203,20 +203,22 @@ public final class Entry implements AutoCloseable {
     public void close() {
         long commit;
         try {
+            commit = confirmations.commitFor(policy); // first: a link must not take an acknowledged question for a call
             locked.announceAll();
-            commit = confirmations.commitFor(policy);
         } finally {
             locked.unlock();
         }
         if (commit != OutputGate.NO_COMMIT) {
             confirmations.awaitCommit(commit);
         }
-        if (appended != null && policy.waits() && policy.journaled() && log.isOn()) {
+        if (appended != null && policy.waits() && policy.journaled()
+                && (log.isOn() || (commit != OutputGate.NO_COMMIT && !registry.isAlone()))) {
             confirmations.await(ticket, recipient, appended.type());
             if (birthApart != null) {
                 confirmations.await(0, recipient, birthApart);
             }
-        } else if (policy.waits() && (ticket != 0 || commandLane >= 0) && isJournaled()) {
+        } else if (policy.waits() && (ticket != 0 || commandLane >= 0)
+                && (isJournaled() || commit != OutputGate.NO_COMMIT)) {
             confirmations.awaitCommand(ticket, commandLane);
         }
     }

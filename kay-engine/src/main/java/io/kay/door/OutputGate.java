@@ -83,6 +83,11 @@ public final class OutputGate implements Commits.Listener {
         replaying = value;
     }
 
+    /** Whether one thread runs everything, so that it must not block. */
+    boolean isSimulated() {
+        return execution.isVirtual();
+    }
+
     /** The commit that contains all that has happened so far. */
     public long open() {
         return commits.open();

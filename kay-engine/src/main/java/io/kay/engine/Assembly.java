@@ -223,7 +223,7 @@ final class Assembly {
         resolver = new PanicResolver(panics, partitions, results, execution);
         stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
         if (commits.isOn() && gate != null && streams != null) {
-            commitParts.add(new StreamChanges(gate, streams)); // the last: it looks whether others have written
+            commitParts.add(new StreamChanges(gate, streams)); // after all parts with state: it looks at their output
         }
         if (commits.isOn()) {
             commitParts.add(new ClockChanges(timers.ticks().time()));

@@ -189,7 +189,7 @@ public class Engine implements ActorSystem {
             Function<? super T, ? extends Message<? super A>> message) {
         boolean[] begun = {false};
         try {
-            if (ingress.log().isOn()) {
+            if (ingress.log().isOn() || (parts.commits.isOn() && !parts.registry.isAlone())) {
                 together(() -> items.forEach(item -> {
                     send(to.apply(item), message.apply(item));
                     begun[0] = true;

@@ -31,7 +31,7 @@ final class DirectoryLock implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLock.class);
 
-    private static final String LOCK = "lock";
+    static final String LOCK = "lock";
 
     /**
      * Keys of the files locked in this process. Operating systems lock by process: opening and closing such a file a
@@ -45,6 +45,7 @@ final class DirectoryLock implements AutoCloseable {
     /** Number of the newest snapshot this system knows of. */
     private long newest;
     private boolean vanished;
+    private @Nullable Fence fence;
     /** Why nothing may be written any longer; null if writing is allowed. */
     private @Nullable String lost;
     /** What the operator has yet to be told. */
@@ -106,6 +107,21 @@ final class DirectoryLock implements AutoCloseable {
         } catch (IOException e) {
             LOG.debug("The lock in {} cannot be tried", directory, e);
             return false;
+        }
+    }
+
+    /** Whether the process with a {@linkplain LockOwner#token token} has locked a directory. */
+    static boolean isHeldBy(Disk disk, Path directory, String token) throws IOException {
+        Path file = directory.resolve(LOCK);
+        Object key = key(disk, file);
+        if (key == null || !isTaken(disk, directory)) {
+            return false;
+        }
+        if (LOCKED_HERE.contains(key)) {
+            return token.equals(LockOwner.THIS_PROCESS.token());
+        }
+        try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "r")) {
+            return LockOwner.read(opened).filter(owner -> owner.token().equals(token)).isPresent();
         }
     }
 
@@ -195,7 +211,9 @@ final class DirectoryLock implements AutoCloseable {
         if (lost != null) {
             throw new SnapshotException(lost);
         }
-        if (held.key == null || isThere()) {
+        boolean there = held.key == null || isThere();
+        requireFence(); // in between, as a successor takes the fence first and then removes the lock file
+        if (there) {
             requireOwner();
             return;
         }
@@ -209,6 +227,23 @@ final class DirectoryLock implements AutoCloseable {
 
     synchronized boolean isLost() {
         return lost != null;
+    }
+
+    /** From now on the lock is only worth as much as this fence. */
+    synchronized void dependOn(Fence raised) {
+        fence = raised;
+    }
+
+    private void requireFence() {
+        try {
+            if (fence != null && !fence.stands()) {
+                throw lost("Another machine has taken over " + directory.toAbsolutePath() + ", or " + fence.path()
+                        + " was removed");
+            }
+        } catch (IOException e) {
+            throw new SnapshotException("It cannot be checked whether another machine has taken over "
+                    + directory.toAbsolutePath() + ": " + FileProblems.of(e) + ". Check its volume", e);
+        }
     }
 
     private void requireOwner() {
@@ -291,6 +326,9 @@ final class DirectoryLock implements AutoCloseable {
     /** Releases the lock. */
     @Override
     public synchronized void close() {
+        if (fence != null) {
+            fence.remove();
+        }
         try {
             held.lock.release();
         } catch (IOException e) {

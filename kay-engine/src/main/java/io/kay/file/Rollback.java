@@ -10,6 +10,8 @@ import io.kay.SnapshotException;
 /** Returns a directory to an older snapshot, and keeps snapshots for that purpose. One thread at a time. */
 public final class Rollback {
 
+    /** An empty file in a snapshot, which gives up the commits after it. */
+    public static final String WITHOUT_LOG = "without-log";
     /** The folder for what was newer. */
     private static final String ASIDE = "rolled-back";
 
@@ -68,10 +70,19 @@ public final class Rollback {
                     disk.move(entry, folder.resolve(entry.getFileName()));
                 }
             }
+            if (number > 0) {
+                giveUpLog(disk, directory.newest().orElseThrow());
+            }
             disk.syncDirectory(directory.path());
         } catch (IOException e) {
             throw unwritable(directory, e);
         }
+    }
+
+    /** A snapshot with commits would otherwise miss the log that was moved aside. */
+    private static void giveUpLog(Disk disk, Path snapshot) throws IOException {
+        disk.openOrCreate(snapshot.resolve(WITHOUT_LOG)).close();
+        disk.syncDirectory(snapshot);
     }
 
     private static SnapshotException unwritable(SnapshotDirectory directory, IOException e) {

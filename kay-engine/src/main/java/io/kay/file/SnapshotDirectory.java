@@ -44,7 +44,8 @@ public final class SnapshotDirectory implements AutoCloseable {
 
     private static final Pattern JOURNAL = Pattern.compile("journal-([1-9]\\d{0,17})");
 
-    private final Disk disk;
+    /** Volatile: replaced by {@link #fence} before the system starts, used by all its threads. */
+    private volatile Disk disk;
     private final Path path;
     private final DirectoryLock lock;
     /** Entries whose removal has failed, so that the log names each once. */
@@ -139,6 +140,21 @@ public final class SnapshotDirectory implements AutoCloseable {
      */
     public void look() {
         lock.look();
+    }
+
+    /**
+     * Lets the owner of a later epoch take the directory while this one has it open; see {@link Fence}.
+     *
+     * @return the path by which to write to the directory without its {@link #disk}
+     */
+    public Path fence(int epoch) {
+        Fence fence = Fence.raise(disk, path, epoch);
+        if (fence == null) {
+            return path;
+        }
+        lock.dependOn(fence);
+        disk = fence;
+        return fence.path();
     }
 
     /** Whether a {@link #look} has found that another system got in. That is final. */

@@ -1,5 +1,10 @@
 package io.kay.journal;
 
+import io.kay.JournalException;
+import io.kay.commit.StoredCommits;
+import io.kay.file.Disk;
+import io.kay.file.Rollback;
+import io.kay.file.SnapshotDirectory;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -10,21 +15,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Optional;
-
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import io.kay.JournalException;
-import io.kay.commit.StoredCommits;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 
 /** Reads and checks the commits that follow a snapshot. They stay mapped until it is closed. One thread. */
 public final class CommitLogReader implements AutoCloseable {
 
     /** An empty file in a snapshot, by which an operator gives up the commits after it. */
-    public static final String WITHOUT_LOG = "without-log";
+    public static final String WITHOUT_LOG = Rollback.WITHOUT_LOG;
 
     private static final Logger LOG = LoggerFactory.getLogger(CommitLog.class);
 

@@ -334,6 +334,16 @@ public final class Snapshots {
         directory.look();
     }
 
+    /**
+     * Lets the owner of a later epoch take the directory while this system runs. Only with commits, before the start.
+     *
+     * @param epoch in which this system runs its domain
+     * @return a path to the directory that leads nowhere once it was taken
+     */
+    public Path fence(int epoch) {
+        return directory.fence(epoch);
+    }
+
     private Request request(boolean isLast) {
         Request request = new Request();
         synchronized (this) {

@@ -21,8 +21,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Puts the streams of a domain into commits; {@link StreamsReader} applies them. A frame is written once. It is the
- * last part, as confirmations and {@link Calls} are only recorded in a commit that is written anyway.
+ * Puts the streams of a domain into commits; {@link StreamsReader} applies them. A frame is written once. It follows
+ * all state, as confirmations and {@link Calls} are only recorded in a commit that is written anyway.
  *
  * <pre>
  * int     number of other domains, for each: int its number

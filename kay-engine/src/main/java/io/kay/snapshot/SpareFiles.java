@@ -30,7 +30,7 @@ public final class SpareFiles {
     /** Handlers change further chunks while the files are created, so that must not take long. */
     private static final long MAX_BYTES = 256 << 20;
 
-    private final Disk disk;
+    private final SnapshotDirectory directory;
     private final Path path;
     /** By name of the chunk. */
     private final Map<String, Path> unused = new ConcurrentHashMap<>();
@@ -39,7 +39,7 @@ public final class SpareFiles {
 
     /** None yet, for the snapshots in a directory. */
     public SpareFiles(SnapshotDirectory directory) {
-        this.disk = directory.disk();
+        this.directory = directory;
         this.path = directory.spare();
     }
 
@@ -60,6 +60,7 @@ public final class SpareFiles {
     }
 
     private void create(ChunkPart chunk) throws IOException {
+        Disk disk = directory.disk();
         created = true;
         disk.createDirectories(path);
         Path file = path.resolve(chunk.name());
@@ -85,7 +86,7 @@ public final class SpareFiles {
         unused.clear();
         try {
             if (created) {
-                disk.deleteTree(path);
+                directory.disk().deleteTree(path);
             }
         } catch (IOException e) {
             LOG.debug("The spare files in {} cannot be removed", path, e);

@@ -45,6 +45,8 @@ public final class DomainDirectories {
     private final @Nullable Path root;
     /** By number: the domains for which this machine waits. */
     private final Map<Integer, ReadAhead> awaited = new HashMap<>();
+    /** By number: the paths through the fences of the systems that were built last. */
+    private final Map<Integer, Path> fences = new HashMap<>();
 
     public DomainDirectories(@Nullable Path root) {
         this.root = root;
@@ -110,9 +112,19 @@ public final class DomainDirectories {
         StateMark mark = facts.mark().max(new StateMark(domain.epoch(), folder.snapshot(), folder.journal()));
         StoredDomain label = table.label(domain, mark);
         if (!folder.label().equals(Optional.of(label))) {
-            of(number).ifPresent(path -> LabelFile.write(label, path));
+            Path fence = fences.get(number);
+            if (fence == null) {
+                of(number).ifPresent(path -> LabelFile.write(label, path));
+            } else {
+                LabelFile.replace(label, fence);
+            }
         }
         return mark.equals(facts.mark()) ? Optional.empty() : Optional.of(new Stored(number, mark));
+    }
+
+    /** Has the label of a domain written through a {@link io.kay.file.Fence}, or directly if the path is null. */
+    void fenced(int domain, @Nullable Path fence) {
+        fences.compute(domain, (_, _) -> fence);
     }
 
     /** What the folder of a domain has now. */

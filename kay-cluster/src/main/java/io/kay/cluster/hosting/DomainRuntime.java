@@ -19,6 +19,9 @@ public interface DomainRuntime {
     /** Describes the lock on a domain's directory; empty if it is free. Reads ahead what its holder has saved. */
     Optional<String> lockHolder(int domain);
 
+    /** Takes a domain's directory from the owners before an epoch, as far as they allow that. May throw. */
+    default void depose(int domain, int epoch) {}
+
     /** This machine no longer waits for a domain. */
     void forget(int domain);
 

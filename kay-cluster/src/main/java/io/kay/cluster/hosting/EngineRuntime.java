@@ -1,5 +1,21 @@
 package io.kay.cluster.hosting;
 
+import io.kay.cluster.ClusterDomain;
+import io.kay.cluster.ClusterException;
+import io.kay.cluster.ClusterMember;
+import io.kay.cluster.ClusterSettings;
+import io.kay.cluster.ClusterTable;
+import io.kay.cluster.DomainFactory;
+import io.kay.cluster.HostEntry;
+import io.kay.cluster.Recovery;
+import io.kay.cluster.table.StateMark;
+import io.kay.cluster.transport.Links;
+import io.kay.engine.Engine;
+import io.kay.file.Disk;
+import io.kay.file.Fence;
+import io.kay.file.SnapshotDirectory;
+import io.kay.link.DomainIdentity;
+import io.kay.persistence.Snapshots;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -9,22 +25,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-
-import io.kay.cluster.ClusterDomain;
-import io.kay.cluster.ClusterMember;
-import io.kay.cluster.ClusterTable;
-import io.kay.cluster.DomainFactory;
-import io.kay.cluster.HostEntry;
-import io.kay.cluster.table.StateMark;
-import io.kay.cluster.transport.Links;
-import io.kay.engine.Engine;
-import io.kay.file.SnapshotDirectory;
-import io.kay.link.DomainIdentity;
-import io.kay.persistence.Snapshots;
+import org.jspecify.annotations.Nullable;
 
 /** Real directories, systems and links. */
 final class EngineRuntime implements DomainRuntime {
 
+    private final ClusterSettings settings;
     private final ClusterMember member;
     private final DomainDirectories directories;
     private final Links links;
@@ -40,8 +46,9 @@ final class EngineRuntime implements DomainRuntime {
      *
      * @param wake asks for a step of the host
      */
-    EngineRuntime(ClusterMember member, DomainDirectories directories, Links links, DomainFactory factory,
-            Duration drainTimeout, Runnable wake) {
+    EngineRuntime(ClusterSettings settings, ClusterMember member, DomainDirectories directories, Links links,
+            DomainFactory factory, Duration drainTimeout, Runnable wake) {
+        this.settings = settings;
         this.member = member;
         this.directories = directories;
         this.links = links;
@@ -90,6 +97,11 @@ final class EngineRuntime implements DomainRuntime {
     }
 
     @Override
+    public void depose(int domain, int epoch) {
+        directories.of(domain).ifPresent(directory -> Fence.depose(Disk.REAL, directory, epoch));
+    }
+
+    @Override
     public void forget(int domain) {
         directories.forget(domain);
     }
@@ -104,14 +116,29 @@ final class EngineRuntime implements DomainRuntime {
         Engine engine = factory.build(new DomainIdentity(number, incarnation, ThreadLocalRandom.current().nextLong(),
                 numbers, directories.read(number)), directories.of(number));
         try {
+            directories.fenced(number, prepareCommits(engine, domain));
             HostedDomain hosted =
                     new HostedDomain(engine, links, member, drainTimeout, wake, () -> running.add(engine));
             built.put(number, hosted);
             return hosted;
-        } catch (RuntimeException e) { // the factory has ignored the identity
+        } catch (RuntimeException e) { // the factory has ignored the identity or the recovery
             engine.stop(Duration.ZERO);
             throw e;
         }
+    }
+
+    /** Returns the path through the system's fence, null if it gets none. */
+    private @Nullable Path prepareCommits(Engine engine, ClusterDomain domain) {
+        Snapshots snapshots = engine.snapshots().filter(any -> any.commits().isPresent()).orElse(null);
+        if (snapshots != null && settings.recovery() == Recovery.CLUSTER) {
+            throw new ClusterException("Domain " + domain.number() + " makes commits, but kay.cluster.recovery is"
+                    + " cluster, which would undo what they have acknowledged. Set it to domain, or switch commits off");
+        }
+        if (snapshots == null || !settings.failover()) {
+            return null;
+        }
+        engine.gate().fenceReads();
+        return snapshots.fence(domain.isRunning() ? domain.epoch() : domain.runBy(settings.machine()).epoch());
     }
 
     @Override

@@ -135,6 +135,15 @@ public final class LabelFile {
 
     /** Writes it, so that a crash leaves the old file or the new one. */
     public static void write(StoredDomain label, Path directory) {
+        write(label, directory, true);
+    }
+
+    /** As {@link #write(StoredDomain, Path)}, but fails if the directory is missing. */
+    static void replace(StoredDomain label, Path directory) {
+        write(label, directory, false);
+    }
+
+    private static void write(StoredDomain label, Path directory, boolean creates) {
         Properties properties = new Properties();
         properties.setProperty(FORMAT_KEY, Integer.toString(VERSION));
         properties.setProperty(NUMBER, Integer.toString(label.number()));
@@ -151,9 +160,12 @@ public final class LabelFile {
         label.others().forEach(other -> properties.setProperty(OTHER + other.number(), line(other)));
         Path next = directory.resolve(FILE + ".next");
         try {
-            if (!Files.isDirectory(directory)) {
+            if (creates && !Files.isDirectory(directory)) {
                 Files.createDirectories(directory);
                 Disk.REAL.syncDirectory(directory.resolve(".."));
+            }
+            if (Files.isRegularFile(next)) {
+                Files.delete(next); // a frozen former owner may have it open
             }
             try (FileChannel file = FileChannel.open(next, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
                     StandardOpenOption.TRUNCATE_EXISTING); OutputStream out = Channels.newOutputStream(file)) {

@@ -216,6 +216,9 @@ final class LocalDomain {
         }
         if (isTimeToLook(step)) {
             runtime.verify(domain, step.table());
+            if (isOwner(domain) || domain.isRestoring()) {
+                runtime.depose(number, isOwner(domain) ? domain.epoch() : domain.runBy(machine).epoch());
+            }
         }
         Optional<String> holder = runtime.lockHolder(number);
         if (domain.isRunning() && !isOwner(domain)) {

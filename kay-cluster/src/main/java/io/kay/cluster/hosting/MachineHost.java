@@ -88,7 +88,7 @@ final class MachineHost implements ClusterProvider.Host {
                     member.join(() -> importing.flatMap(first -> first.step(member.table())).orElseGet(arrival));
             rehearsal.join();
             driver = new HostDriver(settings, incarnation, member, network, home,
-                    wake -> new EngineRuntime(member, directories, links, factory, drainTimeout, wake));
+                    wake -> new EngineRuntime(settings, member, directories, links, factory, drainTimeout, wake));
             endings.push(driver::stop);
             system = driver.awaitHome();
         } catch (RuntimeException | Error e) {

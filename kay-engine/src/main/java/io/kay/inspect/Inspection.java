@@ -133,6 +133,11 @@ public final class Inspection {
         return journal == null ? Optional.empty() : journal.statistics();
     }
 
+    /** Statistics of the commits, empty if the system makes none. */
+    Optional<CommitsView> commits() {
+        return snapshots().flatMap(Snapshots::commits).map(log -> new CommitsView(log, sender.gate().statistics()));
+    }
+
     /** The actor types by name. */
     List<ActorTypeDefinition<?>> types() {
         return registry.types().stream().<ActorTypeDefinition<?>>map(RegisteredType::definition).toList();

@@ -99,6 +99,11 @@ public final class Inspector {
                         inspection.journal()));
     }
 
+    /** {@return the figures of the commits, empty if the system makes none} */
+    public Optional<CommitsView> commits() {
+        return inspection.commits();
+    }
+
     /**
      * {@return the complete snapshots on disk, newest first}
      *

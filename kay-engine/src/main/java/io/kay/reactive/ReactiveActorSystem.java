@@ -29,7 +29,8 @@ import io.kay.guard.Durations;
  * <p>Nothing happens before a subscription, and every subscription repeats the operation. Cancelling a subscription
  * abandons the question. Answers are emitted on the worker that completes them, or on the asking thread if they are
  * complete before it waits. Put blocking code after a {@code publishOn}. Workers that are
- * {@linkplain #nonBlockingThread non-blocking threads} refuse {@code block()}.
+ * {@linkplain #nonBlockingThread non-blocking threads} refuse {@code block()}. With commits, dedicated threads emit
+ * answers instead of the workers.
  *
  * <p>A full inbox blocks the sender, see {@link InboxFullException}. A thread that must not block, such as an event
  * loop, delegates the send to Reactor's {@linkplain Schedulers#boundedElastic() scheduler for blocking work}. Two
@@ -61,7 +62,7 @@ public final class ReactiveActorSystem {
     }
 
     /**
-     * {@link ActorSystem#send}: completes when the message has been sent, and written to the journal if there is one.
+     * {@link ActorSystem#send}: completes when the message has been sent, and is in the journal or a commit, if any.
      * It does not wait until the message is handled.
      *
      * @param <A> an actor type or a trait

@@ -30,7 +30,7 @@ import io.kay.gateway.HandshakeCheck;
 record ReactiveBrowserHandler(BrowserGateway gateway, HandshakeCheck check,
         WebSocketService sockets) implements WebHandler {
 
-    /** A journal may make frames wait, and event loops must not. Each connection brings one frame after the other. */
+    /** Durability may make frames wait, and event loops must not. Each connection brings one frame after the other. */
     private static final Scheduler READERS = Schedulers.fromExecutor(Executors.newVirtualThreadPerTaskExecutor());
     private static final int FRAMES_AHEAD = 2;
 

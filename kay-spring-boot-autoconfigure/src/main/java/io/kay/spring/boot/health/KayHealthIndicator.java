@@ -95,6 +95,10 @@ public final class KayHealthIndicator extends AbstractHealthIndicator {
     }
 
     private @Nullable String problem(PersistenceView kept, Instant started) {
+        Throwable commits = inspector.commits().map(view -> view.log().problem()).orElse(null);
+        if (commits != null) {
+            return "Commits cannot be written: " + commits.getMessage();
+        }
         Throwable journal = kept.journal().map(JournalStatistics::problem).orElse(null);
         if (journal != null) {
             return "The journal cannot be written: " + journal.getMessage();

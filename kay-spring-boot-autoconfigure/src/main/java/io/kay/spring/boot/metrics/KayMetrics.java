@@ -74,6 +74,9 @@ public final class KayMetrics implements MeterBinder {
                 .description("Off-heap memory of timers")
                 .baseUnit(BaseUnits.BYTES)
                 .register(registry);
+        if (inspector.commits().isPresent()) {
+            new CommitMeters(inspector, systems, registry).register();
+        }
         if (inspector.persistence().isPresent()) {
             new PersistenceMeters(inspector, systems, registry).register();
         }

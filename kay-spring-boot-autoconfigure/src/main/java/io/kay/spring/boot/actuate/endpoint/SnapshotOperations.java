@@ -19,7 +19,8 @@ record SnapshotOperations(ActorSystem system, Inspector inspector, Waiting waiti
 
     SnapshotsDescriptor all() {
         PersistenceView persistence = persistence();
-        return read(() -> SnapshotsDescriptor.of(persistence, inspector.snapshots()));
+        return read(() -> SnapshotsDescriptor.of(persistence, inspector.commits().map(CommitsDescriptor::of).orElse(null),
+                inspector.snapshots()));
     }
 
     SnapshotDescriptor one(String name) {

@@ -10,7 +10,7 @@ import io.kay.Snapshot;
 import io.kay.inspect.PersistenceView;
 
 /**
- * The snapshots of a system and its journal.
+ * The snapshots of a system, and its journal or commits.
  *
  * @param underWay whether a snapshot is being taken
  * @param taken snapshots taken since the start
@@ -18,10 +18,27 @@ import io.kay.inspect.PersistenceView;
  * @param failure why the last attempt failed, absent if it did not
  * @param snapshots the complete snapshots, newest first
  * @param journal the journal, absent if there is none
+ * @param commits the commits, absent if the system makes none
  */
 public record SnapshotsDescriptor(String directory, boolean underWay, long taken, long failures,
         @Nullable String failure, List<SnapshotDescriptor> snapshots,
-        @Nullable Journal journal) implements OperationResponseBody {
+        @Nullable Journal journal, @Nullable CommitsDescriptor commits) implements OperationResponseBody {
+
+    /**
+     * Describes a system without commits.
+     *
+     * @param directory as {@link #directory()}
+     * @param underWay as {@link #underWay()}
+     * @param taken as {@link #taken()}
+     * @param failures as {@link #failures()}
+     * @param failure as {@link #failure()}
+     * @param snapshots as {@link #snapshots()}
+     * @param journal as {@link #journal()}
+     */
+    public SnapshotsDescriptor(String directory, boolean underWay, long taken, long failures, @Nullable String failure,
+            List<SnapshotDescriptor> snapshots, @Nullable Journal journal) {
+        this(directory, underWay, taken, failures, failure, snapshots, journal, null);
+    }
 
     /**
      * A journal.
@@ -39,10 +56,10 @@ public record SnapshotsDescriptor(String directory, boolean underWay, long taken
         }
     }
 
-    static SnapshotsDescriptor of(PersistenceView view, List<Snapshot> snapshots) {
+    static SnapshotsDescriptor of(PersistenceView view, @Nullable CommitsDescriptor commits, List<Snapshot> snapshots) {
         return new SnapshotsDescriptor(view.directory().toString(), view.underWay(), view.taken(), view.failures(),
                 view.failure().map(Throwable::getMessage).orElse(null),
                 snapshots.stream().map(SnapshotDescriptor::of).toList(),
-                view.journal().map(Journal::of).orElse(null));
+                view.journal().map(Journal::of).orElse(null), commits);
     }
 }

@@ -11,6 +11,8 @@ import io.kay.benchmarks.ask.FarAskTable;
 import io.kay.benchmarks.broadcast.BroadcastTable;
 import io.kay.benchmarks.browser.BrowserTable;
 import io.kay.benchmarks.cluster.MoveFigures;
+import io.kay.benchmarks.commits.CommitTables;
+import io.kay.benchmarks.commits.Endurance;
 import io.kay.benchmarks.compile.CompileTable;
 import io.kay.benchmarks.harness.Forks;
 import io.kay.benchmarks.harness.Report;
@@ -31,12 +33,14 @@ import io.kay.benchmarks.snapshot.DurableTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.spawn.SpawnTable;
 import io.kay.benchmarks.stores.StoreTable;
+import io.kay.benchmarks.stores.TransferTable;
 import io.kay.benchmarks.timers.TimerTables;
 
 /** Measures the table that is named, or all, and prints it. */
 public final class Benchmarks {
 
     private static final String ALL = "all";
+    private static final String ENDURANCE = "endurance";
     private static final String JMH = "jmh";
     private static final String MODELS = "models";
     private static final String MOVE = "move";
@@ -53,7 +57,8 @@ public final class Benchmarks {
                 SavinaTable.table(),
                 AskTable.table(), IdleTable.table(), ScalingTable.table(), LinkTable.table(), FarAskTable.table(),
                 BroadcastTable.linked(), BrowserTable.table(), BrowserTable.asks(), CompileTable.table(),
-                ScaleTable.table(), DurableTable.table(), TimerTables.fired(), TimerTables.pending());
+                ScaleTable.table(), DurableTable.table(), TimerTables.fired(), TimerTables.pending(),
+                CommitTables.askers(), CommitTables.broadcast(), CommitTables.size(), TransferTable.table());
     }
 
     /**
@@ -67,7 +72,7 @@ public final class Benchmarks {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Say which table: " + tables().stream().map(Table::name).toList() + ", or " + ALL + ", or "
-                                + SNAPSHOT + ", or " + MOVE + ", or " + MODELS + ", or " + JMH
+                                + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + MODELS + ", or " + JMH
                                 + " and its own options"));
     }
 
@@ -87,6 +92,8 @@ public final class Benchmarks {
                 SnapshotFigures.print(Arrays.asList(arguments).subList(1, arguments.length));
             } else if (arguments.length > 0 && arguments[0].equals(MOVE)) {
                 MoveFigures.print(Arrays.asList(arguments).subList(1, arguments.length));
+            } else if (arguments.length > 0 && arguments[0].equals(ENDURANCE)) {
+                Endurance.print(Arrays.asList(arguments).subList(1, arguments.length), System.out);
             } else {
                 report(Arrays.asList(arguments));
             }

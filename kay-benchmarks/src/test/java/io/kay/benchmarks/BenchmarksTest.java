@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import io.kay.benchmarks.cluster.MoveFigures;
+import io.kay.benchmarks.commits.Endurance;
 import io.kay.benchmarks.harness.Case;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
@@ -79,6 +80,15 @@ class BenchmarksTest {
         assertThat(section).contains("| to city-2 |", "| to city-1 |", "- no handler ran, ms: at most 250 wanted")
                 .containsPattern("messages sent: ([1-9][\\d,]*), handled: \\1\n");
         assertThat(directory).as("what it leaves behind").isEmptyDirectory();
+    }
+
+    @Test
+    void theEnduranceRunRestartsFromCopiesThatHaveAllTransfers() throws Exception {
+        StringBuilder table = new StringBuilder();
+
+        Endurance.print(List.of("--count=256", "--rounds=1", "--repeats=2"), table);
+
+        assertThat(table.toString().lines()).last().asString().matches("\\| 2( \\| [\\d,.]+){7} \\|");
     }
 
     private static List<String> metrics(Table table) {

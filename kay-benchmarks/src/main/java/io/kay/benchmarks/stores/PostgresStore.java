@@ -33,7 +33,7 @@ record PostgresStore(Server server, String url) implements Store {
      *
      * @param durable whether an update waits for the disk
      */
-    static Store open(Path directory, boolean durable) throws IOException, InterruptedException {
+    static PostgresStore open(Path directory, boolean durable) throws IOException, InterruptedException {
         Path postgres = Program.POSTGRES.path().toRealPath(); // the others of its version are there
         String data = directory.resolve("data").toString();
         List<String> user = notRoot(directory);
@@ -67,7 +67,7 @@ record PostgresStore(Server server, String url) implements Store {
         return List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups");
     }
 
-    private Connection connection() throws SQLException {
+    Connection connection() throws SQLException {
         return DriverManager.getConnection(url);
     }
 

@@ -1,4 +1,4 @@
-/** Updating one of many things by its key and reading it back: in kay, in databases and in a map. */
+/** Updates by key, and transfers between accounts: in kay, in databases and in a map. */
 @NullMarked
 package io.kay.benchmarks.stores;
 

@@ -1,0 +1,135 @@
+package io.kay.benchmarks.commits;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+
+import io.kay.CommitStatistics;
+import io.kay.benchmarks.commits.Tallies.Durability;
+import io.kay.benchmarks.harness.Case;
+import io.kay.benchmarks.harness.Goal;
+import io.kay.benchmarks.harness.Meter;
+import io.kay.benchmarks.harness.Metric;
+import io.kay.benchmarks.harness.Outcome;
+import io.kay.benchmarks.harness.Scale;
+import io.kay.benchmarks.harness.Shares;
+import io.kay.benchmarks.harness.Side;
+import io.kay.benchmarks.harness.Table;
+import io.kay.engine.Engine;
+
+/** The cost of commits for questions, for broadcasts, and with more instances. */
+public final class CommitTables {
+
+    private static final int MILLION = 1_000_000;
+    private static final int CHANGES = 1_000;
+    private static final List<String> FLAGS = List.of("-Xmx2g");
+    private static final String COMMITS = "commits";
+    private static final String JOURNAL = "journal always";
+    private static final Metric TIME = new Metric("pause and flush us", true);
+    private static final Metric PAUSE = new Metric("pause us", true);
+    private static final Metric BYTES = new Metric("bytes", true);
+    private static final Metric COUNT = new Metric("commits", false);
+
+    private CommitTables() {}
+
+    public static Table askers() {
+        Goal half = Goal.wall(JOURNAL, 0.5);
+        return new Table(COMMITS, "Virtual threads each change one of a million instances and wait, for each question",
+                FLAGS, List.of(Metric.WALL, Metric.CPU), List.of(askersCase("1 asker", 1, 1_000),
+                        askersCase("64 askers", 64, 500, half), askersCase("1,024 askers", 1_024, 100, half)));
+    }
+
+    private static Case askersCase(String name, int askers, int questions, Goal... goals) {
+        return new Case(name, new Scale(MILLION, questions, 8, 5),
+                List.of(new Side(COMMITS, scale -> ask(Durability.COMMITS, askers, scale)),
+                        new Side(JOURNAL, scale -> ask(Durability.JOURNAL, askers, scale))),
+                List.of(goals));
+    }
+
+    private static Outcome ask(Durability durability, int askers, Scale scale) throws Exception {
+        try (Tallies tallies = new Tallies(durability, scale.count());
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<SplittableRandom> randoms = IntStream.range(0, askers).mapToObj(SplittableRandom::new).toList();
+            Map<String, Double> figures = Meter.perUnit(scale, (long) askers * scale.rounds(),
+                    () -> Shares.run(threads, askers, asker -> {
+                        for (int i = 0; i < scale.rounds(); i++) {
+                            tallies.engine.ask(tallies.any(randoms.get(asker)), new Tally.Next()).join();
+                        }
+                        return asker;
+                    }));
+            return new Outcome(figures, tallies.sum());
+        }
+    }
+
+    public static Table broadcast() {
+        return new Table("commits-broadcast", "A broadcast changes 8 of 40 bytes in every row, for each instance",
+                FLAGS, List.of(Metric.WALL, Metric.CPU),
+                List.of(broadcastCase("each awaited", 1, new Goal.Ratio("no commits", Metric.CPU, 1 / 7.0)),
+                        broadcastCase("20 together", 20)));
+    }
+
+    private static Case broadcastCase(String name, int together, Goal... goals) {
+        return new Case(name, new Scale(MILLION, 20 / together, 5, 5),
+                List.of(new Side(COMMITS, scale -> changeAll(Durability.COMMITS, together, scale)),
+                        new Side("no commits", scale -> changeAll(Durability.SNAPSHOTS, together, scale))),
+                List.of(goals));
+    }
+
+    /** The snapshots that the growing log causes are part of the price. */
+    private static Outcome changeAll(Durability durability, int together, Scale scale) throws Exception {
+        try (Tallies tallies = new Tallies(durability, scale.count())) {
+            Engine engine = tallies.engine;
+            Map<String, Double> figures = Meter.perUnit(scale, (long) scale.count() * scale.rounds() * together, () -> {
+                for (int round = 0; round < scale.rounds(); round++) {
+                    engine.together(() -> {
+                        for (int i = 0; i < together; i++) {
+                            engine.send(engine.all(Tally.class), new Tally.Add());
+                        }
+                    });
+                    tallies.await();
+                }
+            });
+            return new Outcome(figures, tallies.sum());
+        }
+    }
+
+    public static Table size() {
+        return new Table("commits-size", "Committing 1,000 changes of random instances", FLAGS,
+                List.of(TIME, PAUSE, BYTES, COUNT),
+                List.of(new Case("1M", new Scale(MILLION, 100, 5, 5),
+                        List.of(new Side("ten times the instances", scale -> changeSome(10 * scale.count(), scale)),
+                                new Side("base", scale -> changeSome(scale.count(), scale))),
+                        List.of(new Goal.Ratio("base", TIME, 1 / 1.5), new Goal.Ratio("base", BYTES, 1 / 1.5)))));
+    }
+
+    private static Outcome changeSome(int instances, Scale scale) throws IOException {
+        try (Tallies tallies = new Tallies(Durability.COMMITS, instances)) {
+            SplittableRandom random = new SplittableRandom(1);
+            change(tallies, random, scale.rounds() * scale.warmups());
+            CommitStatistics before = tallies.commits();
+            int rounds = scale.rounds() * scale.repeats();
+            change(tallies, random, rounds);
+            CommitStatistics after = tallies.commits();
+            double pause = after.pauseTime().minus(before.pauseTime()).toNanos() / 1e3 / rounds;
+            double flush = after.flushTime().minus(before.flushTime()).toNanos() / 1e3 / rounds;
+            return new Outcome(Map.of(TIME.name(), pause + flush, PAUSE.name(), pause,
+                    BYTES.name(), (after.written() - before.written()) / (double) rounds,
+                    COUNT.name(), (after.commits() - before.commits()) / (double) rounds), tallies.sum());
+        }
+    }
+
+    private static void change(Tallies tallies, SplittableRandom random, int rounds) {
+        for (int round = 0; round < rounds; round++) {
+            tallies.engine.together(() -> {
+                for (int i = 0; i < CHANGES; i++) {
+                    tallies.engine.send(tallies.any(random), new Tally.Add());
+                }
+            });
+            tallies.await();
+        }
+    }
+}

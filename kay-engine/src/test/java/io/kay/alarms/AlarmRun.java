@@ -24,6 +24,7 @@ import io.kay.alarms.Sleeper.InColumns;
 import io.kay.alarms.Sleeper.InRows;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.ReplicaCheck;
 import io.kay.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.ClockProbe;
@@ -42,6 +43,7 @@ final class AlarmRun {
             JournalSettings.of(JournalSync.ALWAYS).fileBytes(JournalSettings.MIN_FILE_BYTES);
 
     private final Path directory;
+    private final long seed;
     private final SplittableRandom random;
     private final Simulation simulation;
     private final long startNanos;
@@ -60,6 +62,7 @@ final class AlarmRun {
 
     private AlarmRun(long seed, Path directory) {
         this.directory = directory;
+        this.seed = seed;
         random = new SplittableRandom(seed);
         simulation = Simulation.seeded(seed);
         startNanos = simulation.time();
@@ -108,9 +111,8 @@ final class AlarmRun {
 
     private Engine start() {
         crashes = !clustered && random.nextBoolean();
-        return FastDisk.use(builder(0).snapshots(SnapshotSettings.in(directory).onShutdown(!crashes)))
-                .journal(journaled ? JOURNAL : null)
-                .start();
+        return ReplicaCheck.start(FastDisk.use(builder(0).snapshots(SnapshotSettings.in(directory).onShutdown(!crashes)))
+                .journal(journaled ? JOURNAL : null), seed);
     }
 
     private void play() {

@@ -60,7 +60,7 @@ public final class ReplicaCheck {
         return engine;
     }
 
-    /** Checks a system that has not started yet. */
+    /** Checks a system that has not started yet, or a simulated one between two steps. */
     public static void attach(Engine engine, long seed) {
         Assembly parts = engine.parts();
         if (parts.commits.isOn()) {

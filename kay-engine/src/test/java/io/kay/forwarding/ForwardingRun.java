@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 import io.kay.Id;
+import io.kay.engine.ReplicaCheck;
 import io.kay.forwarding.Ledger.Book;
 import io.kay.forwarding.Ledger.Close;
 import io.kay.forwarding.Ledger.Content;
@@ -26,6 +27,7 @@ final class ForwardingRun {
     private static final int MOST_DOMAINS = 4;
 
     private final Ledgers cluster;
+    private final long seed;
     private final SplittableRandom random;
     private final Set<Integer> down = new TreeSet<>();
     private final int[] raised = new int[MOST_DOMAINS];
@@ -44,6 +46,7 @@ final class ForwardingRun {
 
     ForwardingRun(long seed, Ledgers cluster) {
         this.cluster = cluster;
+        this.seed = seed;
         this.random = new SplittableRandom(seed);
         cluster.simulation.faults().delay(random.nextInt(2) * 0.05).reorder(random.nextInt(2) * 0.1);
         cluster.simulation.network()
@@ -109,7 +112,7 @@ final class ForwardingRun {
     private void resume(int domain) {
         down.remove(domain);
         raised[domain] += random.nextInt(2);
-        cluster.resume(cluster.builder(domain, 1 + raised[domain]).build());
+        cluster.resume(ReplicaCheck.build(cluster.builder(domain, 1 + raised[domain]), seed));
     }
 
     private void settle() {

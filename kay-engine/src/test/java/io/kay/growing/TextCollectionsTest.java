@@ -39,6 +39,8 @@ import io.kay.annotation.Essential;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.engine.Engine;
+import io.kay.engine.ReplicaCheck;
 import io.kay.fixtures.Seeds;
 import io.kay.test.ActorTestKit;
 
@@ -177,6 +179,7 @@ class TextCollectionsTest {
     @Test
     void changesHoldUnlessARefusalOrARetryUndoesThem() {
         kit.allowPanics();
+        ReplicaCheck.attach((Engine) kit.system(), Seeds.first());
         SEEDS.forEach(seed -> {
             Random random = new Random(seed);
             id = kit.spawn(new Desk.Open());

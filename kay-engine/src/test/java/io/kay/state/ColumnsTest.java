@@ -105,7 +105,7 @@ class ColumnsTest {
     }
 
     /** By plate. */
-    private static Map<String, Map<String, Object>> states(Engine system) {
+    static Map<String, Map<String, Object>> states(Engine system) {
         Map<String, Map<String, Object>> states = new TreeMap<>();
         String cursor = null;
         do {
@@ -116,7 +116,7 @@ class ColumnsTest {
         return states;
     }
 
-    private static Map<String, Map<String, Object>> withoutCompanions(Map<String, Map<String, Object>> states) {
+    static Map<String, Map<String, Object>> withoutCompanions(Map<String, Map<String, Object>> states) {
         states.values().forEach(state -> state.put("radio", false));
         return states;
     }

@@ -21,6 +21,12 @@ final class AnswerWait {
 
     private final AtomicInteger waiting = new AtomicInteger();
     private final SpinHistory history = new SpinHistory();
+    private final boolean gated;
+
+    /** @param gated whether callback threads bring the answers; a virtual thread that spins takes their carrier */
+    AnswerWait(boolean gated) {
+        this.gated = gated;
+    }
 
     /** Whether several threads wait. Then workers without work should let them run. */
     boolean isCrowded() {
@@ -29,7 +35,7 @@ final class AnswerWait {
 
     /** Returns when the answer has come, or when the caller should sleep until then. */
     void await(CompletableFuture<?> answer) {
-        if (answer.isDone()) {
+        if (answer.isDone() || (gated && Thread.currentThread().isVirtual())) {
             return;
         }
         boolean alone = waiting.getAndIncrement() == 0;

@@ -25,7 +25,7 @@ public final class PendingAsks {
     private final Callbacks callbacks;
     private final DomainAnswers ofMany;
     private final AtomicLong numbers;
-    private final AnswerWait waits = new AnswerWait();
+    private final AnswerWait waits;
     private final ConcurrentMap<Long, AskFuture> pending = new ConcurrentHashMap<>();
 
     /**
@@ -35,6 +35,7 @@ public final class PendingAsks {
      */
     public PendingAsks(Results results, Callbacks callbacks, long start) {
         this.results = results;
+        this.waits = new AnswerWait(results.gated);
         this.callbacks = callbacks;
         this.ofMany = new DomainAnswers(start);
         this.numbers = new AtomicLong(start);

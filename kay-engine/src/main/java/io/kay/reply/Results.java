@@ -19,7 +19,7 @@ public final class Results {
     private final Scheduler workers;
     private final Outputs outputs;
     private final HeldResults held;
-    private final boolean gated;
+    final boolean gated;
     private final Diagnosis.Source diagnoses;
 
     /** How threads wait for results. */

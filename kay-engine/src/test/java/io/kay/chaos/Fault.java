@@ -1,0 +1,30 @@
+package io.kay.chaos;
+
+import java.util.List;
+
+import io.kay.fixtures.FaultyClasses;
+
+/** Faults that the tests must find. Each leaves out the calls of one method. */
+enum Fault {
+    /** Outputs do not wait for their commits. */
+    OPEN_GATE("passes", "door.OutputGate", "guest.GatedInbox"),
+    /** A commit counts once it is written. */
+    NO_FLUSH("forceData", "journal.CommitFile"),
+    /** The name of a snapshot may be lost. */
+    NO_DIRECTORY_SYNC("syncDirectory", "file.SnapshotDirectory"),
+    /** A refusal leaves although a restart would handle its question again. */
+    EARLY_REFUSAL("unreadInCommit", "turn.QueueChanges");
+
+    private final String method;
+    private final List<String> callers;
+
+    Fault(String method, String... callers) {
+        this.method = method;
+        this.callers = List.of(callers);
+    }
+
+    /** Loads kay and these tests again, with the fault. */
+    ClassLoader plant() {
+        return new FaultyClasses("io.kay.", method, callers);
+    }
+}

@@ -165,6 +165,11 @@ public final class PendingReply<R> implements Reply<R> {
         return this;
     }
 
+    /** The function given to {@code orElseSend} always returns this {@link #frozen} message, so it can be stored. */
+    public void alwaysFailsWith(Object message) {
+        failureMessage = message;
+    }
+
     private void requireHere() {
         if (turn != partition.turnNumber() || !partition.isCurrentThread()) {
             throw new IllegalStateException("A Reply can be used only in the handler that asked");

@@ -73,7 +73,7 @@ public abstract class TimerSetter {
                     : Id.bits(system.registry.domain(), Id.type(to), Id.slot(to), Id.version(to));
             return set(new TimerSpec(name, repeat, nanos, pinned, encoded.type().tag(), encoded.payload()));
         } catch (ActorSystemStoppedException e) {
-            if (name != null) {
+            if (name != null || system.ingress.gate().isOn()) { // with commits, a return acknowledges the timer
                 throw e;
             }
             return NOT_SET; // as all timers of a stopped system, it never sends

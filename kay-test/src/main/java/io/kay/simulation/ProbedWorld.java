@@ -208,7 +208,9 @@ final class ProbedWorld implements World {
         @Override
         public <A> Reply<R> orElseSend(Id<A> to, Message<? super A> message) {
             Message<? super A> frozen = ((PendingReply<R>) reply).frozen(message);
-            return Reply.super.orElseSend(to, frozen);
+            Reply.super.orElseSend(to, frozen);
+            ((PendingReply<R>) reply).alwaysFailsWith(frozen);
+            return this;
         }
 
         @Override
@@ -227,7 +229,9 @@ final class ProbedWorld implements World {
         @Override
         public <A> Reply<R> orElseSend(KeyAddress<A> to, Message<? super A> message) {
             Message<? super A> frozen = ((PendingReply<R>) reply).frozen(message);
-            return Reply.super.orElseSend(to, frozen);
+            Reply.super.orElseSend(to, frozen);
+            ((PendingReply<R>) reply).alwaysFailsWith(frozen);
+            return this;
         }
     }
 

@@ -15,12 +15,16 @@ import io.kay.store.ChunkStorage;
  */
 final class CopyMemory {
 
+    private static final long HEAP_BYTES = 8 << 20;
+
     private final ChunkStorage storage;
     private final long patienceNanos;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition released = lock.newCondition();
     /** Number of copies that still take memory. */
     private int copies;
+    /** A copy may lie on the heap while this is positive. */
+    private long heapLeft;
 
     /**
      * Memory for the copies of one snapshot.
@@ -30,6 +34,11 @@ final class CopyMemory {
     CopyMemory(ChunkStorage storage, Duration patience) {
         this.storage = storage;
         this.patienceNanos = Durations.nanos(patience);
+    }
+
+    /** Lets a few copies lie on the heap when the limit is reached. Before the cut. */
+    void allowHeap() {
+        heapLeft = HEAP_BYTES;
     }
 
     /**
@@ -48,6 +57,9 @@ final class CopyMemory {
                     copies++;
                     return copy;
                 } catch (OutOfMemoryError e) {
+                    if (heapLeft > 0) {
+                        return onHeap(bytes);
+                    }
                     if (copies == 0 || left <= 0 || !wanted.getAsBoolean()) {
                         throw e;
                     }
@@ -62,12 +74,22 @@ final class CopyMemory {
         }
     }
 
+    private MemorySegment onHeap(long bytes) {
+        MemorySegment copy = MemorySegment.ofArray(new byte[Math.toIntExact(bytes)]);
+        heapLeft -= bytes;
+        copies++;
+        return copy;
+    }
+
     /** Takes back the memory of a copy. */
     void release(MemorySegment copy) {
-        storage.release(copy);
+        if (copy.isNative()) {
+            storage.release(copy);
+        }
         lock.lock();
         try {
             copies--;
+            heapLeft += copy.isNative() ? 0 : copy.byteSize();
             released.signalAll();
         } finally {
             lock.unlock();

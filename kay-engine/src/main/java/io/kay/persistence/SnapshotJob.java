@@ -173,6 +173,7 @@ public final class SnapshotJob implements ChunkSink {
             takeImage(() -> {
             });
         } else {
+            copies.allowHeap(); // a system that refuses work until this is complete may never free any memory
             committer.cutSnapshot(isLast, this::takeImage);
             committer.writeSnapshot(writer);
         }

@@ -217,12 +217,12 @@ class OutputGateTest {
     void aCutWithinATurnDoesNotHideItsChanges() {
         Assembly parts = system.parts();
         outside.call = () -> {
-            elsewhere(() -> { // so that the turn goes on after the cut
-                var _ = system.ask(ann, new Cents());
-                parts.ingress.publishAll();
-            }).join();
-            parts.commits.want(parts.commits.open());
-            await().until(parts.workers.all().getFirst().safepoint()::isWanted);
+            long commit = parts.commits.open();
+            parts.commits.want(commit);
+            while (parts.commits.open() == commit) { // as between this handler and the next
+                parts.workers.all().getFirst().standIfWanted();
+                Thread.onSpinWait();
+            }
         };
 
         assertThat(held(List.of(() -> system.ask(ann, new Cause(Effect.CHANGE_AND_CALL))))).containsExactly(0L);

@@ -10,7 +10,7 @@ import io.kay.lifecycle.SpinHistory;
 
 class AnswerWaitTest {
 
-    private final AnswerWait waits = new AnswerWait();
+    private final AnswerWait waits = new AnswerWait(false);
 
     /** Counts how often a thread looks whether it has come. */
     private static class Answer extends CompletableFuture<Object> {

@@ -223,6 +223,7 @@ final class Assembly {
         resolver = new PanicResolver(panics, partitions, results, execution);
         stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
         if (commits.isOn() && gate != null && streams != null) {
+            streams.expectGaps(); // also in an empty directory: a domain that has only seen calls stores nothing
             commitParts.add(new StreamChanges(gate, streams)); // after all parts with state: it looks at their output
         }
         if (commits.isOn()) {

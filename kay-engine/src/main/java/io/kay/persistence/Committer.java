@@ -365,7 +365,7 @@ public final class Committer {
 
     private void fail(Throwable cause) {
         drop();
-        KayException reason = cause instanceof KayException known ? known : unwritable(cause);
+        KayException reason = cause instanceof KayException known ? known : explain(cause);
         if (refusal == null) {
             LOG.error("A commit failed. Messages from outside are refused until a snapshot takes its place", reason);
         }
@@ -375,6 +375,16 @@ public final class Committer {
         if (directory.isLost()) {
             commits.end(reason);
         }
+    }
+
+    /** The files of a deposed owner fail in many ways, none of which tells the reason. */
+    private SnapshotException explain(Throwable cause) {
+        try {
+            directory.look();
+        } catch (SnapshotException e) {
+            return directory.isLost() ? e : unwritable(cause);
+        }
+        return unwritable(cause);
     }
 
     private SnapshotException unwritable(Throwable cause) {

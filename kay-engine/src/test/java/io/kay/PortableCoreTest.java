@@ -53,7 +53,8 @@ class PortableCoreTest {
             "io.kay.SlowCall", "io.kay.Snapshot", "io.kay.SnapshotException", "io.kay.DirectoryInUseException",
             "io.kay.SnapshotSettings",
             "io.kay.dispatch.ActorTypeDefinitions",
-            "io.kay.dispatch.MissingDefinitionException", "io.kay.state.KeyFormat", "io.kay.state.RequestTable");
+            "io.kay.dispatch.MissingDefinitionException", "io.kay.state.KeyFormat", "io.kay.state.RequestTable",
+            "io.kay.state.StateTransition");
 
     /** A deprecated method for code that builds a system. Nothing in the core calls it, so no page compiles it. */
     private static final String BRIDGE_OUT = "Method <io.kay.dispatch.ActorTypeDefinition.of(java.lang.Class)>";

@@ -15,6 +15,7 @@ import io.kay.route.EncodedMessage;
 import io.kay.snapshot.LayoutMigration;
 import io.kay.state.RowImage;
 import io.kay.state.StateBefore;
+import io.kay.state.StateTransition;
 import io.kay.store.InstanceStore;
 import io.kay.turn.Partition;
 
@@ -27,9 +28,7 @@ final class OpenPanicsReader {
     private final List<StoredPanic> panics;
     private final LayoutMigration migration;
     /** By number of the panic, in the current layout. */
-    private final Map<Long, Rollback> rollbacks = new HashMap<>();
-
-    private record Rollback(RowImage before, RowImage after) {}
+    private final Map<Long, StateTransition> rollbacks = new HashMap<>();
 
     OpenPanicsReader(List<StoredPanic> panics, LayoutMigration migration) {
         this.panics = panics;
@@ -56,8 +55,10 @@ final class OpenPanicsReader {
             if (before != null && row != InstanceStore.NONE) {
                 RowImage after = RowImage.of(store.layout(), store.chunk(row), store.offset(row), store.tails());
                 // A birth starts afresh, and its blank state might have no conversion.
-                RowImage earlier = stored.kind() == PanicEvidence.Kind.BIRTH ? after : before.whole(after);
-                rollbacks.put(stored.panic().number(), new Rollback(converted(id, earlier), converted(id, after)));
+                RowImage earlier = stored.kind() == PanicEvidence.Kind.BIRTH ? after
+                        : StateTransition.of(store.layout(), before, after).before();
+                rollbacks.put(stored.panic().number(),
+                        new StateTransition(converted(id, earlier), converted(id, after)));
             }
         }
     }
@@ -94,10 +95,9 @@ final class OpenPanicsReader {
     }
 
     private @Nullable StateBefore state(Panic panic, InstanceStore store) {
-        Rollback rollback = rollbacks.get(panic.number());
+        StateTransition rollback = rollbacks.get(panic.number());
         int row = store.find(panic.id().bits());
         return rollback == null ? null
-                : StateBefore.restored(rollback.before, rollback.after, store.chunk(row), store.offset(row),
-                        store.tails());
+                : rollback.keep(store.layout(), store.chunk(row), store.offset(row), store.tails());
     }
 }

@@ -196,6 +196,12 @@ final class Resolutions {
             }
         }
 
+        /** A panic that stayed open over a restart does so in the replay too. No call is like it. */
+        private Failure restored(PanicCase open) {
+            Call call = Call.of(turn, open.panic().id().bits(), "panic " + open.panic().number());
+            return new Failure(call, true, 0, 0, List.of(), List.of());
+        }
+
         private Failure failure(PanicEvidence evidence) {
             InstanceStore store = turn.store();
             EncodedMessage message = evidence.encoded();
@@ -219,7 +225,8 @@ final class Resolutions {
             if (!log.isOn() || panic.evidence().cause() instanceof ReplayedPanic) {
                 return 0;
             }
-            Failure known = failures.computeIfAbsent(panic, open -> failure(open.evidence())); // if memory was short
+            Failure known = panic.isRestored() ? restored(panic)
+                    : failures.computeIfAbsent(panic, open -> failure(open.evidence())); // if memory was short
             EventLog.Appended appended = log.append(new Resolved(new Failure(known.call(), known.first(),
                     known.message(), known.state(), known.schemas(),
                     action == ResumeAction.SKIP_MESSAGE ? known.left() : List.of()), action));
@@ -287,7 +294,8 @@ final class Resolutions {
 
         /** A call that was not recognised, or a function of a reply, may have thrown again by itself. */
         private boolean isMeant(PanicCase open, Failure recorded) {
-            Failure failure = failures.get(open);
+            Failure failure =
+                    open.isRestored() && open.mailbox() == partition.mailbox() ? restored(open) : failures.get(open);
             if (failure == null || !panics.isOpen(open.panic())) {
                 return false;
             }

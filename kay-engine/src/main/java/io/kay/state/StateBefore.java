@@ -4,7 +4,6 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
@@ -58,30 +57,16 @@ public final class StateBefore {
     /** Grows whenever its {@link #image} changes. */
     public long progress() {
         long sum = 0;
-        for (TailUndo undo : undos.values()) {
-            sum += undo.progress();
+        for (StateField field : layout.growing()) {
+            TailUndo undo = undos.get(field.offset());
+            sum += undo == null ? 0 : undo.progress();
         }
         return sum;
     }
 
-    /**
-     * Keeps a state that an earlier process had saved for the instance in a row.
-     *
-     * @param after the state with which that process ended; growing values that are equal in both count as unchanged
-     */
-    public static StateBefore restored(RowImage before, RowImage after, MemorySegment chunk, long at, Tails tails) {
-        StateBefore state = tails.keep(chunk, at);
-        System.arraycopy(before.row(), StateLayout.FIRST_FIELD, state.row, StateLayout.FIRST_FIELD,
-                state.row.length - StateLayout.FIRST_FIELD);
-        Iterator<byte[]> earlier = before.contents().iterator();
-        Iterator<byte[]> later = after.contents().iterator();
-        for (StateField field : state.layout.fields().stream().filter(each -> each.kind().hasTail()).toList()) {
-            byte[] content = earlier.next();
-            if (!Arrays.equals(content, later.next())) {
-                state.undo(field.offset(), tails).saveAll(content);
-            }
-        }
-        return state;
+    /** The bytes of the row, not copied. */
+    byte[] row() {
+        return row;
     }
 
     /** An image of what is known now, for any thread. Later changes do not affect it. */
@@ -147,19 +132,9 @@ public final class StateBefore {
             return new Content(undo.used(), undo.savedFrom(), saved, Arrays.copyOf(undo.log(), undo.logEnd()));
         }
 
-        /** All of this state, given the one that the instance had when the image was taken. */
-        public RowImage whole(RowImage then) {
-            List<byte[]> values = new ArrayList<>(then.contents());
-            for (int i = 0; i < values.size(); i++) {
-                TailUndo.Image undo = contents.get(i);
-                if (undo != null) {
-                    values.set(i, Arrays.copyOf(values.get(i), undo.used()));
-                    MemorySegment value = MemorySegment.ofArray(values.get(i));
-                    undo.copySaved(value, undo.savedFrom(), undo.savedFrom(), undo.savedBytes());
-                    undo.applyLog(value, 0, undo.used());
-                }
-            }
-            return RowImage.of(layout, row, values);
+        /** What is known of a growing value, by the order of the fields. */
+        TailUndo.@Nullable Image undo(int index) {
+            return contents.get(index);
         }
 
         /** Restores this state of the instance, in a row. Companions that it has got since are given up. */

@@ -31,6 +31,8 @@ public final class BlockPool {
     private final int smallBytes;
     private final Queue<Block> full = new ConcurrentLinkedQueue<>();
     private final Queue<Block> small = new ConcurrentLinkedQueue<>();
+    /** Volatile: written by whoever allocates, read by the shelves. */
+    private volatile boolean starved;
 
     public BlockPool(ChunkStorage storage, int blockBytes) {
         this.storage = storage;
@@ -79,7 +81,14 @@ public final class BlockPool {
             assert block.end() == 0 : Invariants.broken("nobody writes to a released block");
             return block;
         }
-        MemorySegment slab = storage.allocate((long) SLAB_BLOCKS * size);
+        MemorySegment slab;
+        try {
+            slab = storage.allocate((long) SLAB_BLOCKS * size);
+            starved = false;
+        } catch (OutOfMemoryError e) {
+            starved = true;
+            throw e;
+        }
         for (long at = size; at < slab.byteSize(); at += size) {
             free.add(new Block(slab.asSlice(at, size)));
         }
@@ -104,6 +113,11 @@ public final class BlockPool {
     /** An empty small block. */
     Block acquireSmall() {
         return acquire(small, smallBytes);
+    }
+
+    /** Whether the last allocation failed. If readers kept their blocks then, senders would never get one again. */
+    boolean isStarved() {
+        return starved;
     }
 
     int blockBytes() {

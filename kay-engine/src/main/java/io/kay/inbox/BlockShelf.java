@@ -37,7 +37,7 @@ public final class BlockShelf {
         if (!block.leave()) {
             return; // the snapshot releases it
         }
-        if (block.capacity() == blockBytes && fullCount < MOST) {
+        if (block.capacity() == blockBytes && fullCount < MOST && !pool.isStarved()) {
             block.clear();
             full[fullCount++] = block;
         } else if (block.capacity() == smallBytes && smallCount < MOST) {

@@ -34,9 +34,10 @@ final class Departures implements AutoCloseable {
     private final Registry registry;
     private final BlockPool blocks;
     private final GuestGate gate;
-    private final OutputGate outputs;
     private final Thread thread;
     private final Bell bell;
+    private final GatedInbox essential;
+    private final GatedInbox user;
     private boolean started;
     /** Written by {@link #close}, read by the thread. */
     private volatile boolean closed;
@@ -46,9 +47,10 @@ final class Departures implements AutoCloseable {
         this.registry = routing.registry();
         this.blocks = routing.blocks();
         this.gate = gate;
-        this.outputs = outputs;
         this.thread = Thread.ofPlatform().daemon().name(system + "-guests").unstarted(this::run);
         this.bell = new Bell(thread);
+        this.essential = new GatedInbox(registry.others().guestInbox(true), outputs, bell);
+        this.user = new GatedInbox(registry.others().guestInbox(false), outputs, bell);
     }
 
     /** Starts the thread, the first time. */
@@ -60,14 +62,22 @@ final class Departures implements AutoCloseable {
         }
     }
 
+    /** Instead of {@link #start}: returns one round of the thread's work. */
+    synchronized Runnable withoutThread() {
+        started = true;
+        return this::carryAll;
+    }
+
+    private void carryAll() {
+        while (!closed && (carry(essential) || carry(user))) {
+            // essential messages first
+        }
+    }
+
     private void run() {
-        GatedInbox essential = new GatedInbox(registry.others().guestInbox(true), outputs, bell);
-        GatedInbox user = new GatedInbox(registry.others().guestInbox(false), outputs, bell);
         while (!closed) {
             bell.listen();
-            while (!closed && (carry(essential) || carry(user))) {
-                // essential messages first
-            }
+            carryAll();
             if (!closed) {
                 bell.await(LONG_NANOS);
             }

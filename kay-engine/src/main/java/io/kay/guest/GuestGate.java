@@ -245,6 +245,11 @@ public final class GuestGate implements AutoCloseable {
         asks.answered(question.number(), type, EncodedMessage.open(answer), 0);
     }
 
+    /** For simulations, before the first guest joins: no thread delivers to guests, but each run of the result. */
+    public Runnable deliverByCaller() {
+        return departures.withoutThread();
+    }
+
     /** Whether all that was sent to guests has reached their receivers. */
     public boolean isIdle() {
         return departures.isIdle();

@@ -19,13 +19,19 @@ final class Page implements Guest.Receiver {
 
     private final GuestGate gate;
     private final Guest guest;
+    private final Runnable delivery;
     private final Consumer<Fact> facts;
 
     Page(Engine system, Consumer<Fact> facts) {
         this.facts = facts;
         this.gate = system.guests().orElseThrow();
+        this.delivery = gate.deliverByCaller();
         this.guest = Objects.requireNonNull(gate.admit(Set.of(Id.type(gate.registry().all(Screen.class).bits()))));
         guest.join(this);
+    }
+
+    void receive() {
+        delivery.run();
     }
 
     void ask(Id<Wallet> wallet, Wallet.Transfer transfer) {

@@ -207,6 +207,7 @@ final class PowerCutRun implements AutoCloseable {
     private boolean run(int steps) {
         for (int i = 0; i < steps; i++) {
             var _ = engine();
+            Objects.requireNonNull(page).receive();
             try {
                 if (!simulation.step()) {
                     return true;

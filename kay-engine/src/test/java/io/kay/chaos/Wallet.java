@@ -145,7 +145,9 @@ abstract class Wallet implements Actor<Wallet> {
     long risk(Risk risk, World world) {
         payOrRefuse(risk.order(), Answer.none(), world);
         if (outside.random().nextInt(3) > 0) {
-            throw new IllegalStateException("planned");
+            IllegalStateException planned = new IllegalStateException("planned");
+            planned.setStackTrace(new StackTraceElement[0]); // else who calls a test would decide the size of commits
+            throw planned;
         }
         return digest();
     }

@@ -36,6 +36,11 @@ class TestingGuideTest {
     }
 
     @Test
+    void theCrashTestOfTheGuidePasses() throws Exception {
+        run(guide(), "ShopCrashTest", "anAcknowledgedOrderIsDeliveredOnce");
+    }
+
+    @Test
     void theTestOfTheGuideFailsIfTheShopSendsNothing() {
         assertThat(guide()).anyMatch(source -> source.contains(SENDS));
 

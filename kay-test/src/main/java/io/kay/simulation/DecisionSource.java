@@ -22,6 +22,11 @@ final class DecisionSource {
         return new DecisionSource(null);
     }
 
+    /** Another source. How often it is asked changes none of this one's decisions. */
+    DecisionSource split() {
+        return new DecisionSource(random == null ? null : random.split());
+    }
+
     /** A number from 0 (inclusive) to the limit (exclusive). */
     int below(int limit) {
         return random == null || limit == 1 ? 0 : random.nextInt(limit);

@@ -50,7 +50,8 @@ final class SimulatedDisk extends Disk {
 
     /** Drops what was not flushed, except for parts that survive with a probability. */
     void losePower(double survival) {
-        top.losePower(() -> decisions.happens(survival));
+        DecisionSource parts = decisions.split();
+        top.losePower(() -> parts.happens(survival));
     }
 
     /** Makes the real directory what the next process would find. */
@@ -162,7 +163,8 @@ final class SimulatedDisk extends Disk {
     public void force(FileChannel file) throws IOException {
         boolean failing = fails(Call.FORCE);
         if (recording) {
-            Objects.requireNonNull(open.get(file)).flush(() -> !failing || decisions.happens(1.0 / 2));
+            DecisionSource sectors = decisions.split();
+            Objects.requireNonNull(open.get(file)).flush(() -> !failing || sectors.happens(1.0 / 2));
         }
         failIf(failing);
     }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.KeyedSpawning;
 import io.kay.Panic;
 import io.kay.engine.Engine;
+import io.kay.guard.Text;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.SimulationFaults;
@@ -85,10 +86,16 @@ final class TestRun {
 
     private void requireNoPanic(Engine engine) {
         for (Panic panic : engine.panics()) {
-            if (!(panic.cause() instanceof SimulationFaults.PlannedPanic)) {
+            if (!isPlanned(panic.cause())) {
                 throw failure(panic.type() + " panicked on " + panic.message() + ": " + panic.cause(), panic.cause());
             }
         }
+    }
+
+    /** After a crash, only the text of a cause is left. */
+    private static boolean isPlanned(Throwable cause) {
+        return cause instanceof SimulationFaults.PlannedPanic
+                || Text.of(cause).contains(SimulationFaults.PlannedPanic.class.getName());
     }
 
     /** Runs until nothing is left to do without time passing. */

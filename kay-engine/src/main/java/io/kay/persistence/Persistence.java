@@ -86,9 +86,8 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
 
     /** For a system with commits: none can precede a journal's replay, so that journal serves until the start. */
     public Persistence continuingJournal() {
-        return journal.isEmpty() ? this
-                : new Persistence(settings, directory, newest, JournalSettings.of(JournalSync.ALWAYS), start, journal,
-                        ids, log);
+        JournalSettings brief = JournalSettings.of(JournalSync.ALWAYS).fileBytes(1 << 20);
+        return journal.isEmpty() ? this : new Persistence(settings, directory, newest, brief, start, journal, ids, log);
     }
 
     /** Tells the operator if there is no state, as a volume that is not mounted looks like a first start. */

@@ -26,6 +26,7 @@ import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
+import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Durations;
 import io.kay.guard.Interrupts;
@@ -508,7 +509,8 @@ public final class ActorSystemBuilder {
             SnapshotSettings stored = commits ? snapshots.verification(SnapshotSettings.Verification.START) : snapshots;
             persistence = Persistence.open(ofDomain ? stored : StateLocation.ofSingleSystem(stored), journal,
                     opening, identity == null ? Set.of() : identity.read());
-            if (identity == null) { // a cluster knows whether a domain is new, and refuses one that lacks its state
+            // A cluster knows whether a domain is new, and refuses one that lacks its state. A simulated disk is new.
+            if (identity == null && execution.disk().equals(Disk.REAL)) {
                 persistence.warnIfEmpty();
                 if (settings.commits()) {
                     persistence = persistence.continuingJournal();

@@ -36,7 +36,7 @@ final class Clients {
 
     static final int WALLETS = 4;
     /** The delay of timers that are cancelled. */
-    static final Duration LATE = Duration.ofMinutes(10);
+    static final Duration LATE = Duration.ofHours(1);
 
     final List<Fact> facts = new ArrayList<>();
     /** Each output, in the order of time. */

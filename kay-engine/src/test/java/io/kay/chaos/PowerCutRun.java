@@ -23,6 +23,7 @@ import io.kay.engine.Engine;
 import io.kay.file.Disk;
 import io.kay.persistence.Snapshots;
 import io.kay.route.GuestType;
+import io.kay.simulation.ClockProbe;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
 
@@ -238,7 +239,9 @@ final class PowerCutRun implements AutoCloseable {
             pass(Duration.ofSeconds(1));
         }
         clients.repeatRequests(engine());
-        pass(Clients.LATE.plusMinutes(1));
+        pass(Duration.ofSeconds(10));
+        ClockProbe.skip(simulation, Clients.LATE);
+        pass(Duration.ofSeconds(10));
         clients.checkPromises(engine());
         List<Wallet.Statement> statements = Wallet.statements(engine());
         covered.addAll(Oracle.routes(statements));

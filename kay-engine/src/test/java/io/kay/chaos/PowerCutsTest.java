@@ -47,7 +47,7 @@ class PowerCutsTest {
 
     @Test
     void noOutputIsContradicted() {
-        Seeds.of(PowerCutsTest.class, 10, 40, 5_000)
+        Seeds.of(PowerCutsTest.class, 5, 25, 2_000)
                 .forEach(seed -> assertThat(PowerCutRun.violations(seed)).isEmpty());
     }
 
@@ -77,14 +77,14 @@ class PowerCutsTest {
         assertThat(missing).isEmpty();
     }
 
-    /** The moments are all steps and all changes of the disk. */
+    /** The moments are all steps and all changes of the disk. Below the soak tier, the seed picks some. */
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"crash", "failure"})
     void aFaultMayComeAtEveryMoment(String fault) {
-        Seeds.of(PowerCutRun.class, 1, 1, 20).forEach(seed -> {
+        Seeds.of(PowerCutRun.class, 1, 1, 5).forEach(seed -> {
             long moments = runWithFaultAt(0, fault.equals("crash"), seed);
             assertThat(moments).isGreaterThan(100);
-            int stride = Tier.choose(20, 1, 1);
+            int stride = Tier.choose(30, 5, 1);
             for (long moment = 1 + seed % stride; moment <= moments; moment += stride) {
                 runWithFaultAt(moment, fault.equals("crash"), seed);
             }

@@ -37,7 +37,8 @@ public final class WalletProcess {
 
     /** Arguments: the directory, the number of this run from 1, and whether the gate is open. */
     public static void main(String[] args) throws Exception {
-        ClassLoader classes = Boolean.parseBoolean(args[2]) ? Fault.OPEN_GATE.plant() : ClassLoader.getSystemClassLoader();
+        ClassLoader classes =
+                Boolean.parseBoolean(args[2]) ? Fault.OPEN_GATE.plant() : ClassLoader.getSystemClassLoader();
         classes.loadClass(WalletProcess.class.getName())
                 .getMethod("run", Path.class, long.class)
                 .invoke(null, Path.of(args[0]), Long.parseLong(args[1]));

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.Id;
+import io.kay.Panic;
+import io.kay.ResumeAction;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
@@ -44,19 +46,7 @@ class ExitTest {
     void whoeverExitsLosesNothing(Leaver.Place place, int workers, long counted, long all, long clerks)
             throws Exception {
         Seeds.assumePicked(Tier.choose(5, 3, 1), place + " " + workers);
-        Path errors = directory.resolve("errors.txt");
-        Process process = new ProcessBuilder(List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Leaver.class.getName(),
-                directory.toString(), place.name(), Integer.toString(workers)))
-                .redirectErrorStream(true)
-                .redirectOutput(errors.toFile())
-                .start();
-        boolean ended = process.waitFor(60, TimeUnit.SECONDS);
-        process.destroyForcibly().waitFor();
-
-        String output = Files.readString(errors);
-        assertThat(ended).as("ended by itself:%n%s", output).isTrue();
-        assertThat(output).doesNotContain(" ERROR io.kay.Snapshot");
+        String output = leave(place, workers, false);
         assertThat(directory.resolve("stopped")).as(output).hasContent("0");
         Id<Clerk> clerk = Id.parse(Files.readString(directory.resolve("id")));
         try (Engine system = Clerk.in(directory.resolve("state"), new Clerk.Office()).start()) {
@@ -69,5 +59,44 @@ class ExitTest {
             assertThat(system.ask(clerk, new Clerk.Logged()).join()).as("a list is set back too")
                     .isEqualTo(system.ask(clerk, new Clerk.Total()).join());
         }
+    }
+
+    /** What all clerks have counted after a retry, which does not exit. */
+    @ParameterizedTest
+    @CsvSource({"BROADCAST, 200", "BIRTH, 1100", "QUESTION, 1100", "COLLECT, 1100", "MESSAGE, 2100"})
+    void withCommitsTheHandlerPanicsAndCanBeRetried(Leaver.Place place, long all) throws Exception {
+        Seeds.assumePicked(Tier.choose(5, 2, 1), place.name());
+        String output = leave(place, 2, true);
+
+        try (Engine system = Clerk.in(directory.resolve("state"), new Clerk.Office()).commits(true).start()) {
+            assertThat(system.panics()).as(output).hasSize(1);
+            Panic panic = system.panics().getFirst();
+            assertThat(panic.cause()).hasMessageContaining("System.exit");
+            assertThat((Long) panic.after().get("count")).isGreaterThanOrEqualTo(1000);
+
+            system.resume(panic.number(), ResumeAction.RETRY_MESSAGE).join();
+
+            assertThat(
+                    system.collect(system.all(Clerk.class), new Clerk.Total(), Collectors.summingLong(n -> n)).join())
+                    .isEqualTo(all);
+        }
+    }
+
+    /** Returns the output of the process. */
+    private String leave(Leaver.Place place, int workers, boolean commits) throws Exception {
+        Path errors = directory.resolve("errors.txt");
+        Process process = new ProcessBuilder(List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Leaver.class.getName(),
+                directory.toString(), place.name(), Integer.toString(workers), Boolean.toString(commits)))
+                .redirectErrorStream(true)
+                .redirectOutput(errors.toFile())
+                .start();
+        boolean ended = process.waitFor(60, TimeUnit.SECONDS);
+        process.destroyForcibly().waitFor();
+
+        String output = Files.readString(errors);
+        assertThat(ended).as("ended by itself:%n%s", output).isTrue();
+        assertThat(output).doesNotContain(" ERROR io.kay.Snapshot");
+        return output;
     }
 }

@@ -40,12 +40,14 @@ final class Leaver {
         this.office = office;
     }
 
-    /** Arguments: directory, place, number of workers. */
+    /** Arguments: directory, place, number of workers, whether with commits. */
     public static void main(String[] args) throws Exception {
         Path directory = Path.of(args[0]);
+        boolean commits = args.length > 3 && Boolean.parseBoolean(args[3]);
         Clerk.Office office = new Clerk.Office();
         Engine system = Clerk.in(directory.resolve("state"), office)
                 .workers(Integer.parseInt(args[2]))
+                .commits(commits)
                 .panicListener(new PanicListener() {
 
                     @Override
@@ -58,7 +60,12 @@ final class Leaver {
         Files.writeString(directory.resolve("id"), clerk.toString());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(system, directory.resolve("stopped"))));
         CountDownLatch ever = new CountDownLatch(1);
-        new Leaver(system, clerk, office).leave(Place.valueOf(args[1]));
+        Runnable leave = () -> new Leaver(system, clerk, office).leave(Place.valueOf(args[1]));
+        if (commits) {
+            system.together(leave); // else a send would wait for the handler that waits for it
+        } else {
+            leave.run();
+        }
         ever.await();
     }
 

@@ -27,6 +27,7 @@ import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.Message;
 import io.kay.PanicScope;
+import io.kay.ResumeAction;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.annotation.ActorType;
@@ -95,6 +96,10 @@ class StoredMessagesTest {
         boolean journaled = place.name().startsWith("JOURNAL");
         Engine system = depot.start(builder(First.class).snapshots(SnapshotSettings.in(directory).onShutdown(!journaled))
                 .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM));
+        fill(system, place, journaled);
+    }
+
+    private void fill(Engine system, Place place, boolean journaled) {
         Id<First> box = system.findOrSpawn(new First.Pack("A", 10)).join();
         system.findOrSpawn(new First.Pack("B", 20)).join();
         if (journaled) {
@@ -181,6 +186,23 @@ class StoredMessagesTest {
         assertThat(system.timers()).isEmpty();
         assertThat(system.actors(Third.class).find("B").join()).isPresent();
         assertThat(system.actors(Third.class).find("C").join()).isEmpty();
+    }
+
+    /** A lone birth is refused here: the send before it returns only after the panic. */
+    @ParameterizedTest
+    @EnumSource(names = {"JOURNAL.*", "UNREAD_BIRTH"}, mode = EnumSource.Mode.MATCH_NONE)
+    void aCommittedMessageIsRefusedOrConverted(Place place) {
+        Engine first = depot.start(depot.builder(First.class, directory)
+                .commits(true)
+                .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM));
+        fill(first, place, false);
+
+        assertThatThrownBy(depot.builder(Third.class, directory)::dryRun).hasMessageContaining("was int and is now");
+        Engine second = depot.start(depot.builder(Second.class, directory).commits(true));
+        second.resume(_ -> true, ResumeAction.RETRY_MESSAGE).join();
+        depot.advance(Duration.ofMillis(2_500));
+
+        assertThat(depot.log.handled).isEqualTo(place.handled);
     }
 
     private Map<Path, Integer> files() throws IOException {

@@ -39,6 +39,7 @@ final class SnapshotCommit {
         this.start = start;
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // an output begins where its array does
     void write(SnapshotWriter writer) {
         CommitOutput out = new CommitOutput(MAX_BYTES);
         out.writeLong(start.run());

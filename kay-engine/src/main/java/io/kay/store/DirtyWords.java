@@ -172,13 +172,13 @@ public final class DirtyWords {
                 .putLong(mask)
                 .put((byte) (lowest << 4 | length));
         MemorySegment chunk = chunks.numbered(number);
+        int to = buffer.arrayOffset() + buffer.position();
         byte[] bytes = buffer.array();
-        int to = buffer.position();
         for (; mask != 0; mask &= mask - 1, to += length) {
             long word = chunk.get(RowAccess.LONG, (first + Long.numberOfTrailingZeros(mask) * step) * Long.BYTES);
             WORD.set(bytes, to, word >>> (lowest * Byte.SIZE)); // the next one overwrites what is too much
         }
-        buffer.position(to);
+        buffer.position(to - buffer.arrayOffset());
     }
 
     /**
@@ -198,7 +198,8 @@ public final class DirtyWords {
             for (long first = key & ~(-1L << TABLE_SHIFT); mask != 0; mask &= mask - 1) {
                 long value = read(section, length) << shift;
                 if (target != null) {
-                    target.restoreWord(first + (long) Long.numberOfTrailingZeros(mask) * step(key, target), value, bits);
+                    long word = first + (long) Long.numberOfTrailingZeros(mask) * step(key, target);
+                    target.restoreWord(word, value, bits);
                 }
             }
         }

@@ -19,7 +19,8 @@ final class TouchedRows {
     private static final int RUNS = 64;
     /** So many rows are worth a page for each field. */
     private static final int MANY = 16;
-    private static final int MIN_BYTES = 32 << 10;
+    /** Rows and their copies together fit the first-level cache. */
+    private static final int MIN_BYTES = 12 << 10;
     private static final int MAX_BYTES = 128 << 10;
 
     private final InstanceStore store;

@@ -25,6 +25,8 @@ public final class ReplicaCheck {
     private static final int EVERY = 5;
     private static final long POLL_NANOS = 200_000;
 
+    /** Named in the failure, as a seed that runs beside this one may report it. */
+    private final long seed;
     private final Assembly parts;
     private final Partition partition;
     private final StoreReplica store;
@@ -36,7 +38,8 @@ public final class ReplicaCheck {
     private volatile boolean asked;
     private boolean failed;
 
-    private ReplicaCheck(Assembly parts, Partition partition) {
+    private ReplicaCheck(Assembly parts, Partition partition, long seed) {
+        this.seed = seed;
         this.parts = parts;
         this.partition = partition;
         this.store = new StoreReplica(partition.store(), partition.type().keyFormat(), parts.storage);
@@ -66,7 +69,8 @@ public final class ReplicaCheck {
         if (parts.commits.isOn()) {
             return; // its own commits take the changes
         }
-        List<ReplicaCheck> checks = parts.partitions.all().stream().map(one -> new ReplicaCheck(parts, one)).toList();
+        List<ReplicaCheck> checks =
+                parts.partitions.all().stream().map(one -> new ReplicaCheck(parts, one, seed)).toList();
         if (parts.execution instanceof ThreadedExecution) {
             Thread.ofPlatform().daemon().name("replica-check").start(() -> {
                 while (!parts.lifeCycle.isStopped()) {
@@ -113,7 +117,8 @@ public final class ReplicaCheck {
         } catch (AssertionError | RuntimeException e) {
             if (!failed && !parts.lifeCycle.isStopped()) { // a stop may have released the memory
                 failed = true;
-                Invariants.broken("commits have all changes of " + partition + ": " + e).addSuppressed(e);
+                Invariants.broken("commits have all changes of " + partition + " in seed " + seed + ": " + e)
+                        .addSuppressed(e);
             }
         }
         asked = false;

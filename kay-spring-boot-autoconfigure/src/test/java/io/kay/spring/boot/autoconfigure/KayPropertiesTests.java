@@ -90,7 +90,7 @@ class KayPropertiesTests {
             "ask.timeout,0", "ask.timeout,366d",
             "shutdown.drain-timeout,-1s", "shutdown.drain-timeout,366d", "name,' '", "snapshot.interval,-1s",
             "snapshot.interval,366d", "snapshot.keep,0", "snapshot.max-age,0", "snapshot.max-age,366d",
-            "journal.enabled,true",
+            "journal.enabled,true", "commits.enabled,true",
             "journal.interval,0", "journal.interval,61m", "journal.file-size,65535B", "journal.file-size,2GB"})
     void refusesWhatIsOutOfRange(String property, String value) {
         runner.withPropertyValues("kay." + property + "=" + value)
@@ -110,6 +110,14 @@ class KayPropertiesTests {
             "journal.interval,1h", "journal.file-size,64KB", "journal.file-size,1GB"})
     void takesTheWholeRange(String property, String value) {
         runner.withPropertyValues("kay." + property + "=" + value).run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void commitsExcludeTheJournal() {
+        runner.withPropertyValues("kay.snapshot.directory=x", "kay.commits.enabled=true", "kay.journal.enabled=true")
+                .run(context -> assertThat(context).getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll("journal.enabled", "must be false while kay.commits.enabled is true"));
     }
 
     static List<String> durations() throws Exception {
@@ -172,7 +180,7 @@ class KayPropertiesTests {
                 "kay.cluster.discovery.seeds", "kay.cluster.enabled", "kay.cluster.failover", "kay.cluster.host",
                 "kay.cluster.insecure", "kay.cluster.join-timeout", "kay.cluster.machine", "kay.cluster.name",
                 "kay.cluster.patience", "kay.cluster.port", "kay.cluster.recovery", "kay.cluster.snapshot-interval",
-                "kay.cluster.ssl-bundle", "kay.cluster.voters",
+                "kay.cluster.ssl-bundle", "kay.cluster.voters", "kay.commits.enabled",
                 "kay.domain", "kay.inbox.limit", "kay.inbox.max-wait", "kay.inbox.total-limit", "kay.journal.enabled",
                 "kay.journal.file-size", "kay.journal.interval", "kay.journal.sync", "kay.machine", "kay.max-body-size",
                 "kay.max-message-size", "kay.memory-limit", "kay.name", "kay.packages",

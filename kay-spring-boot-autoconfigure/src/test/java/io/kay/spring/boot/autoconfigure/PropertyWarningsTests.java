@@ -52,6 +52,8 @@ class PropertyWarningsTests {
             kay.snapshot.keep: 5                     | kay.snapshot.keep has no effect as no snapshot is taken
             management.endpoint.kay.roles: ADMIN     | without management.endpoint.kay.show-values=when-authorized
             kay.journal: {enabled: true, interval: 1s}                  | without kay.journal.sync=interval
+            kay: {commits.enabled: true, journal.sync: always}          | kay.journal.sync has no effect with commits
+            kay: {commits.enabled: true, snapshot: {directory: a, verify: background}} | verify has no effect
             kay.cluster: {enabled: true, failover: true}                | kay.cluster.failover has no effect
             kay.cluster: {enabled: true, insecure: true, ssl-bundle: a} | kay.cluster.insecure has no effect
             kay: {cluster.enabled: true, domain: 3}                     | kay.domain has no effect in a cluster

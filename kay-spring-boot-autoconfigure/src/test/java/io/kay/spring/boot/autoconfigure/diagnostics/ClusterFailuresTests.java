@@ -170,4 +170,11 @@ class ClusterFailuresTests {
                 "kay.snapshot.directory=" + directory.resolve("state"), "kay.journal.enabled=true"),
                 "would undo messages", "Set kay.cluster.recovery to domain");
     }
+
+    @Test
+    void aRollbackWouldBreakThePromiseOfCommits() {
+        fails(runner.withPropertyValues("kay.cluster.snapshot-interval=1m", "kay.cluster.recovery=cluster",
+                "kay.snapshot.directory=" + directory.resolve("state"), "kay.commits.enabled=true"),
+                "would undo acknowledged commits", "Set kay.cluster.recovery to domain");
+    }
 }

@@ -1,8 +1,7 @@
 kay:
   snapshot:
     directory: data
-    interval: 1m
-  journal:
+  commits:
     enabled: true
 
 management:

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 @Timeout(1200)
 class CrashTests {
 
-    private static final int KILLS = "true".equals(System.getenv("CI")) ? 20 : 2;
+    private static final boolean CI = "true".equals(System.getenv("CI"));
     private static final int CENTS = 100;
 
     private final Map<String, Integer> offered = new ConcurrentHashMap<>();
@@ -42,47 +42,69 @@ class CrashTests {
     }
 
     @Test
-    void killsLoseNoMoneyAndNoStock() throws IOException {
-        killUnderLoad();
+    void withCommitsKillsContradictNobody() throws IOException {
+        killUnderLoad(Integer.getInteger("shop.kills", CI ? 10 : 2), true);
 
+        assertBooksBalance();
+        assertNotContradicted(buyers);
+        assertNotContradicted(rivals);
+        System.out.printf("Contradicted: none of %d outcomes without a race, none of %d of rivals%n",
+                requests(buyers), requests(rivals));
+    }
+
+    @Test
+    void withTheJournalKillsLoseNoMoneyAndNoStock() throws IOException {
+        killUnderLoad(Integer.getInteger("shop.kills", CI ? 20 : 2), false);
+
+        assertBooksBalance();
+        assertNotContradicted(buyers);
+        // A replay may decide a race otherwise, so for rivals only the sums hold.
+        int contradicted = rivals.stream().mapToInt(rival -> rival.contradicted().size()).sum();
+        assertBooksBalance(); // also after the repetitions
+        System.out.printf("Contradicted: none of %d outcomes without a race, %d of %d of rivals%n",
+                requests(buyers), contradicted, requests(rivals));
+    }
+
+    private static void assertNotContradicted(Collection<Customer> customers) {
+        assertThat(customers).allSatisfy(customer -> {
+            assertThat(customer.contradicted()).isEmpty();
+            assertThat(customer.balance()).as(customer.name).isEqualTo(customer.deposited - customer.paid);
+        });
+    }
+
+    private void assertBooksBalance() {
         EVENTUALLY.untilAsserted(() -> assertThat(offered).allSatisfy((sku, pieces) -> {
             JsonNode stock = shop.get("/products/" + sku);
             assertThat(stock.get("held").asLong()).as("%s held after all carts expired", sku).isZero();
             assertThat(stock.get("available").asInt() + stock.get("sold").asInt()).as(sku).isEqualTo(pieces);
         }));
-        assertThat(buyers).allSatisfy(buyer -> {
-            assertThat(buyer.contradicted()).isEmpty();
-            assertThat(buyer.balance()).as(buyer.name).isEqualTo(buyer.deposited - buyer.paid);
-        });
-        // A replay may decide a race otherwise, so for rivals only the sums hold.
-        int contradicted = rivals.stream().mapToInt(rival -> rival.contradicted().size()).sum();
         assertThat(spent(buyers)).isPositive().isEqualTo(CENTS * sold("pear"));
         assertThat(spent(rivals)).isPositive().isEqualTo(CENTS * sold("rare"));
-        System.out.printf("%d kills. Contradicted: 0 of %d outcomes without a race, %d of %d of rivals%n", KILLS,
-                requests(buyers), contradicted, requests(rivals));
     }
 
-    private void killUnderLoad() throws IOException {
-        start(0);
+    private void killUnderLoad(int kills, boolean commits) throws IOException {
+        start(0, commits);
         List<CompletableFuture<Void>> clients = IntStream.range(0, 12)
                 .mapToObj(client -> CompletableFuture.runAsync(() -> buy(client), Thread.ofVirtual()::start))
                 .toList();
         try {
-            for (int kill = 1; kill <= KILLS; kill++) {
+            for (int kill = 1; kill <= kills; kill++) {
                 int enough = visits.get() + 200;
                 EVENTUALLY.until(() -> visits.get() >= enough || clients.stream().anyMatch(CompletableFuture::isDone));
                 shop.kill();
-                start(kill);
+                start(kill, commits);
             }
         } finally {
             open = false;
         }
         clients.forEach(CompletableFuture::join);
+        System.out.printf("%d kills with %s%n", kills, commits ? "commits" : "the journal");
     }
 
-    /** Some processes take snapshots under load; the journal of the others is replayed more than once. */
-    private void start(int kills) throws IOException {
-        shop.start("--shop.hold=5s", "--kay.snapshot.interval=" + (kills % 3 == 1 ? "1s" : "1h"));
+    /** Some processes take snapshots under load; a journal of the others is replayed more than once. */
+    private void start(int kills, boolean commits) throws IOException {
+        shop.start("--shop.hold=5s", "--kay.snapshot.interval=" + (kills % 3 == 1 ? "1s" : "1h"),
+                "--kay.commits.enabled=" + commits, "--kay.journal.enabled=" + !commits);
     }
 
     private void buy(int client) {

@@ -26,6 +26,8 @@ public final class CommitTables {
 
     private static final int MILLION = 1_000_000;
     private static final int CHANGES = 1_000;
+    /** A commit has only the bytes that differ. Adding this changes all eight, adding 1 mostly one. */
+    private static final long WIDE = 0x0101_0101_0101_0101L;
     private static final List<String> FLAGS = List.of("-Xmx2g");
     private static final String COMMITS = "commits";
     private static final String JOURNAL = "journal always";
@@ -66,28 +68,29 @@ public final class CommitTables {
     }
 
     public static Table broadcast() {
-        return new Table("commits-broadcast", "A broadcast changes 8 of 40 bytes in every row, for each instance",
+        Goal seventh = new Goal.Ratio("no commits", Metric.CPU, 1 / 7.0);
+        return new Table("commits-broadcast", "A broadcast changes a field in every 40-byte row, for each instance",
                 FLAGS, List.of(Metric.WALL, Metric.CPU),
-                List.of(broadcastCase("each awaited", 1, new Goal.Ratio("no commits", Metric.CPU, 1 / 7.0)),
-                        broadcastCase("20 together", 20)));
+                List.of(broadcastCase("1 byte", 1, 1, seventh), broadcastCase("8 bytes", WIDE, 1, seventh),
+                        broadcastCase("8 bytes, 20 together", WIDE, 20)));
     }
 
-    private static Case broadcastCase(String name, int together, Goal... goals) {
+    private static Case broadcastCase(String name, long step, int together, Goal... goals) {
         return new Case(name, new Scale(MILLION, 20 / together, 5, 5),
-                List.of(new Side(COMMITS, scale -> changeAll(Durability.COMMITS, together, scale)),
-                        new Side("no commits", scale -> changeAll(Durability.SNAPSHOTS, together, scale))),
+                List.of(new Side(COMMITS, scale -> changeAll(Durability.COMMITS, step, together, scale)),
+                        new Side("no commits", scale -> changeAll(Durability.SNAPSHOTS, step, together, scale))),
                 List.of(goals));
     }
 
     /** The snapshots that the growing log causes are part of the price. */
-    private static Outcome changeAll(Durability durability, int together, Scale scale) throws Exception {
+    private static Outcome changeAll(Durability durability, long step, int together, Scale scale) throws Exception {
         try (Tallies tallies = new Tallies(durability, scale.count())) {
             Engine engine = tallies.engine;
             Map<String, Double> figures = Meter.perUnit(scale, (long) scale.count() * scale.rounds() * together, () -> {
                 for (int round = 0; round < scale.rounds(); round++) {
                     engine.together(() -> {
                         for (int i = 0; i < together; i++) {
-                            engine.send(engine.all(Tally.class), new Tally.Add());
+                            engine.send(engine.all(Tally.class), new Tally.Add(step));
                         }
                     });
                     tallies.await();
@@ -126,7 +129,7 @@ public final class CommitTables {
         for (int round = 0; round < rounds; round++) {
             tallies.engine.together(() -> {
                 for (int i = 0; i < CHANGES; i++) {
-                    tallies.engine.send(tallies.any(random), new Tally.Add());
+                    tallies.engine.send(tallies.any(random), new Tally.Add(WIDE));
                 }
             });
             tallies.await();

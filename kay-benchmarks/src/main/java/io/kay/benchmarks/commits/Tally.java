@@ -8,7 +8,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 
-/** Forty bytes of state, of which messages change eight. */
+/** Forty bytes of state, of which messages change one field. */
 @ActorType
 abstract class Tally implements Actor<Tally> {
 
@@ -27,7 +27,7 @@ abstract class Tally implements Actor<Tally> {
 
     @Receive
     void add(Add add) {
-        count(count() + 1);
+        count(count() + add.step());
     }
 
     @Receive
@@ -45,7 +45,7 @@ abstract class Tally implements Actor<Tally> {
 
     record Begin() implements Spawning<Tally> {}
 
-    record Add() implements Message<Tally> {}
+    record Add(long step) implements Message<Tally> {}
 
     record Next() implements Question<Tally, Long> {}
 

@@ -19,8 +19,8 @@ record SnapshotOperations(ActorSystem system, Inspector inspector, Waiting waiti
 
     SnapshotsDescriptor all() {
         PersistenceView persistence = persistence();
-        return read(() -> SnapshotsDescriptor.of(persistence, inspector.commits().map(CommitsDescriptor::of).orElse(null),
-                inspector.snapshots()));
+        CommitsDescriptor commits = inspector.commits().map(CommitsDescriptor::of).orElse(null);
+        return read(() -> SnapshotsDescriptor.of(persistence, commits, inspector.snapshots()));
     }
 
     SnapshotDescriptor one(String name) {

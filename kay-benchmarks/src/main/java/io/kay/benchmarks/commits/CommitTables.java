@@ -76,28 +76,39 @@ public final class CommitTables {
     }
 
     private static Case broadcastCase(String name, long step, int together, Goal... goals) {
-        return new Case(name, new Scale(MILLION, 20 / together, 5, 5),
+        return new Case(name, new Scale(MILLION, 40 / together, 5, 5),
                 List.of(new Side(COMMITS, scale -> changeAll(Durability.COMMITS, step, together, scale)),
                         new Side("no commits", scale -> changeAll(Durability.SNAPSHOTS, step, together, scale))),
                 List.of(goals));
     }
 
-    /** The snapshots that the growing log causes are part of the price. */
-    private static Outcome changeAll(Durability durability, long step, int together, Scale scale) throws Exception {
+    /** The snapshots that the log causes are part of the price. So this takes means, and counts threads that ended. */
+    private static Outcome changeAll(Durability durability, long step, int together, Scale scale) throws IOException {
         try (Tallies tallies = new Tallies(durability, scale.count())) {
-            Engine engine = tallies.engine;
-            Map<String, Double> figures = Meter.perUnit(scale, (long) scale.count() * scale.rounds() * together, () -> {
-                for (int round = 0; round < scale.rounds(); round++) {
-                    engine.together(() -> {
-                        for (int i = 0; i < together; i++) {
-                            engine.send(engine.all(Tally.class), new Tally.Add(step));
-                        }
-                    });
-                    tallies.await();
+            addToAll(tallies, step, together, scale.rounds() * scale.warmups());
+            long cpuBefore = cpuNanos();
+            long wallBefore = System.nanoTime();
+            addToAll(tallies, step, together, scale.rounds() * scale.repeats());
+            double units = (double) scale.count() * together * scale.rounds() * scale.repeats();
+            return new Outcome(Map.of(Metric.WALL.name(), (System.nanoTime() - wallBefore) / units,
+                    Metric.CPU.name(), (cpuNanos() - cpuBefore) / units), tallies.sum());
+        }
+    }
+
+    private static void addToAll(Tallies tallies, long step, int together, int rounds) {
+        Engine engine = tallies.engine;
+        for (int round = 0; round < rounds; round++) {
+            engine.together(() -> {
+                for (int i = 0; i < together; i++) {
+                    engine.send(engine.all(Tally.class), new Tally.Add(step));
                 }
             });
-            return new Outcome(figures, tallies.sum());
+            tallies.await();
         }
+    }
+
+    private static long cpuNanos() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
     }
 
     public static Table size() {

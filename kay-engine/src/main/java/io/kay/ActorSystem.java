@@ -26,6 +26,9 @@ import io.kay.annotation.CheckReturnValue;
  * <p>If the system keeps a journal, {@code send}, {@code spawn}, {@code trySpawn} and {@code ask} return once the message is as durable as the journal's settings require. After a crash it is handled again.
  * The journal does not contain messages sent by handlers or timers, nor {@code collect} and {@code askNext}.
  *
+ * <p>With commits, {@code send} and {@code spawn} return once the message is durable, and it then takes effect once.
+ * A question is acknowledged only by its answer, which no crash contradicts. Dedicated threads complete all futures.
+ *
  * <p>If a call fails, {@link KayException#mayTakeEffect} tells whether it was not done or may still be done.
  */
 public interface ActorSystem extends AutoCloseable {
@@ -45,7 +48,7 @@ public interface ActorSystem extends AutoCloseable {
     /**
      * Sends a message for each of many items, as {@link #send(Id, Message)} does, but at less cost. Messages leave in blocks,
      * the last of them when this method returns. So the functions must not wait for the effect of an earlier message, and what
-     * they send themselves may overtake it. With a journal, this method waits once for all messages, as {@link #together} does.
+     * they send themselves may overtake it. With a journal or commits, this method waits once for all messages, as {@link #together} does.
      *
      * <p>If a function throws or an inbox stays full, the messages of the items before that one are sent, and no others.
      * Unless it was the first item, {@link KayException#mayTakeEffect} is true then.
@@ -63,14 +66,14 @@ public interface ActorSystem extends AutoCloseable {
 
     /**
      * Runs code of this thread that sends many messages, such as those of a batch from Kafka. {@code send}, {@code spawn}
-     * and {@code ask} return at once in it, and this method waits until the journal has all that they sent. So they cost one
-     * write to disk, instead of one each. Without a journal it only runs the code.
+     * and {@code ask} return at once in it, and this method waits until the journal or a commit has all that they sent. So they cost one
+     * write to disk, instead of one each. With neither, it only runs the code.
      *
-     * <p>If the code throws, the same exception comes out of this method. What was sent before is in the journal then.
+     * <p>If the code throws, the same exception comes out of this method. What was sent before is durable then.
      * If it is not, a {@link JournalException} comes out instead, and has the other one as suppressed.
      *
      * @param sending sends the messages
-     * @throws JournalException if a message is not in the journal
+     * @throws JournalException if a message is not known to be durable
      */
     void together(Runnable sending);
 

@@ -3,7 +3,7 @@ package io.kay;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal could not be written or read. A message that could not be written was not acknowledged.
+ * The journal or a commit could not be written or read. A message that could not be written was not acknowledged.
  * {@link #mayTakeEffect} tells whether it was sent nevertheless.
  */
 public final class JournalException extends KayException {

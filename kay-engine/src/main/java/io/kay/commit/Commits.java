@@ -3,6 +3,7 @@ package io.kay.commit;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class Commits {
     private final boolean on;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final AtomicLong wanted = new AtomicLong();
+    private final LongAdder requests = new LongAdder();
     private volatile long open = 1;
     private volatile long durable;
     private volatile boolean changed;
@@ -58,6 +60,9 @@ public final class Commits {
 
     /** Something waits for this commit, so it is made as soon as possible. */
     public void want(long commit) {
+        if (commit > durable) {
+            requests.increment();
+        }
         if (wanted.get() < commit && wanted.getAndAccumulate(commit, Math::max) < commit) {
             wake();
         }
@@ -112,6 +117,11 @@ public final class Commits {
     /** Whether something waits for a commit that is not durable. */
     public boolean isWanted() {
         return wanted.get() > durable;
+    }
+
+    /** About how often anything has waited for a commit. */
+    public long requests() {
+        return requests.sum();
     }
 
     public boolean hasChanged() {

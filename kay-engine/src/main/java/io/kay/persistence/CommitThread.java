@@ -18,9 +18,15 @@ public final class CommitThread implements Runnable {
     /** A pause includes any time in which the process stood still. */
     private static final long LONGEST_REST_NANOS = 1_000_000_000;
 
+    private static final int SMALLEST_GROUP = 8;
+    private static final long LONGEST_LINGER_NANOS = 10_000_000;
+    private static final long POLL_NANOS = 20_000;
+
     private final Committer committer;
     private final Commits commits;
     private final Workers workers;
+    /** {@link Commits#requests} at the last cut. */
+    private long atCut;
 
     public CommitThread(Committer committer, Commits commits, Workers workers) {
         this.committer = committer;
@@ -49,9 +55,27 @@ public final class CommitThread implements Runnable {
             return;
         }
         letWorkersRun();
-        boolean more = true;
-        while (more) {
-            more = committer.step();
+        long group = commits.requests() - atCut;
+        atCut += group;
+        long begin = System.nanoTime();
+        long flushed = begin;
+        long waiting = atCut;
+        while (committer.step()) {
+            flushed = System.nanoTime();
+            waiting = commits.requests();
+        }
+        if (group >= SMALLEST_GROUP) {
+            linger(waiting + group - group / SMALLEST_GROUP, flushed + Math.min(flushed - begin, LONGEST_LINGER_NANOS));
+        }
+    }
+
+    /**
+     * Lets most of the callers just released join the next commit, for at most as long as theirs took. Otherwise they
+     * would form two groups, each of which waits for the flush of the other too.
+     */
+    private void linger(long requests, long deadline) {
+        while (commits.requests() < requests && deadline - System.nanoTime() > 0) {
+            LockSupport.parkNanos(this, POLL_NANOS);
         }
     }
 

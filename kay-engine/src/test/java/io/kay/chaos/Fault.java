@@ -12,8 +12,8 @@ enum Fault {
     NO_FLUSH("forceData", "journal.CommitFile"),
     /** The name of a snapshot may be lost. */
     NO_DIRECTORY_SYNC("syncDirectory", "file.SnapshotDirectory"),
-    /** A refusal leaves although a restart would handle its question again. */
-    EARLY_REFUSAL("unreadInCommit", "turn.QueueChanges");
+    /** A partition does not note its changes, so its answers leave as if it had only read. */
+    STALE_MARK("change", "turn.CommitMark");
 
     private final String method;
     private final List<String> callers;

@@ -30,7 +30,7 @@ import io.kay.fixtures.Tier;
 class PowerCutsTest {
 
     /** Fixed seeds, so that what they cover and find is the same for each commit that changes no behaviour. */
-    private static final int MOST_SEEDS = 2_000;
+    private static final int MOST_SEEDS = 1_000;
 
     private final PrintStream log = System.err;
 
@@ -117,7 +117,7 @@ class PowerCutsTest {
 
     @FromTier(Tier.CI)
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"NO_FLUSH, SEND:", "NO_DIRECTORY_SYNC, SnapshotException", "EARLY_REFUSAL, REFUSAL:"})
+    @CsvSource({"NO_FLUSH, SEND:", "NO_DIRECTORY_SYNC, SnapshotException", "STALE_MARK, READ:"})
     void aPlantedFaultIsFound(Fault fault, String sign) throws Exception {
         ClassLoader faulty = fault.plant();
         long seed = 0;

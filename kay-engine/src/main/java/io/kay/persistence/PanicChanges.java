@@ -100,8 +100,10 @@ public final class PanicChanges implements CommitPart {
         CommitOutput out = new CommitOutput(Integer.MAX_VALUE);
         open.stream().filter(image -> image.panic().isRestored()).forEach(image -> writeWhole(image, out));
         if (!out.isEmpty()) {
-            ByteBuffer bytes = out.finish();
-            writer.section(RESTORED, bytes.array(), bytes.limit());
+            ByteBuffer sections = out.finish();
+            byte[] bytes = new byte[sections.remaining()];
+            sections.get(bytes);
+            writer.section(RESTORED, bytes, bytes.length);
         }
     }
 

@@ -166,6 +166,7 @@ class CommittedQueuesTest {
 
         assertThat(station.system.panics()).isEmpty();
         assertThat(station.system.actors(Courier.class).count()).isEqualTo(3_001);
+        assertThat(ids.subList(2_000, 5_000)).allMatch(id -> station.simulation.instance(id).isPresent());
         assertThat(new HashSet<>(ids)).hasSize(5_000).allMatch(id -> Id.slot(id.bits()) < 3_600);
     }
 

@@ -121,6 +121,24 @@ class ClusterCommitsTest {
     }
 
     @Test
+    void questionsUnderWayAreAnsweredOnceAcrossMoves() throws IOException {
+        List<CompletableFuture<Boolean>> answers = new ArrayList<>();
+
+        for (long number = 2; number <= 60; number++) {
+            answers.add(cluster.engine(0).ask(purse, new Credit(number)));
+            long end = cluster.simulation.steps() + 4;
+            cluster.runUntil(() -> cluster.simulation.steps() >= end);
+            if (number % 10 == 0) {
+                cluster.domains().get(1).stop();
+                cluster.domains().get(1).resume((int) (number / 10 + 1) % 2);
+            }
+        }
+
+        assertThat(statement().credits()).isEqualTo(LongStream.rangeClosed(1, 60).boxed().toList());
+        assertThat(answers).allSatisfy(answer -> assertThat(answer).isCompleted());
+    }
+
+    @Test
     void aBacklogIsWrittenOnceKeepsTheInboxLimitAndSurvivesInOrder() throws IOException {
         cluster.domains().get(1).crash(0);
         long before = written(0);

@@ -91,7 +91,8 @@ final class AlarmPass {
     private void call(int row, int alarm) {
         firing = store.id(row);
         firingAlarm = alarm;
-        store.touchOnly(row, 1);
+        store.settle();
+        store.touch(row);
         boolean died;
         try {
             if (requests.isAlarm(alarm)) {

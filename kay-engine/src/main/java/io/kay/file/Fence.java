@@ -143,6 +143,7 @@ public final class Fence extends Disk {
     }
 
     /** A client of NFS caches names, but asks the server whenever their directory is opened. */
+    @SuppressWarnings("StreamResourceLeak") // closed at once
     private void revalidate() throws IOException {
         Files.newDirectoryStream(parent(directory)).close();
     }

@@ -10,6 +10,7 @@ public final class Invariants {
     private Invariants() {}
 
     /** The detail of an {@code assert}. Keep those off the path of each message: their bytes count against inlining. */
+    @SuppressWarnings("StaticAssignmentOfThrowable") // the engine catches errors, so a test could miss this one
     public static AssertionError broken(String invariant) {
         AssertionError broken = new AssertionError("Broken invariant: " + invariant);
         last = broken;

@@ -33,6 +33,7 @@ public record CommittedPasses(Map<Long, BroadcastPassImage> passes, List<Long> r
     }
 
     /** Writes how this differs from an earlier cut. Any thread: a pass never changes an array of ids. */
+    @SuppressWarnings("ReferenceEquality") // comparing millions of ids would prolong each cut
     void write(CommittedPasses earlier, Edits edits) {
         if (!retries.equals(earlier.retries)) {
             edits.clear(RETRIES);

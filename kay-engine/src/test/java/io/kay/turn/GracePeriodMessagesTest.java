@@ -38,7 +38,7 @@ class GracePeriodMessagesTest {
         try (ChunkStorage storage = new ChunkStorage()) {
             BlockPool pool = new BlockPool(storage, 1024);
             SplittableRandom random = new SplittableRandom(seed);
-            GracePeriodMessages messages = new GracePeriodMessages(pool);
+            GracePeriodMessages messages = new GracePeriodMessages(pool, new CommittedWaitlist());
             for (long i = 1; i <= STEPS; i++) {
                 long id = 1 + random.nextInt(IDS);
                 if (born.contains(id)) {

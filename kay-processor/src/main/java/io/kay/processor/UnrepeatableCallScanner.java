@@ -108,8 +108,9 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
     private boolean isExempt(TreePath call) {
         for (TreePath path = call; path.getParentPath() != null; path = path.getParentPath()) {
             Tree tree = path.getLeaf();
-            if ((tree instanceof VariableTree || tree instanceof MethodTree || tree instanceof ClassTree)
-                    && trees.getElement(path) instanceof Element declared && SharedFieldCheck.isSilenced(declared)) {
+            boolean declares = tree instanceof VariableTree || tree instanceof MethodTree || tree instanceof ClassTree;
+            Element declared = declares ? trees.getElement(path) : null;
+            if (declared != null && SharedFieldCheck.isSilenced(declared)) {
                 return true;
             }
             if ((tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree)

@@ -107,6 +107,7 @@ public interface Actors<A> {
      */
     default CompletableFuture<Optional<Instance<A>>> inspect(KeyAddress<A> key) {
         return find(key.key()).thenCompose(
-                found -> found.isPresent() ? inspect(found.get()) : CompletableFuture.completedFuture(Optional.empty()));
+                found -> found.isPresent() ? inspect(found.get())
+                        : CompletableFuture.completedFuture(Optional.empty()));
     }
 }

@@ -95,7 +95,8 @@ class ArchitectureTest {
     void theEngineHasNoSocketCode() {
         noClasses().should()
                 .dependOnClassesThat()
-                .haveNameMatching("javax\\.net\\..*|java\\.(net|nio)\\..*(Socket|SocketChannel|DatagramChannel|Selector)")
+                .haveNameMatching(
+                        "javax\\.net\\..*|java\\.(net|nio)\\..*(Socket|SocketChannel|DatagramChannel|Selector)")
                 .because("the transport belongs to kay-cluster")
                 .check(CLASSES);
     }

@@ -47,8 +47,7 @@ import io.kay.guard.Durations;
 public final class ClusterMember implements Cluster, AutoCloseable {
 
     /** Internal: between two attempts to join. */
-    @SuppressWarnings("doclint:missing")
-    public static final long TICK_MILLIS = Membership.TICK_MILLIS;
+    @SuppressWarnings("doclint:missing") public static final long TICK_MILLIS = Membership.TICK_MILLIS;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
     /** How long a machine that leaves waits for the others, in nanoseconds. The last ones wait in vain. */
@@ -126,7 +125,8 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         long since = System.nanoTime();
         consensus.start(membership.replica());
         CompletableFuture<Void> admitted = membership.join(entries, since);
-        ScheduledFuture<?> _ = timer.scheduleWithFixedDelay(this::step, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> _ =
+                timer.scheduleWithFixedDelay(this::step, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         try {
             admitted.get(); // the steps keep the join timeout
         } catch (ExecutionException e) {

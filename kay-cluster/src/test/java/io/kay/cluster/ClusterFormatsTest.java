@@ -44,8 +44,9 @@ class ClusterFormatsTest {
 
     private static final AgreedNumbers NUMBERS = new AgreedNumbers(Map.of("Größe", 2), Map.of("Painted", 3));
     private static final StateMark MARK = new StateMark(4, 5, true);
-    private static final StoredDomain LABEL = new StoredDomain(1, "b", 6, NUMBERS.types(), NUMBERS.traits(), -7, "a", MARK, 8,
-            List.of(new Other(0, "c d", 9, 10, 11, false), new Other(12, "e", 13, 14, 15, true)));
+    private static final StoredDomain LABEL =
+            new StoredDomain(1, "b", 6, NUMBERS.types(), NUMBERS.traits(), -7, "a", MARK, 8,
+                    List.of(new Other(0, "c d", 9, 10, 11, false), new Other(12, "e", 13, 14, 15, true)));
     private static final Arrive ARRIVE = new Arrive("a", -16, "host", 7800, List.of("a", "b", "c"), NUMBERS, "/state",
             List.of(new DomainFolder(1, Optional.of(LABEL), 17, true), new DomainFolder(2, Optional.empty(), 0, false)),
             "token", 18);

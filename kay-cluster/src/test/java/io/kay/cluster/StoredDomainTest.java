@@ -29,8 +29,10 @@ class StoredDomainTest {
     void aMachineFindsItsDomainAgainBeforeAnythingWasSaved() {
         TableOnDisks cluster = new TableOnDisks(directory, 0);
         assertThat(cluster.arrival("city-2").folders()).isEmpty();
-        LabelFile.write(new StoredDomain(0, "city-1", 1, NUMBERS.types(), NUMBERS.traits()), cluster.folder("city-1", 0));
-        LabelFile.write(new StoredDomain(1, "city-2", 1, NUMBERS.types(), NUMBERS.traits()), cluster.folder("city-2", 1));
+        LabelFile.write(new StoredDomain(0, "city-1", 1, NUMBERS.types(), NUMBERS.traits()),
+                cluster.folder("city-1", 0));
+        LabelFile.write(new StoredDomain(1, "city-2", 1, NUMBERS.types(), NUMBERS.traits()),
+                cluster.folder("city-2", 1));
         StoredDomain again = new StoredDomain(1, "city-2", 2, NUMBERS.types(), NUMBERS.traits());
         LabelFile.write(again, cluster.folder("city-2", 1));
 

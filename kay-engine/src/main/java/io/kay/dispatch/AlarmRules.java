@@ -1,13 +1,14 @@
 package io.kay.dispatch;
 
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+
 import io.kay.Fate;
 import io.kay.World;
 import io.kay.state.AlarmClock;
 import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
 import io.kay.state.StateLayout;
-import java.lang.foreign.MemorySegment;
-import java.util.List;
 
 /**
  * Which alarm of a row fires, and what becomes of it: the same on servers and in pages. Alarms are numbered by their

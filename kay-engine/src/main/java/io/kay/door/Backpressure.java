@@ -1,5 +1,8 @@
 package io.kay.door;
 
+import java.time.Duration;
+import java.util.function.Function;
+
 import io.kay.Id;
 import io.kay.InboxFullException;
 import io.kay.SendInterruptedException;
@@ -11,8 +14,6 @@ import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Scheduler;
-import java.time.Duration;
-import java.util.function.Function;
 
 /**
  * Makes external senders wait while an inbox is full. Any thread may call. A worker never waits: it might wait for

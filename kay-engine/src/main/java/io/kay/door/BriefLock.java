@@ -1,8 +1,9 @@
 package io.kay.door;
 
-import io.kay.lifecycle.Backoff;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
+
+import io.kay.lifecycle.Backoff;
 
 /**
  * A lock held only while one message is written. A waiting thread spins, then parks briefly. A lock that

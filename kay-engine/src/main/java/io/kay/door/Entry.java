@@ -126,7 +126,8 @@ public final class Entry implements AutoCloseable {
         if (input.message() instanceof EncodedMessage early) {
             return key == null ? early : early.before(key.suffix());
         }
-        return EncodedMessage.keyed(outbox.shelf(), input.type(), input.message(), Objects.requireNonNull(key).suffix());
+        return EncodedMessage.keyed(outbox.shelf(), input.type(), input.message(),
+                Objects.requireNonNull(key).suffix());
     }
 
     /** Whether a journal contains what the caller does. */

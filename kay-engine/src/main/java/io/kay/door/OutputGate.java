@@ -226,7 +226,8 @@ public final class OutputGate implements Commits.Listener {
         RuntimeException end = commits.end();
         String advice = ". The call may take effect or not; repeat it only with a request id";
         if (end instanceof ActorSystemStoppedException) {
-            return KayException.inDoubt(new ActorSystemStoppedException("The system stopped before the commit" + advice));
+            return KayException
+                    .inDoubt(new ActorSystemStoppedException("The system stopped before the commit" + advice));
         }
         return KayException.inDoubt(new JournalException(end == null
                 ? "No commit within " + timeout + " (kay.inbox.max-wait): " + delay() + advice

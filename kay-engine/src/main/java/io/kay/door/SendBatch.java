@@ -1,5 +1,9 @@
 package io.kay.door;
 
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.JournalException;
 import io.kay.inbox.BlockPool;
 import io.kay.message.Block;
@@ -7,8 +11,6 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.route.Registry;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Many messages of one external thread. The thread writes them to blocks that only it knows, so a message takes no lock. Its

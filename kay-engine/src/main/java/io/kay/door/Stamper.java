@@ -1,10 +1,11 @@
 package io.kay.door;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.inbox.BlockPool;
 import io.kay.message.Envelope;
 import io.kay.route.KeyHomes;
 import io.kay.route.Stamp;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a {@link Stamp} to each message that is about to be journaled and may be forwarded. Only

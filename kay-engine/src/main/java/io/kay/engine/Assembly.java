@@ -187,7 +187,9 @@ final class Assembly {
                 new HeldResults(ingress.gate(), callbacks, timers, execution, settings.askTimeout()));
         // No question gets the number of one that this domain asked before a restart; 0 means that nobody asked.
         long firstAsk = ((identity == null ? 0 : identity.start())
-                ^ (persistence == null ? 0 : orReturnMemory(() -> IdReservations.ofStart(persistence, execution.now())))) >>> 2;
+                ^ (persistence == null ? 0
+                        : orReturnMemory(() -> IdReservations.ofStart(persistence, execution.now()))))
+                >>> 2;
         pendingAsks = new PendingAsks(results, callbacks, firstAsk);
         domainAnswers = pendingAsks.ofMany();
         List<PendingReplies> replies = new ArrayList<>();
@@ -198,7 +200,9 @@ final class Assembly {
         if (commits.isOn()) {
             commitParts.addFirst(new CommitMarks(partitions));
             commitParts.add(new StateChanges(partitions));
-            partitions.all().forEach(partition -> commitParts.add(new QueueChanges(partition, ingress, lifeCycle, pendingAsks)));
+            partitions.all()
+                    .forEach(
+                            partition -> commitParts.add(new QueueChanges(partition, ingress, lifeCycle, pendingAsks)));
             commitParts.add(new PanicChanges(panics));
         }
         execution.built(partitions);

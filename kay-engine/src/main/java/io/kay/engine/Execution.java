@@ -1,5 +1,12 @@
 package io.kay.engine;
 
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.DeadLetter;
 import io.kay.door.IngressExecution;
 import io.kay.lifecycle.Clock;
@@ -10,11 +17,6 @@ import io.kay.reply.Results;
 import io.kay.turn.Partitions;
 import io.kay.turn.TurnExecution;
 import io.kay.worker.Worker;
-import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The source of a system's time, and of the threads that do its work. A process loads only one implementation, so the JIT

@@ -1,8 +1,5 @@
 package io.kay.engine;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.file.FileProblems;
-import io.kay.message.MessageCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,9 +11,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.file.FileProblems;
+import io.kay.message.MessageCodec;
 
 /**
  * Makes HotSpot inline code that it would not inline by default: the generated accessors of actor types in the loops

@@ -1,5 +1,9 @@
 package io.kay.engine;
 
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.LimitExceededException;
 import io.kay.MessageTooLargeException;
 import io.kay.dispatch.TextLimit;
@@ -9,8 +13,6 @@ import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.route.MessageFinder;
 import io.kay.route.Registry;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a message from outside that exceeds a limit, while its sender can still be told. Runs accessors of users, so

@@ -1,6 +1,5 @@
 package io.kay.file;
 
-import io.kay.SnapshotException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -18,9 +17,12 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.kay.SnapshotException;
 
 /**
  * Lets a successor take a directory from a process that is frozen or cut off, and keeps that process out. Any thread.

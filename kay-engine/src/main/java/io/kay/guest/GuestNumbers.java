@@ -1,12 +1,14 @@
 package io.kay.guest;
 
-import io.kay.route.OtherDomains;
-import io.kay.route.GuestIncarnations;
-import io.kay.store.IdMarks;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.route.GuestIncarnations;
+import io.kay.route.OtherDomains;
+import io.kay.store.IdMarks;
 
 /**
  * The domain numbers of guests. A number is used again when its guest is gone, but each use has another incarnation, which is

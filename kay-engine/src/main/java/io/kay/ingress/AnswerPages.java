@@ -1,5 +1,12 @@
 package io.kay.ingress;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.ActorSystemStoppedException;
 import io.kay.AnswerPage;
 import io.kay.Id;
@@ -16,11 +23,6 @@ import io.kay.store.SlotCursor;
 import io.kay.world.DomainQuestions;
 import io.kay.world.PageOperation;
 import io.kay.world.Questions;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks many instances page by page: domain after domain, each in the order of its slots. A cursor names the domain in its

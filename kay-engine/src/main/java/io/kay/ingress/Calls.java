@@ -1,11 +1,12 @@
 package io.kay.ingress;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.inbox.BlockPool;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.reply.PendingAsks;
 import io.kay.route.BirthPair;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A <em>call</em> is a question to another domain whose asker would not survive a crash. Commits need contain neither

@@ -1,5 +1,16 @@
 package io.kay.ingress;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.IntConsumer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.DomainLostException;
 import io.kay.JournalException;
 import io.kay.commit.Commits;
@@ -22,15 +33,6 @@ import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
 import io.kay.timer.Timers;
 import io.kay.world.Questions;
-import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Where messages to other domains leave a system, and where those of other domains arrive. Any thread. */
 public final class DomainGate implements DomainEndpoint {

@@ -1,5 +1,10 @@
 package io.kay.ingress;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
 import io.kay.door.Ingress;
 import io.kay.door.IngressLog;
 import io.kay.door.Stamper;
@@ -12,10 +17,6 @@ import io.kay.message.Envelope;
 import io.kay.route.KeyHomes;
 import io.kay.route.KeySuffix;
 import io.kay.route.Stamp;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Lets a journaled message by key take effect once, although each replay forwards it again.

@@ -1,11 +1,5 @@
 package io.kay.ingress;
 
-import io.kay.commit.Commits;
-import io.kay.door.OutputGate;
-import io.kay.inbox.Inbox;
-import io.kay.link.Departure;
-import io.kay.message.Block;
-import io.kay.reply.PendingAsks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +7,13 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
+
+import io.kay.commit.Commits;
+import io.kay.door.OutputGate;
+import io.kay.inbox.Inbox;
+import io.kay.link.Departure;
+import io.kay.message.Block;
+import io.kay.reply.PendingAsks;
 
 /**
  * Holds back frames and confirmations until their commits are durable. So each message is with its committed sender or

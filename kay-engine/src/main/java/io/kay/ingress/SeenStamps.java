@@ -1,6 +1,5 @@
 package io.kay.ingress;
 
-import io.kay.route.Stamp;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -9,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.route.Stamp;
 
 /**
  * The stamps of the forwarded messages that one stream has delivered since its sender's last snapshot, at a bit each. The

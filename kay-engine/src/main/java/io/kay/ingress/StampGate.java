@@ -1,15 +1,16 @@
 package io.kay.ingress;
 
-import io.kay.door.IngressLog;
-import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.route.KeySuffix;
-import io.kay.route.Stamp;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+
+import io.kay.door.IngressLog;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.route.KeySuffix;
+import io.kay.route.Stamp;
 
 /**
  * Holds back a forwarded message of another domain until its stamp is on disk. Otherwise a power cut could lose the

@@ -1,5 +1,13 @@
 package io.kay.ingress;
 
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.ActorSystemStoppedException;
 import io.kay.JournalException;
 import io.kay.door.Entry;
@@ -14,12 +22,6 @@ import io.kay.route.Mailbox;
 import io.kay.route.Operation;
 import io.kay.route.Registry;
 import io.kay.route.Successors;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Journals which domains have joined after this one, and tells the partitions at that place among their messages; see

@@ -1,10 +1,5 @@
 package io.kay.journal;
 
-import io.kay.JournalException;
-import io.kay.commit.StoredCommits;
-import io.kay.file.Disk;
-import io.kay.file.Rollback;
-import io.kay.file.SnapshotDirectory;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -15,9 +10,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Optional;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.kay.JournalException;
+import io.kay.commit.StoredCommits;
+import io.kay.file.Disk;
+import io.kay.file.Rollback;
+import io.kay.file.SnapshotDirectory;
 
 /** Reads and checks the commits that follow a snapshot. They stay mapped until it is closed. One thread. */
 public final class CommitLogReader implements AutoCloseable {
@@ -71,7 +73,8 @@ public final class CommitLogReader implements AutoCloseable {
 
     private boolean isGivenUp(CommitLog.Start start) throws IOException {
         boolean givenUp = Files.exists(Objects.requireNonNull(snapshot).resolve(WITHOUT_LOG))
-                && !CommitFormat.of(path(start.file())).equals(Optional.of(new CommitFormat(start.run(), start.file())));
+                && !CommitFormat.of(path(start.file()))
+                        .equals(Optional.of(new CommitFormat(start.run(), start.file())));
         if (givenUp) {
             LOG.warn("{} is restored without its log, as it has the file {}: all commits after it are lost", snapshot,
                     WITHOUT_LOG);

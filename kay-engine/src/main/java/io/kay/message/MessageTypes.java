@@ -8,11 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Question;
 import io.kay.Spawning;
-import org.jspecify.annotations.Nullable;
 
 /** All message classes of one system and their tags, which follow the order of the class names. Immutable. */
 public final class MessageTypes {

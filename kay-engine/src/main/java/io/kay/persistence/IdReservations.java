@@ -1,6 +1,5 @@
 package io.kay.persistence;
 
-import io.kay.state.KeyFormat;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Map;
@@ -16,6 +15,7 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.snapshot.SnapshotWriter;
+import io.kay.state.KeyFormat;
 import io.kay.store.GivenIds;
 
 /**

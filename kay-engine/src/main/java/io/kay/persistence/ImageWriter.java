@@ -40,7 +40,6 @@ public final class ImageWriter {
     /** The section with the number of replies lost on a restart. */
     static final String LOST_REPLIES = "lost-replies";
 
-
     private final Sections sections;
     private final EngineImage image;
     private final SnapshotWriter writer;

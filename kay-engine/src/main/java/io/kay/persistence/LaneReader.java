@@ -94,7 +94,8 @@ final class LaneReader {
                 follower = messages.readFor(partition.type(), from, at, place);
             }
             if (letter != null && follower != null) {
-                filler.room(Math.min(BirthPair.bytes(letter.message(), follower.message()), BlockPool.MAX_MESSAGE_BYTES));
+                filler.room(
+                        Math.min(BirthPair.bytes(letter.message(), follower.message()), BlockPool.MAX_MESSAGE_BYTES));
             }
             if (letter != null) {
                 copy(letter.block(), letter.offset(), letter.type(), filler);

@@ -88,8 +88,9 @@ final class OpenPanicsReader {
             Object message = encoded == null ? was.subject() : encoded.shown(blocks);
             Panic panic = new Panic(was.number(), was.time(), was.scope(), partition.type().name(), was.id(), message,
                     was.before(), was.after(), was.cause(), was.partition(), was.turn(), was.worker());
-            partition.panics().restore(panic, new PanicEvidence(was.cause(), was.id(), message, encoded, stored.kind(),
-                    state(was, partition.store()), null, null));
+            partition.panics()
+                    .restore(panic, new PanicEvidence(was.cause(), was.id(), message, encoded, stored.kind(),
+                            state(was, partition.store()), null, null));
             report.add(panic.type() + ": panic " + panic.number() + " stays open");
         }
     }

@@ -100,8 +100,7 @@ public final class Snapshots {
         boolean forCommits;
         boolean beforeStart;
         /** Set before the outcome is false. */
-        @Nullable
-        Throwable failure;
+        @Nullable Throwable failure;
         /** Actions at the cut of this snapshot only. */
         final List<AtCut> atCut;
 
@@ -400,9 +399,11 @@ public final class Snapshots {
             failure = reason;
             failures.incrementAndGet();
             underWay = false;
-            LOG.atLevel(repeated ? Level.DEBUG : Level.ERROR).setCause(reason).log("No snapshot was taken; {}", isLast
-                    ? "the system stops, and resumes from the previous one and its journal, if it has one"
-                    : "the system keeps running");
+            LOG.atLevel(repeated ? Level.DEBUG : Level.ERROR)
+                    .setCause(reason)
+                    .log("No snapshot was taken; {}", isLast
+                            ? "the system stops, and resumes from the previous one and its journal, if it has one"
+                            : "the system keeps running");
             callbacks.fail(request.result, reason);
             request.outcome.complete(false);
         }

@@ -1,14 +1,15 @@
 package io.kay.persistence;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
 import io.kay.SnapshotException;
 import io.kay.inbox.BlockPool;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Gives the unconfirmed frames of a snapshot the tags and payloads of this build, which is the one that their receiver

@@ -1,5 +1,12 @@
 package io.kay.persistence;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
 import io.kay.commit.CommitOutput;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Section;
@@ -13,12 +20,6 @@ import io.kay.link.Outgoing;
 import io.kay.link.StreamId;
 import io.kay.link.StreamsImage.Receiving;
 import io.kay.link.StreamsImage.Unconfirmed;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 
 /**
  * Puts the streams of a domain into commits; {@link StreamsReader} applies them. A frame is written once. It follows

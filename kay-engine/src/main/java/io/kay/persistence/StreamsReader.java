@@ -1,5 +1,17 @@
 package io.kay.persistence;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.SnapshotException;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
@@ -14,16 +26,6 @@ import io.kay.link.StreamsImage.Sending;
 import io.kay.link.StreamsImage.Unconfirmed;
 import io.kay.route.EncodedMessage;
 import io.kay.snapshot.SnapshotReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Queue;
-import org.jspecify.annotations.Nullable;
 
 /** Restores the streams between a domain and others: the counterpart of {@link StreamsWriter}. One thread. */
 public final class StreamsReader {

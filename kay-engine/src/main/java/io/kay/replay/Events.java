@@ -166,7 +166,7 @@ public final class Events {
     }
 
     /** Ends a stage of journal format 1 or 2. These do not tell when results came, so all come before the next stage. */
-    public void awaitResults( Pace pace) {
+    public void awaitResults(Pace pace) {
         for (int round = 0; round < MOST_ROUNDS; round++) {
             List<Replies.Pending> awaited = replies.takeOffloaded();
             if (awaited.isEmpty()) {

@@ -1,5 +1,12 @@
 package io.kay.reply;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongPredicate;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.KayException;
 import io.kay.Panic;
@@ -11,11 +18,6 @@ import io.kay.message.MessageType;
 import io.kay.panic.Panics;
 import io.kay.route.GuestIncarnations;
 import io.kay.timer.Timers;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /** Fails asks that are not answered in time, or not at all because of a panic. Any thread. */
 public final class AskExpiry {

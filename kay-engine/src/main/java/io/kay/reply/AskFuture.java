@@ -1,11 +1,13 @@
 package io.kay.reply;
 
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.AskTimeoutException;
 import io.kay.guard.Durations;
 import io.kay.guard.UserCode;
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import org.jspecify.annotations.Nullable;
 
 /** The answer to a question from an external thread. */
 public final class AskFuture extends SystemFuture<Object> {

@@ -1,11 +1,11 @@
 package io.kay.reply;
 
-import io.kay.RequestConflictException;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 
 import io.kay.Id;
 import io.kay.RefusedException;
+import io.kay.RequestConflictException;
 import io.kay.guard.Text;
 import io.kay.message.Block;
 import io.kay.message.Envelope;

@@ -1,14 +1,15 @@
 package io.kay.reply;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
 import io.kay.RefusedException;
 import io.kay.guard.Text;
 import io.kay.message.AnswerHandles;
 import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * The answer to a request or its refusal, as it is stored.

@@ -1,11 +1,5 @@
 package io.kay.reply;
 
-import io.kay.AskTimeoutException;
-import io.kay.guard.UserCode;
-import io.kay.lifecycle.Callbacks;
-import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +7,15 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.AskTimeoutException;
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.Callbacks;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
 
 /** The pending asks of external threads. Any thread. */
 public final class PendingAsks {

@@ -1,5 +1,10 @@
 package io.kay.reply;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.PanickedException;
 import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
@@ -7,9 +12,6 @@ import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.Outputs;
 import io.kay.route.Mailbox;
 import io.kay.route.Scheduler;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Makes the futures of one system, and is the one place through which answers leave it. Any thread. */
 public final class Results {

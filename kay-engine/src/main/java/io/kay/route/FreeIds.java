@@ -1,12 +1,14 @@
 package io.kay.route;
 
-import io.kay.Id;
-import io.kay.store.SlotRange;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.store.SlotRange;
 
 /** The ids that one producer may give to new instances, by actor type. One thread at a time. */
 public final class FreeIds {

@@ -1,10 +1,5 @@
 package io.kay.route;
 
-import io.kay.DeadLetter;
-import io.kay.Id;
-import io.kay.NoSuchInstanceException;
-import io.kay.lifecycle.TimeSource;
-import io.kay.message.MessageType;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,8 +8,15 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.kay.DeadLetter;
+import io.kay.Id;
+import io.kay.NoSuchInstanceException;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.MessageType;
 
 /**
  * Handles messages and questions with an impossible address: no instance has it, or its type has no handler for them.

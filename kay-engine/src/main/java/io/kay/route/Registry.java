@@ -1,17 +1,5 @@
 package io.kay.route;
 
-import io.kay.Actor;
-import io.kay.Id;
-import io.kay.InvalidIdException;
-import io.kay.KeyAddress;
-import io.kay.PanicScope;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.inbox.Inbox;
-import io.kay.lifecycle.TimeSource;
-import io.kay.message.Envelope;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageType;
-import io.kay.message.MessageTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -24,7 +12,21 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.Actor;
+import io.kay.Id;
+import io.kay.InvalidIdException;
+import io.kay.KeyAddress;
+import io.kay.PanicScope;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.inbox.Inbox;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.Envelope;
+import io.kay.message.MessageCodec;
+import io.kay.message.MessageType;
+import io.kay.message.MessageTypes;
 
 /**
  * The addresses of one system: actor types and traits by number and class, partitions and their inboxes by lane,

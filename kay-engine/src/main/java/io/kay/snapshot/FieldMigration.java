@@ -35,7 +35,8 @@ final class FieldMigration {
         for (StateField field : now) {
             StateField before = before(field, byName, kept);
             if (before == null) {
-                changes.add(where + field.name() + (field.isHidden() ? " is new" : " is new and starts as zero or empty"));
+                changes.add(
+                        where + field.name() + (field.isHidden() ? " is new" : " is new and starts as zero or empty"));
                 continue;
             }
             pairs.put(field, before);

@@ -1,12 +1,14 @@
 package io.kay.state;
 
-import io.kay.Answer;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.Answer;
 
 /**
  * The requests that one instance remembers, in the tail of its hidden field: a log of entries under a chained hash table.

@@ -1,9 +1,10 @@
 package io.kay.state;
 
-import io.kay.Alarm;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+
+import io.kay.Alarm;
 
 /** An alarm as microseconds since 1970. Generated code says where they lie, and remembers what it overwrites. */
 public abstract class RowAlarm implements Alarm {

@@ -1,12 +1,13 @@
 package io.kay.store;
 
+import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
+
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
 import io.kay.state.Rows;
 import io.kay.state.StateLayout;
-import java.lang.foreign.MemorySegment;
-import java.util.Arrays;
 
 /**
  * Tells where alarms may be due: for each group of {@value #ROWS} rows, a time that none of its alarms precedes. So

@@ -86,7 +86,8 @@ public final class StoreChanges {
 
     /** Applies a section to a store with the same layout. One without a key leaves out the index. */
     static void apply(ByteBuffer section, InstanceStore store) {
-        @Nullable Chunks[] tables = new Chunks[KEY_DIRECTORY + 1];
+        @Nullable
+        Chunks[] tables = new Chunks[KEY_DIRECTORY + 1];
         tables[ROWS] = store.rows;
         tables[SLOTS] = store.slots.entries;
         store.rows.restoreCount(section.getInt());

@@ -34,7 +34,8 @@ final class TimerHomes {
     }
 
     /** The timers of a partition of an actor type; null if there is no such partition. */
-    @Nullable PartitionTimers of(int type, int partition) {
+    @Nullable
+    PartitionTimers of(int type, int partition) {
         RegisteredType<?> found = type > Id.MAX_TYPE ? null : registry.typeOf(Id.bits(Id.HERE, type, 0, 0));
         return found == null || partition >= found.mailboxes().size() ? null : of(found.mailboxes().get(partition));
     }

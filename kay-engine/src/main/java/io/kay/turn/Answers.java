@@ -1,24 +1,25 @@
 package io.kay.turn;
 
-import io.kay.KayException;
-import io.kay.UnknownMessageException;
-import io.kay.route.RegisteredType;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
+import io.kay.KayException;
 import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
 import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
+import io.kay.UnknownMessageException;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.panic.PanicSummary;
 import io.kay.reply.InstanceOutcome;
 import io.kay.reply.PendingReplies;
 import io.kay.route.Operation;
+import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells askers what became of their questions. An asker is an external thread, a partition of this system, or another
@@ -95,7 +96,8 @@ final class Answers {
     }
 
     static String unreadable(MessageType asked) {
-        return "This " + asked.codec().type().getSimpleName() + " was handled, but by a build that answers it in another"
+        return "This " + asked.codec().type().getSimpleName()
+                + " was handled, but by a build that answers it in another"
                 + " way; ask the instance for its state";
     }
 

@@ -1,5 +1,10 @@
 package io.kay.turn;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
 import io.kay.Answer;
 import io.kay.Id;
 import io.kay.message.AnswerHandles;
@@ -11,10 +16,6 @@ import io.kay.state.RequestTable.Request;
 import io.kay.state.RequestTable.Waiter;
 import io.kay.store.InstanceStore;
 import io.kay.store.KeyedRows;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.SequencedMap;
 
 /**
  * Leads from the handle of a request to its record in one partition. Owner only.

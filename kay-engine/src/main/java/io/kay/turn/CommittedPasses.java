@@ -58,7 +58,8 @@ public record CommittedPasses(Map<Long, BroadcastPassImage> passes, List<Long> r
     private static void replace(long number, BroadcastPassImage pass, Edits edits) {
         long[] ids = Objects.requireNonNullElse(pass.ids(), new long[0]);
         edits.clear(number);
-        CommitOutput out = edits.append(number, Math.toIntExact(2 * Integer.BYTES + 1 + (long) ids.length * Long.BYTES));
+        CommitOutput out =
+                edits.append(number, Math.toIntExact(2 * Integer.BYTES + 1 + (long) ids.length * Long.BYTES));
         out.writeInt(pass.row());
         out.write(pass.essential() ? 1 : 0);
         out.writeInt(pass.ids() == null ? -1 : ids.length);

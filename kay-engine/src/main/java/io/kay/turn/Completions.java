@@ -1,15 +1,17 @@
 package io.kay.turn;
 
-import io.kay.guard.UserCode;
-import io.kay.lifecycle.Outputs;
-import io.kay.reply.AskFuture;
-import io.kay.reply.PendingAsks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.Outputs;
+import io.kay.reply.AskFuture;
+import io.kay.reply.PendingAsks;
 
 /**
  * What a worker does after a turn, once the messages of the turn are published: it answers external askers, and runs

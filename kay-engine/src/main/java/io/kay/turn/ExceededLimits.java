@@ -1,12 +1,12 @@
 package io.kay.turn;
 
-import io.kay.RequestConflictException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
 import io.kay.LimitExceededException;
 import io.kay.RefusedException;
+import io.kay.RequestConflictException;
 import io.kay.guard.Text;
 import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
@@ -68,9 +68,10 @@ final class ExceededLimits {
                     EncodedMessage.open(handled.letter(Envelope.MESSAGE, instance)), Envelope.size(Envelope.MESSAGE));
         }
         if (!(exceeded instanceof RequestConflictException)) {
-            limit.report(others -> LOG.warn("{} {} refused {} and is rolled back, as were {} others since the last report",
-                    turn.type().name(), new Id<>(instance), handled.type().codec().type().getName(), others,
-                    Text.loggable(exceeded)));
+            limit.report(
+                    others -> LOG.warn("{} {} refused {} and is rolled back, as were {} others since the last report",
+                            turn.type().name(), new Id<>(instance), handled.type().codec().type().getName(), others,
+                            Text.loggable(exceeded)));
         } else if (!asked) {
             limit.report(others -> CONFLICTS.warn("{} {} refused a message, and {} others since the last report: {}",
                     turn.type().name(), new Id<>(instance), others, Text.message(exceeded)));

@@ -1,13 +1,14 @@
 package io.kay.turn;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.Id;
 import io.kay.Panic;
 import io.kay.guard.Text;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.MessageType;
 import io.kay.route.RegisteredType;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports handlers of one partition that threw at a message of a guest. That is no panic, or any guest could stop the

@@ -1,5 +1,7 @@
 package io.kay.turn;
 
+import java.util.List;
+
 import io.kay.door.Ingress;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.Panics;
@@ -10,7 +12,6 @@ import io.kay.route.DeadLetters;
 import io.kay.route.Routing;
 import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
-import java.util.List;
 
 /**
  * The parts of a system that its partitions use. Only {@link Partition} names it, and hands each of its own parts what

@@ -82,8 +82,9 @@ public final class QueueChanges implements CommitPart {
         panics = turn.counters().panics;
         turn.user().commit(all || behindPanic ? null : this::isTransient, edits);
         turn.essential().commit(all ? null : this::isTransient, edits);
-        turn.mark().unreadInCommit(turn.user().committedBytes() + turn.essential().committedBytes() > 0
-                || !turn.deferred().isEmpty() || partition.waitlist().isInUse());
+        turn.mark()
+                .unreadInCommit(turn.user().committedBytes() + turn.essential().committedBytes() > 0
+                        || !turn.deferred().isEmpty() || partition.waitlist().isInUse());
     }
 
     /** Whether only an answer acknowledges a message, so that a crash may lose it while it is unread. */

@@ -1,10 +1,5 @@
 package io.kay.turn;
 
-import io.kay.Answer;
-import io.kay.Id;
-import io.kay.message.MessageCodec;
-import io.kay.state.KeyFormat;
-import io.kay.state.RequestTable.Request;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -15,7 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.Answer;
+import io.kay.Id;
+import io.kay.message.MessageCodec;
+import io.kay.state.KeyFormat;
+import io.kay.state.RequestTable.Request;
 
 /**
  * Reduces a message to its request id and a hash of its content. Both are stored, so they are the same in each process

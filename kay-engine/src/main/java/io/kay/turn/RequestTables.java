@@ -1,12 +1,13 @@
 package io.kay.turn;
 
+import java.util.concurrent.TimeUnit;
+
 import io.kay.state.RequestTable;
 import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.store.InstanceStore;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The request tables in the rows of one partition. A hidden alarm compacts each, so that an instance which hears nothing

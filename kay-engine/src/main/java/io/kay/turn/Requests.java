@@ -1,5 +1,7 @@
 package io.kay.turn;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Answer;
 import io.kay.Fate;
 import io.kay.LimitExceededException;
@@ -17,7 +19,6 @@ import io.kay.state.RequestTable.Known;
 import io.kay.state.RequestTable.Request;
 import io.kay.state.RequestTable.Waiter;
 import io.kay.store.InstanceStore;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the handlers of one partition that take an answer handle, or whose message has a request id, unless the instance
@@ -113,7 +114,8 @@ public final class Requests {
 
     /** Why many instances of a type cannot be asked a question together. */
     public static String uncollectable(String actorType, MessageType question) {
-        return actorType + " answers " + question.codec().type().getSimpleName() + " later, by an Answer, so its answers"
+        return actorType + " answers " + question.codec().type().getSimpleName()
+                + " later, by an Answer, so its answers"
                 + " cannot be collected; ask each instance, or let the handler return the answer";
     }
 
@@ -125,12 +127,14 @@ public final class Requests {
         }
         Known known = table.find(request);
         if (known != null && !isSame(known.request(), request, type)) {
-            throw new RequestConflictException(idPath(type) + " was used before for a request with other content; repeat"
-                    + " that one unchanged, or use a new id");
+            throw new RequestConflictException(
+                    idPath(type) + " was used before for a request with other content; repeat"
+                            + " that one unchanged, or use a new id");
         }
         if (known == null && table.bytes() > RequestTable.MAX_BYTES) {
             throw new LimitExceededException(idPath(type) + ": this " + turn.type().name() + " remembers "
-                    + (RequestTable.MAX_BYTES >> 20) + " MiB of requests and takes no more; try again later, lower keep,"
+                    + (RequestTable.MAX_BYTES >> 20)
+                    + " MiB of requests and takes no more; try again later, lower keep,"
                     + " or spread the requests over more instances");
         }
         return known;
@@ -164,7 +168,8 @@ public final class Requests {
     }
 
     private Fate receive(int row, MessageType type, Object message, @Nullable Request request) {
-        if (turn.dispatcher().broadcast(handler(type), message, store.chunk(row), store.offset(row), 1, turn.world()) == 0) {
+        if (turn.dispatcher().broadcast(handler(type), message, store.chunk(row), store.offset(row), 1, turn.world())
+                == 0) {
             return Fate.DIE;
         }
         if (request != null) {

@@ -1,12 +1,13 @@
 package io.kay.turn;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.message.Block;
 import io.kay.route.Mailbox;
 import io.kay.route.Outbox;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.SendProbe;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes a worker's outbox when the turn ends, and a full block earlier. Blocks with births are published before all

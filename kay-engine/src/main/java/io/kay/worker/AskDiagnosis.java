@@ -80,7 +80,8 @@ public final class AskDiagnosis implements Diagnosis {
             return NOT_STARTED;
         }
         String asked = Id.version(to) == 0 ? " was asked by its key" : " " + new Id<>(to) + alive(partition, to);
-        return partition.type().name() + asked + "; " + of(partition.mailbox()) + handles(partition.type().definition());
+        return partition.type().name() + asked + "; " + of(partition.mailbox())
+                + handles(partition.type().definition());
     }
 
     private static String handles(ActorTypeDefinition<?> type) {

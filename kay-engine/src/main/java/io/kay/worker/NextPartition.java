@@ -1,13 +1,15 @@
 package io.kay.worker;
 
+import java.util.Objects;
+import java.util.Queue;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.message.Block;
 import io.kay.route.Mailbox;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
 import io.kay.turn.TurnPublisher;
-import java.util.Objects;
-import java.util.Queue;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the partition that a worker runs next: the first one to which the last turn sent something, else one from the

@@ -1,5 +1,15 @@
 package io.kay.world;
 
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.stream.Collector;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.IncompleteException;
 import io.kay.KayException;
 import io.kay.PanickedException;
@@ -11,14 +21,6 @@ import io.kay.route.Operation;
 import io.kay.route.Outbox;
 import io.kay.turn.BroadcastPass;
 import io.kay.turn.Partition;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
-import java.util.stream.Collector;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A question to all instances of an address. Each partition folds the answers of its instances into a container of its

@@ -1,5 +1,16 @@
 package io.kay.world;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.ActorSystemStoppedException;
 import io.kay.AnswerPage;
 import io.kay.KayException;
@@ -14,15 +25,6 @@ import io.kay.route.Operation;
 import io.kay.route.Outbox;
 import io.kay.turn.BroadcastPass;
 import io.kay.turn.Partition;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks all instances of an address on behalf of another domain, which gets each answer as a message, and after the last

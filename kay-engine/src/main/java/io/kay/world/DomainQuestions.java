@@ -1,5 +1,13 @@
 package io.kay.world;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.guard.UserCode;
@@ -13,12 +21,6 @@ import io.kay.route.EncodedMessage;
 import io.kay.route.Outbox;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
-import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collector;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Asks all instances of other domains. Any thread; each call by the owner of the outbox. */
 public final class DomainQuestions {

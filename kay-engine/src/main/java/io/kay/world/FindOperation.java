@@ -1,12 +1,13 @@
 package io.kay.world;
 
+import java.util.concurrent.CompletableFuture;
+
 import io.kay.Id;
 import io.kay.guard.UserCode;
 import io.kay.reply.Results;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Operation;
 import io.kay.turn.Partition;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Looks for the instance with a key, in order with the messages of its partition.

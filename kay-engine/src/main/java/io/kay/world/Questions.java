@@ -1,5 +1,17 @@
 package io.kay.world;
 
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collector;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
@@ -26,16 +38,6 @@ import io.kay.store.SlotCursor;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
 import io.kay.turn.Requests;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.stream.Collector;
-import org.jspecify.annotations.Nullable;
 
 /** Writes questions to an outbox whose answers are futures. By the owner of the outbox. */
 public final class Questions {

@@ -245,7 +245,8 @@ public final class TurnWorld implements World {
         here();
         requireNoCapture(collector);
         return deliver(question.getClass(), SingleCollect
-                .one(askByKey(services.registry.recipient(to), null, question, services.questions.timeout()), collector));
+                .one(askByKey(services.registry.recipient(to), null, question, services.questions.timeout()),
+                        collector));
     }
 
     private static void requireNoCapture(Collector<?, ?, ?> collector) {

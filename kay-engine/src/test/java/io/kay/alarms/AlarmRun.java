@@ -111,8 +111,9 @@ final class AlarmRun {
 
     private Engine start() {
         crashes = !clustered && random.nextBoolean();
-        return ReplicaCheck.start(FastDisk.use(builder(0).snapshots(SnapshotSettings.in(directory).onShutdown(!crashes)))
-                .journal(journaled ? JOURNAL : null), seed);
+        return ReplicaCheck
+                .start(FastDisk.use(builder(0).snapshots(SnapshotSettings.in(directory).onShutdown(!crashes)))
+                        .journal(journaled ? JOURNAL : null), seed);
     }
 
     private void play() {

@@ -261,7 +261,9 @@ class AlarmTest {
         kay.run();
         Panic panic = kay.panics().getFirst();
         assertThat(panic.subject()).isEqualTo("alarm once");
-        assertThat(panic.before()).containsEntry("calls", 1L).containsKey("once").doesNotContainEntry("once", "not set");
+        assertThat(panic.before()).containsEntry("calls", 1L)
+                .containsKey("once")
+                .doesNotContainEntry("once", "not set");
         assertThat(panic.after()).containsEntry("calls", 2L).containsEntry("once", "not set");
         var _ = kay.system().resume(panic.number(), action);
         kay.advance(ofSeconds(9));

@@ -135,7 +135,10 @@ class CommittedDirectoryTest {
     }
 
     private List<Path> logFiles() throws IOException {
-        return Disk.REAL.list(directory()).stream().filter(p -> SnapshotDirectory.journalNumber(p).isPresent()).toList();
+        return Disk.REAL.list(directory())
+                .stream()
+                .filter(p -> SnapshotDirectory.journalNumber(p).isPresent())
+                .toList();
     }
 
     private static CommitStatistics statistics(Engine system) {

@@ -61,8 +61,7 @@ class OutputGateTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    @TempDir
-    private Path directory;
+    @TempDir private Path directory;
     private final Purse.Outside outside = new Purse.Outside();
     private Engine system;
     private Id<Purse> ann;
@@ -122,7 +121,8 @@ class OutputGateTest {
             assertThat(results).noneMatch(CompletableFuture::isDone);
         }
         return results.stream()
-                .map(result -> result.<Object>handle((value, thrown) -> thrown == null ? value : cause(thrown).getClass()))
+                .map(result -> result.<
+                        Object>handle((value, thrown) -> thrown == null ? value : cause(thrown).getClass()))
                 .map(CompletableFuture::join)
                 .toList();
     }

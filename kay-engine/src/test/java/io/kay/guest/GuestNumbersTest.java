@@ -9,8 +9,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.guest.GuestNumbers.Use;
-import io.kay.route.OtherDomains;
 import io.kay.route.GuestIncarnations;
+import io.kay.route.OtherDomains;
 
 class GuestNumbersTest {
 

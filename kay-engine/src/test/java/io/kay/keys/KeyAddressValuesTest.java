@@ -117,7 +117,8 @@ class KeyAddressValuesTest {
         assertThat(kit.deadLetters()).isEmpty();
         assertThat(kit.ask(ann, new Buyer.Stands())).containsExactly(links.stand(), links.stand());
         assertThat(kit.state(ann)).containsEntry("tills", Map.of("last", 7L))
-                .containsEntry("links", Map.of("buyer", "bob", "till", 7L, "stand", Map.of("hall", "east", "number", 2)));
+                .containsEntry("links",
+                        Map.of("buyer", "bob", "till", 7L, "stand", Map.of("hall", "east", "number", 2)));
     }
 
     @Test

@@ -26,7 +26,8 @@ class ShownValuesTest {
 
     @Test
     void eachKindOfShownStateComesBackWithItsClass() throws IOException {
-        List<Object> values = List.of(true, (byte) -1, (short) 2, '\ud800', 3, 4L, -0.0f, Double.NaN, "ä".repeat(70_000),
+        List<Object> values = List.of(true, (byte) -1, (short) 2, '\ud800', 3, 4L, -0.0f, Double.NaN,
+                "ä".repeat(70_000),
                 new BigDecimal("1.50"), Instant.MAX, Duration.ofNanos(-1), LocalDate.MIN, new UUID(1, 2), new Id<>(7),
                 new byte[] {1, 2}, new Excerpt(List.of(1), 1, 9), Map.of(5L, Map.of("x", 1)),
                 new TreeMap<>(Map.of("a", "b")));

@@ -24,9 +24,9 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
+import io.kay.route.GuestIncarnations;
 import io.kay.route.KeySuffix;
 import io.kay.route.OtherDomains;
-import io.kay.route.GuestIncarnations;
 import io.kay.route.Registry;
 import io.kay.route.TypeNumbers;
 import io.kay.worker.Workers;
@@ -34,7 +34,8 @@ import io.kay.worker.Workers;
 /** Messages in a journal that lists no keys, and follows no snapshot. */
 class StoredKeyCheckTest {
 
-    private final Registry registry = new Registry(0, new OtherDomains(GuestIncarnations.all(), 0, false, new Outputs()),
+    private final Registry registry = new Registry(0,
+            new OtherDomains(GuestIncarnations.all(), 0, false, new Outputs()),
             List.of(), new TypeNumbers(), List.of(ActorTypeDefinitions.of(Router.class)), 1, _ -> PanicScope.SYSTEM,
             new Workers(), new NoTime());
 

@@ -119,7 +119,8 @@ class OpenPanicsTest {
     @Test
     void itStaysOpenWithoutCommitsAndAJournalKeepsItsResolution() {
         Panic panic = panic();
-        station.settings = builder -> builder.commits(false).journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 16));
+        station.settings =
+                builder -> builder.commits(false).journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 16));
         station.crash();
         assertOpen(panic, new Carry(4));
         station.system.snapshot().join();

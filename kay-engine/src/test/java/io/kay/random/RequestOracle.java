@@ -98,7 +98,8 @@ final class RequestOracle {
             switch (thrown) {
                 case RequestConflictException _ -> require(conflicts, Invariant.CONFLICT, request, thrown);
                 case RefusedException refusal -> told(Cashier.receiptIn(refusal), true);
-                default -> require(!awaited || thrown instanceof PanickedException, Invariant.ANSWERED, request, thrown);
+                default ->
+                    require(!awaited || thrown instanceof PanickedException, Invariant.ANSWERED, request, thrown);
             }
             awaited = false;
         }

@@ -77,7 +77,8 @@ class AnswerHandlesTest {
         kay.advance(Duration.ofMinutes(1));
         tell(new Clerk.Grant(0, 7));
 
-        assertThat(answer.exceptionNow()).isInstanceOf(AskTimeoutException.class).hasMessageContaining("took an Answer");
+        assertThat(answer.exceptionNow()).isInstanceOf(AskTimeoutException.class)
+                .hasMessageContaining("took an Answer");
     }
 
     @Test
@@ -130,7 +131,8 @@ class AnswerHandlesTest {
         tell(new Clerk.Grant(0, 7));
         tell(new Clerk.Grant(0, 8));
 
-        assertThat(List.of(first, second, ask(order(Fate.LIVE)))).extracting(CompletableFuture::resultNow).containsOnly(7L);
+        assertThat(List.of(first, second, ask(order(Fate.LIVE)))).extracting(CompletableFuture::resultNow)
+                .containsOnly(7L);
         assertThat(kay.state(purse)).containsOnlyKeys("owner", "cents").containsEntry("cents", 1L);
         assertThat(kay.deadLetters()).isEmpty();
         assertThat(kay.trace()).noneMatch(line -> line.contains("LateAnswer"));

@@ -79,7 +79,8 @@ class RequestIdsTest {
         assertThat(failure(new Purse.Withdraw(ID, 3))).hasMessage("too little");
         kay.send(purse, new Purse.Deposit(1, 10));
 
-        assertThat(failure(new Purse.Withdraw(ID, 3))).isExactlyInstanceOf(RefusedException.class).hasMessage("too little");
+        assertThat(failure(new Purse.Withdraw(ID, 3))).isExactlyInstanceOf(RefusedException.class)
+                .hasMessage("too little");
         assertThat(balance()).isEqualTo(10);
     }
 
@@ -133,8 +134,10 @@ class RequestIdsTest {
 
     @Test
     void recordsMoveWithTheirRowsAndEndWithTheirInstance() {
-        List<Id<Purse>> purses = IntStream.range(0, 40).mapToObj(i -> kay.findOrSpawn(new Purse.Open("p" + i))).toList();
-        IntStream.range(0, 80).forEach(i -> kay.send(purses.get(i % 40), new Purse.Deposit(i % 40, i % 2 == 0 ? -1 : 1)));
+        List<Id<Purse>> purses =
+                IntStream.range(0, 40).mapToObj(i -> kay.findOrSpawn(new Purse.Open("p" + i))).toList();
+        IntStream.range(0, 80)
+                .forEach(i -> kay.send(purses.get(i % 40), new Purse.Deposit(i % 40, i % 2 == 0 ? -1 : 1)));
         kay.system().send(new Purse.Open("p0"), new Purse.Deposit(0, 100));
 
         assertThat(kay.collect(kay.system().all(Purse.class), new Purse.Balance(), Collectors.summingLong(it -> it)))
@@ -174,7 +177,12 @@ class RequestIdsTest {
     }
 
     private long storeBytes() {
-        return ((Engine) kay.system()).inspector().system().types().stream().mapToLong(it -> it.counters().storeBytes()).sum();
+        return ((Engine) kay.system()).inspector()
+                .system()
+                .types()
+                .stream()
+                .mapToLong(it -> it.counters().storeBytes())
+                .sum();
     }
 
     @Test

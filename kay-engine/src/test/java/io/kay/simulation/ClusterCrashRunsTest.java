@@ -2,6 +2,21 @@ package io.kay.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import io.kay.JournalException;
 import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
@@ -16,19 +31,6 @@ import io.kay.simulation.Purse.Pay;
 import io.kay.simulation.Purse.Read;
 import io.kay.simulation.Purse.Relay;
 import io.kay.simulation.Purse.Statement;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Payments between domains with commits, amid crashes, power cuts, failing disks, moves, joins and broken links. */
 @FromTier(Tier.CI)

@@ -2,12 +2,6 @@ package io.kay.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kay.SnapshotSettings;
-import io.kay.engine.ActorSystemBuilder;
-import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.link.DomainIdentity;
-import io.kay.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +11,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+
 import org.jspecify.annotations.Nullable;
+
+import io.kay.SnapshotSettings;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.file.Disk;
+import io.kay.link.DomainIdentity;
+import io.kay.simulation.Simulation;
 
 /** Simulated domains of {@link Purse}s with commits, each on a disk that can lose its power. */
 final class CrashingCluster implements AutoCloseable {

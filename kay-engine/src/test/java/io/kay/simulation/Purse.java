@@ -1,5 +1,8 @@
 package io.kay.simulation;
 
+import java.util.List;
+import java.util.stream.LongStream;
+
 import io.kay.Actor;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
@@ -11,8 +14,6 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import java.util.List;
-import java.util.stream.LongStream;
 
 /** Lists each payment, so that a lost or doubled one shows. What it accepts depends on the order of its messages. */
 @ActorType(partitions = 2)

@@ -176,7 +176,8 @@ class TimersTest {
             List<ActorSystem> all = List.of(cluster.system(), cluster.machine(1).system(), cluster.machine(2).system());
             for (String name : List.of("a", "b", "c", "d", "e")) {
                 Id<Clockwork> to = cluster.findOrSpawn(new Make("for " + name));
-                all.forEach(system -> system.timer(name).sendEvery(ofHours(1), system.actors(Clockwork.class).key("for " + name), new Hear(1)));
+                all.forEach(system -> system.timer(name)
+                        .sendEvery(ofHours(1), system.actors(Clockwork.class).key("for " + name), new Hear(1)));
                 cluster.advance(ofHours(1));
                 cluster.send(to, new Remind(name, 2));
                 cluster.advance(ofHours(1));

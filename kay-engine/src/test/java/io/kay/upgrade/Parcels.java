@@ -136,7 +136,7 @@ final class Parcels {
         @Formerly("io.kay.upgrade.Parcels.First.Ship")
         record Ship(Optional<String> reason, Speed speed, String note, @Formerly("round") long turn)
                 implements
-                    Message<Second> {}
+                Message<Second> {}
 
         record Quote(String currency, @Formerly("cents") long amount) {}
 

@@ -94,8 +94,9 @@ class StoredMessagesTest {
 
     private void store(Place place) {
         boolean journaled = place.name().startsWith("JOURNAL");
-        Engine system = depot.start(builder(First.class).snapshots(SnapshotSettings.in(directory).onShutdown(!journaled))
-                .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM));
+        Engine system =
+                depot.start(builder(First.class).snapshots(SnapshotSettings.in(directory).onShutdown(!journaled))
+                        .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM));
         fill(system, place, journaled);
     }
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public record BrowserUser(@Nullable Principal principal, String address, @Nullable PageSession session) {
 
     /** @param remote the other end of the socket, null if the web server does not know it */
-    public BrowserUser(@Nullable Principal principal, @Nullable InetSocketAddress remote, @Nullable PageSession session) {
+    public BrowserUser(@Nullable Principal principal, @Nullable InetSocketAddress remote,
+            @Nullable PageSession session) {
         this(principal, remote == null || remote.getAddress() == null ? "" : remote.getAddress().getHostAddress(),
                 session);
     }

@@ -1,6 +1,5 @@
 package io.kay.processor;
 
-import com.palantir.javapoet.ClassName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +10,8 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
+
+import com.palantir.javapoet.ClassName;
 
 /** Pairs the alarms of an actor type with their handlers, and reports what is wrong with them. */
 final class AlarmReader {
@@ -115,7 +116,8 @@ final class AlarmReader {
     }
 
     private String text(Element annotated, ClassName annotation, String member) {
-        return String.valueOf(mirrors.value(mirrors.annotation(annotated, annotation).orElseThrow(), member).getValue());
+        return String
+                .valueOf(mirrors.value(mirrors.annotation(annotated, annotation).orElseThrow(), member).getValue());
     }
 
     private void error(ExecutableElement method, TypeElement type, String text) {

@@ -283,7 +283,8 @@ final class DispatcherWriter {
                 .addParameter(Names.WORLD, "world");
         return switchOnHandler(method, "return ", handlers(Handler::answersLater), handler -> {
             CodeBlock call = callWith(handler,
-                    CodeBlock.of("($T) question, $T.ofBits(answer.high(), answer.low())", handler.messageName(), answer));
+                    CodeBlock.of("($T) question, $T.ofBits(answer.high(), answer.low())", handler.messageName(),
+                            answer));
             return handler.returnsFate() ? call : CodeBlock.of("{\n$>$L;\nyield $T.LIVE;\n$<}", call, Names.FATE);
         });
     }

@@ -2,7 +2,6 @@ package io.kay.processor;
 
 import java.util.ArrayList;
 import java.util.List;
-
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
 

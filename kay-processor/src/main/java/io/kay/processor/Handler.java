@@ -2,9 +2,9 @@ package io.kay.processor;
 
 import java.util.Optional;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.type.TypeMirror;
 
 import com.palantir.javapoet.ClassName;
-import javax.lang.model.type.TypeMirror;
 
 /**
  * A handler without mistakes.

@@ -98,7 +98,8 @@ final class HandlerCheck {
         }
         DeclaredType handle = (DeclaredType) signature.getParameterTypes().get(1);
         TypeMirror answer = message.answer().orElse(null);
-        if (answer != null && handle.getTypeArguments().stream().noneMatch(it -> mirrors.types().isSameType(it, answer))) {
+        if (answer != null
+                && handle.getTypeArguments().stream().noneMatch(it -> mirrors.types().isSameType(it, answer))) {
             diagnostics.error(where, path + ": " + mirrors.display(handle) + " cannot answer " + message.name()
                     + "; declare: Answer<" + mirrors.display(answer) + ">");
             return false;

@@ -48,7 +48,8 @@ final class MethodBodyCheck implements TaskListener {
         JavacTask.instance(environment)
                 .addTaskListener(
                         new MethodBodyCheck(trees, scopedTypes, asynchronousCalls, new DroppedResults(mirrors),
-                                mirrors, !"ignore".equals(environment.getOptions().get(UnrepeatableCallScanner.OPTION))));
+                                mirrors,
+                                !"ignore".equals(environment.getOptions().get(UnrepeatableCallScanner.OPTION))));
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 

@@ -2,7 +2,6 @@ package io.kay.processor;
 
 import java.util.Collections;
 import java.util.List;
-
 import javax.lang.model.element.Modifier;
 
 import com.palantir.javapoet.ClassName;
@@ -23,7 +22,8 @@ final class RequestWriter {
     // @Override public Object requestId(Till.Pay message) { return message.request(); }
     // @Override public long keepMicros() { return 3600000000L; }
     static void addToCodec(TypeSpec.Builder codec, Shape.Composite message, RequestModel request) {
-        codec.addMethod(overriding("requestIdName", String.class).addStatement("return $S", request.component()).build())
+        codec.addMethod(
+                overriding("requestIdName", String.class).addStatement("return $S", request.component()).build())
                 .addMethod(overriding("requestId", Object.class).addParameter(message.type(), "message")
                         .addStatement("return message.$L()", request.component())
                         .build())

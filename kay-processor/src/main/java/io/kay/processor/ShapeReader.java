@@ -207,7 +207,8 @@ final class ShapeReader {
         Members members = new Members(mirrors, mirrors.element(argument));
         ExecutableElement getter = members.abstractMethods()
                 .stream()
-                .filter(method -> Members.isGetter(method) && members.keys().contains(method.getSimpleName().toString()))
+                .filter(method -> Members.isGetter(method)
+                        && members.keys().contains(method.getSimpleName().toString()))
                 .findFirst()
                 .orElse(null);
         if (getter == null) {

@@ -3,6 +3,7 @@ package io.kay.processor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+
 import org.junit.jupiter.api.Test;
 
 /** The system clock and random numbers in handlers are warnings. */

@@ -26,7 +26,8 @@ final class Documentation {
     static List<Path> files() {
         try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
             return Stream.concat(
-                    Stream.of("README.md", "demo-app/README.md", "samples/shop/README.md", "samples/telemetry/README.md").map(ROOT::resolve),
+                    Stream.of("README.md", "demo-app/README.md", "samples/shop/README.md",
+                            "samples/telemetry/README.md").map(ROOT::resolve),
                     docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();

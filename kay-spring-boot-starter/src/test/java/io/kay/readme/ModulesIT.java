@@ -117,7 +117,8 @@ class ModulesIT {
     @FromTier(Tier.CI)
     void aJarOnTheClassPathUsesTheEngineOnTheModulePath(String part) throws Exception {
         String others = others();
-        compileTour("-sourcepath", "", "-p", join(ENGINE, Programs.path(Programs.artifacts("reactor-core|reactive-streams"))),
+        compileTour("-sourcepath", "", "-p",
+                join(ENGINE, Programs.path(Programs.artifacts("reactor-core|reactive-streams"))),
                 "--add-modules", "ALL-MODULE-PATH", "-cp", others);
 
         tour(List.of("-p", join(ENGINE, LOGGING), "--add-modules", "io.kay.engine", "-cp", others, "com.example.Tour"),

@@ -21,7 +21,8 @@ class DefaultMethodsTest {
             "io.kay.ActorSystem, io.kay.engine.Engine, io.kay.observation.ObservedActorSystem"})
     void noImplementationFallsBackToADefault(Class<?> api, Class<?> own, Class<?> other) {
         assertThat(api).isAssignableFrom(own, other);
-        assertThat(defaults(own)).as("only conveniences, which call other methods").map(Method::getName)
+        assertThat(defaults(own)).as("only conveniences, which call other methods")
+                .map(Method::getName)
                 .isSubsetOf("close", "resume", "type");
         assertThat(defaults(other)).isSubsetOf(defaults(own));
     }

@@ -37,7 +37,8 @@ class StarImportsTest {
         Path file = Files.writeString(folder.resolve("Names.java"), source.append("}; }"));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
-        ToolProvider.getSystemJavaCompiler().run(null, null, errors, "-proc:none", "-XDrawDiagnostics", file.toString());
+        ToolProvider.getSystemJavaCompiler()
+                .run(null, null, errors, "-proc:none", "-XDrawDiagnostics", file.toString());
 
         assertThat(source).contains("Alarm.", "Answer.", "NamedTimer.", "OnAlarm.", "ExpireWhenIdle.", "RequestId.");
         assertThat(errors.toString(StandardCharsets.UTF_8).lines().filter(line -> line.contains("compiler.err")))

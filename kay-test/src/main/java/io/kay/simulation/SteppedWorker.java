@@ -1,9 +1,11 @@
 package io.kay.simulation;
 
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.turn.Partition;
 import io.kay.worker.Worker;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A worker without a thread. Its turn runs one step at a time, interleaved with steps of other workers. It owns the

@@ -1,5 +1,8 @@
 package io.kay.benchmarks.alarms;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import io.kay.benchmarks.alarms.Lease.WithAlarm;
 import io.kay.benchmarks.alarms.Lease.WithIdleTime;
 import io.kay.benchmarks.alarms.Lease.WithInstant;
@@ -10,8 +13,6 @@ import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Table;
-import java.util.ArrayList;
-import java.util.List;
 
 /** An alarm beside a plain {@code long} in its place. */
 public final class AlarmTable {

@@ -1,5 +1,7 @@
 package io.kay.benchmarks.alarms;
 
+import java.time.Duration;
+
 import io.kay.Actor;
 import io.kay.Alarm;
 import io.kay.Fate;
@@ -13,10 +15,10 @@ import io.kay.annotation.ExpireWhenIdle;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import java.time.Duration;
 
 /** Types with rows of 16 bytes, which each message renews. */
 @ActorTrait
+@SuppressWarnings("SameNameButDifferent") // each type has its own birth
 interface Lease {
     Duration TERM = Duration.ofHours(1);
 

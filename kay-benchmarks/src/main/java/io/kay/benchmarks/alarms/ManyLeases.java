@@ -1,5 +1,13 @@
 package io.kay.benchmarks.alarms;
 
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 import io.kay.ActorSystem;
 import io.kay.SnapshotSettings;
 import io.kay.Spawning;
@@ -9,13 +17,6 @@ import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Scenario;
 import io.kay.benchmarks.kay.Kay;
 import io.kay.benchmarks.snapshot.Copy;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** All leases are renewed before each snapshot. Then all end at once: by their alarms if they have any. */
 record ManyLeases(Class<? extends Lease> type, Spawning<? extends Lease> birth) implements Scenario {

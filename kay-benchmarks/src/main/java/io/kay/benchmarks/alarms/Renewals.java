@@ -1,5 +1,9 @@
 package io.kay.benchmarks.alarms;
 
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.stream.LongStream;
+
 import io.kay.Actor;
 import io.kay.ActorSystem;
 import io.kay.Id;
@@ -14,9 +18,6 @@ import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Scenario;
 import io.kay.benchmarks.kay.Kay;
-import java.util.Map;
-import java.util.concurrent.Semaphore;
-import java.util.stream.LongStream;
 
 /**
  * One worker renews each lease once in a round.

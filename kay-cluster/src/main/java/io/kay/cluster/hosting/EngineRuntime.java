@@ -1,5 +1,17 @@
 package io.kay.cluster.hosting;
 
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+
+import org.jspecify.annotations.Nullable;
+
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterMember;
@@ -16,16 +28,6 @@ import io.kay.file.Fence;
 import io.kay.file.SnapshotDirectory;
 import io.kay.link.DomainIdentity;
 import io.kay.persistence.Snapshots;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
-import org.jspecify.annotations.Nullable;
 
 /** Real directories, systems and links. */
 final class EngineRuntime implements DomainRuntime {

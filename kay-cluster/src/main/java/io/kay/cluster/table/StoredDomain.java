@@ -35,7 +35,8 @@ public record StoredDomain(int number, String home, int incarnation, Map<String,
     public record Other(int number, String home, int epoch, int incarnation, int sharesKeysSince, boolean lost) {}
 
     /** A label that names no cluster. One that is being founded adopts the domain. */
-    public StoredDomain(int number, String home, int incarnation, Map<String, Integer> types, Map<String, Integer> traits) {
+    public StoredDomain(int number, String home, int incarnation, Map<String, Integer> types,
+            Map<String, Integer> traits) {
         this(number, home, incarnation, types, traits, NO_ID, home, StateMark.NONE, 0, List.of());
     }
 

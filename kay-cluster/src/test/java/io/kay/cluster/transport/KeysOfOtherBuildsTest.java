@@ -136,7 +136,8 @@ class KeysOfOtherBuildsTest {
         assertThatThrownBy(pokeFrom(Reordered.class, new Reordered.Turned(Hall.EAST, 1, 2))::join)
                 .hasCauseInstanceOf(UnknownMessageException.class);
         assertThatThrownBy(pokeFrom(Moved.class, "code 2")::join).hasCauseInstanceOf(UnknownMessageException.class);
-        assertThat(pokeFrom(Equivalent.class, new Equivalent.Spot(Equivalent.Wing.EAST, 1, 2))).isCompletedWithValue(true);
+        assertThat(pokeFrom(Equivalent.class, new Equivalent.Spot(Equivalent.Wing.EAST, 1, 2)))
+                .isCompletedWithValue(true);
     }
 
     /** Asks over a link; the machine with the first version has all keys. */

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 
+import com.example.shop.Product.Stock;
 import org.junit.jupiter.api.Test;
 
-import com.example.shop.Product.Stock;
 import io.kay.Id;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;

@@ -129,8 +129,11 @@ class CrashTests {
     }
 
     private long sold(String prefix) {
-        return offered.keySet().stream().filter(sku -> sku.startsWith(prefix))
-                .mapToLong(sku -> shop.get("/products/" + sku).get("sold").asLong()).sum();
+        return offered.keySet()
+                .stream()
+                .filter(sku -> sku.startsWith(prefix))
+                .mapToLong(sku -> shop.get("/products/" + sku).get("sold").asLong())
+                .sum();
     }
 
     private static long spent(Collection<Customer> customers) {

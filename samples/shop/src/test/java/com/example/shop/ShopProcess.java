@@ -27,8 +27,10 @@ final class ShopProcess implements AutoCloseable {
     record Outcome(int status, JsonNode body) {}
 
     static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofMinutes(3))
-            .pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50))
-            .pollInSameThread().dontCatchUncaughtExceptions();
+            .pollDelay(Duration.ZERO)
+            .pollInterval(Duration.ofMillis(50))
+            .pollInSameThread()
+            .dontCatchUncaughtExceptions();
 
     private static final Pattern PORT = Pattern.compile("Tomcat started on port (\\d+) ");
 
@@ -80,8 +82,10 @@ final class ShopProcess implements AutoCloseable {
     }
 
     Outcome post(String path, String key, String json) {
-        return call(path, HttpRequest.newBuilder().header("Idempotency-Key", key)
-                .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(json)));
+        return call(path, HttpRequest.newBuilder()
+                .header("Idempotency-Key", key)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json)));
     }
 
     private Outcome call(String path, HttpRequest.Builder request) {

@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-
 import javax.tools.ToolProvider;
 
+import com.example.shop.ShopProcess.Outcome;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import com.example.shop.ShopProcess.Outcome;
 
 @Timeout(600)
 class UpgradeTests {
@@ -46,8 +44,10 @@ class UpgradeTests {
     }
 
     private static void compileSecondVersion(Path classes) {
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-parameters", "-d", classes.toString(),
-                "-processor", "io.kay.processor.KayProcessor", "version-2/Product.java",
-                "src/main/java/com/example/shop/ShopApplication.java")).isZero();
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-parameters", "-d", classes.toString(),
+                        "-processor", "io.kay.processor.KayProcessor", "version-2/Product.java",
+                        "src/main/java/com/example/shop/ShopApplication.java"))
+                .isZero();
     }
 }

@@ -23,7 +23,8 @@ record BrowserHandshake(HandshakeCheck check) implements HandshakeInterceptor {
     public boolean beforeHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
             Map<String, Object> attributes) {
         int refused = check.refusal(request.getHeaders().getOrigin(),
-                request.getHeaders().getValuesAsList(HandshakeCheck.PROTOCOLS), request.getURI(), request.getPrincipal() != null);
+                request.getHeaders().getValuesAsList(HandshakeCheck.PROTOCOLS), request.getURI(),
+                request.getPrincipal() != null);
         if (refused != 0) {
             response.setStatusCode(HttpStatus.valueOf(refused));
         } else if (request instanceof ServletServerHttpRequest servlet) {

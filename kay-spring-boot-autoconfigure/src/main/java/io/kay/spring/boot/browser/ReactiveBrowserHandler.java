@@ -93,7 +93,8 @@ record ReactiveBrowserHandler(BrowserGateway gateway, HandshakeCheck check,
     private Mono<Void> handle(ServerWebExchange exchange, Optional<Principal> principal) {
         ServerHttpRequest request = exchange.getRequest();
         int refused = check.refusal(request.getHeaders().getOrigin(),
-                request.getHeaders().getValuesAsList(HandshakeCheck.PROTOCOLS), request.getURI(), principal.isPresent());
+                request.getHeaders().getValuesAsList(HandshakeCheck.PROTOCOLS), request.getURI(),
+                principal.isPresent());
         if (refused != 0) {
             exchange.getResponse().setStatusCode(HttpStatus.valueOf(refused));
             return exchange.getResponse().setComplete();

@@ -31,7 +31,8 @@ class DiscardMessagesTests {
                 .withPropertyValues("kay.snapshot.directory=" + directory);
 
         runner.run(context -> assertThat(context).getFailure()
-                .hasMessageContainingAll("\"sweep\"", "add io.kay.earlier.Road.Sweep to kay.snapshot.discard-messages"));
+                .hasMessageContainingAll("\"sweep\"",
+                        "add io.kay.earlier.Road.Sweep to kay.snapshot.discard-messages"));
         runner.withPropertyValues("kay.snapshot.discard-messages=io.kay.earlier.Road.Sweep")
                 .run(context -> assertThat(context.getBean(ActorSystem.class).timers()).isEmpty());
     }

@@ -1,10 +1,9 @@
 package io.kay.spring.boot.browser;
 
-import io.kay.Answer;
-import io.kay.annotation.RequestId;
 import java.util.List;
 
 import io.kay.Actor;
+import io.kay.Answer;
 import io.kay.Id;
 import io.kay.IdList;
 import io.kay.Message;
@@ -17,6 +16,7 @@ import io.kay.annotation.Caller;
 import io.kay.annotation.FromBrowser;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
+import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.domain.DomainListener;
 

@@ -99,8 +99,10 @@ class KayCommitsTests {
             Id<Car> car = city.system().spawn(Enter.at(7));
             Files.move(folder.resolve("state"), folder.resolve("away"));
 
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThatThrownBy(
-                    () -> city.system().trySpawn(Enter.at(1)).getNow(car)).hasStackTraceContaining("was not sent"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThatThrownBy(
+                            () -> city.system().trySpawn(Enter.at(1)).getNow(car))
+                            .hasStackTraceContaining("was not sent"));
 
             assertThatThrownBy(() -> city.system().send(car, new Drive(1))).isInstanceOf(JournalException.class);
             Health down = indicator.health();

@@ -220,7 +220,8 @@ public final class DueTimers {
     }
 
     private static void postpone(TimerTable table, int row, long planned, long until) {
-        table.rows.lag(row, until - planned);
-        table.schedule(row, until);
+        long due = Math.max(0, until); // a timer of snapshot format 1 or 2 may have missed times before uptime 0
+        table.rows.lag(row, due - planned);
+        table.schedule(row, due);
     }
 }

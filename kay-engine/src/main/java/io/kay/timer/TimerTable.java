@@ -126,6 +126,7 @@ final class TimerTable {
     }
 
     void schedule(int row, long due) {
+        assert due >= 0 : "a negative time marks a timer that is not started";
         long before = rows.due(row);
         rows.due(row, due);
         int next = row + 1;

@@ -89,6 +89,7 @@ final class FailedCalls {
             case "the message is too large" ->
                 with(t -> catchThrowable(() -> t.home.send(new Till.OpenPaid(OTHER), huge())));
             case "the journal has no room, or has failed before" -> journal(false);
+            case "commits fail at present" -> commitsFail();
             case "the system was stopped before the call" -> stopped(false);
             case "a panic had paused the recipient before the call" -> {
                 paused(t -> failure(t.home.ask(t.till, PAY)));
@@ -273,6 +274,30 @@ final class FailedCalls {
                 assertThatThrownBy(() -> system.send(till, new Till.Payments())).isInstanceOf(JournalException.class);
             }
             note(catchThrowable(() -> system.send(till, PAY)), system);
+        }
+    }
+
+    private void commitsFail() {
+        AtomicBoolean failing = new AtomicBoolean();
+        Disk disk = new Disk() {
+            @Override
+            public void before(Call call) throws IOException {
+                if (call == Call.FORCE && failing.get()) {
+                    throw new IOException("The disk fails on purpose");
+                }
+            }
+        };
+        ActorSystemBuilder builder = journaled().journal(null).commits(true);
+        DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
+        try (Engine system = builder.start()) {
+            Id<Till> till = get(system.findOrSpawn(new Till.Open(NAME)));
+            failing.set(true);
+            var _ = system.ask(till, new Till.Label("a"));
+            await().until(system.parts().commits::isRefusing);
+            Throwable thrown = catchThrowable(() -> system.send(till, PAY));
+            failing.set(false);
+            await().until(() -> !system.parts().commits.isRefusing());
+            note(thrown, system);
         }
     }
 

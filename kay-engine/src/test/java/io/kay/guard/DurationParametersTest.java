@@ -58,7 +58,7 @@ class DurationParametersTest {
     private static final Set<String> FOR_USERS =
             Set.of("io.kay", "io.kay.engine", "io.kay.inspect", "io.kay.reactive", "io.kay.test");
     private static final Set<String> RESULTS = Set.of("io.kay.SlowCall", "io.kay.Snapshot", "io.kay.JournalStatistics",
-            "io.kay.NamedTimer$Pending",
+            "io.kay.NamedTimer$Pending", "io.kay.CommitStatistics", "io.kay.GateStatistics",
             "io.kay.inspect.QueueView", "io.kay.inspect.WatchedMessage", "io.kay.inspect.TypeView$Counters");
 
     private static final Clerk.Office OFFICE = new Clerk.Office();

@@ -50,13 +50,16 @@ class MovingModelTest {
             for (int place : state.next) {
                 List<Step> steps = new ArrayList<>();
                 MovingModel model = new MovingModel(bounds, fault);
+                List<Step> possible;
+                long reached;
                 try {
                     replay(model, state, place, steps);
-                } catch (MalformedFrameException e) {
+                    possible = model.possible();
+                    reached = model.sendAll();
+                } catch (MalformedFrameException | AssertionError e) { // the latter is a broken invariant of a stream
                     return new Search(visited.size(), e.getMessage() + " after " + steps);
                 }
-                List<Step> possible = model.possible();
-                if (visited.add(model.sendAll())) {
+                if (visited.add(reached)) {
                     String problem = model.problem();
                     if (problem != null) {
                         return new Search(visited.size(), problem + " after " + steps);

@@ -58,11 +58,11 @@ public final class ActorTestKit implements AutoCloseable {
      * @param replay how to repeat the run
      */
     public ActorTestKit(Engine engine, Simulation simulation, String name, String replay) {
-        this(0, new TestRun(List.of(engine), null, simulation, name, replay));
+        this(engine, new TestRun(List.of(engine), null, simulation, name, replay));
     }
 
-    ActorTestKit(int machine, TestRun run) {
-        this.machine = machine;
+    ActorTestKit(Engine engine, TestRun run) {
+        this.machine = run.machineOf(engine); // a crash replaces the engine
         this.run = run;
     }
 
@@ -275,7 +275,7 @@ public final class ActorTestKit implements AutoCloseable {
      */
     public ActorTestKit machine(int number) {
         run.requireMachine(number);
-        return new ActorTestKit(number, run);
+        return new ActorTestKit(run.engine(number), run);
     }
 
     /** {@return the network between the machines, to cut connections and to let machines stand still} */

@@ -173,7 +173,7 @@ public final class ActorTestKitBuilder {
                 engines.forEach(Engine::close);
             }
         }
-        return new ActorTestKit(0, new TestRun(engines, null, simulation, name, replay));
+        return new ActorTestKit(engines.getFirst(), new TestRun(engines, null, simulation, name, replay));
     }
 
     private ActorTestKit startWithCommits(Simulation simulation, String name, String replay) {
@@ -184,7 +184,8 @@ public final class ActorTestKitBuilder {
         CrashingSystem system = new CrashingSystem(simulation,
                 directory -> builder(0).snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false)));
         try {
-            return new ActorTestKit(0, new TestRun(List.of(system.engine()), system, simulation, name, replay));
+            Engine first = system.engine();
+            return new ActorTestKit(first, new TestRun(List.of(first), system, simulation, name, replay));
         } catch (RuntimeException | Error e) {
             system.close();
             throw e;

@@ -51,6 +51,10 @@ final class TestRun {
         }
     }
 
+    int machineOf(Engine engine) {
+        return crashing == null ? engines.indexOf(engine) : 0;
+    }
+
     Engine engine(int machine) {
         return crashing == null ? engines.get(machine) : crashing.engine();
     }

@@ -2,7 +2,6 @@ package io.kay.processor;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 
@@ -23,11 +22,6 @@ import com.palantir.javapoet.ClassName;
 record ActorModel(TypeElement type, String label, int partitions, boolean leavesIdOpen, ExecutableElement constructor,
         List<TypeElement> traits, RowLayout rows, Optional<String> inBrowser, Optional<String> fromBrowser,
         Optional<KeyModel> key, List<Handler> handlers, List<AlarmModel> alarms) {
-
-    /** The time of {@code @ExpireWhenIdle}. */
-    OptionalLong idleMicros() {
-        return alarms.stream().filter(AlarmModel::idle).mapToLong(AlarmModel::period).findFirst();
-    }
 
     ClassName name() {
         return ClassName.get(type);

@@ -37,7 +37,7 @@ module io.kay.engine {
     exports io.kay.guest to io.kay.gateway, io.kay.spring.boot.autoconfigure;
     exports io.kay.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;
     exports io.kay.ingress to io.kay.cluster, io.kay.test;
-    exports io.kay.reply to io.kay.test;
+    exports io.kay.reply to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.store to io.kay.cluster, io.kay.test;
     exports io.kay.timer to io.kay.test;
     exports io.kay.worker to io.kay.test;

@@ -24,6 +24,7 @@ import io.kay.benchmarks.memory.AllocationTable;
 import io.kay.benchmarks.memory.BacklogTable;
 import io.kay.benchmarks.memory.MemoryTable;
 import io.kay.benchmarks.models.AgentModels;
+import io.kay.benchmarks.mvc.MvcTable;
 import io.kay.benchmarks.ptp.OutsideTable;
 import io.kay.benchmarks.ptp.PointToPointTable;
 import io.kay.benchmarks.savina.SavinaTable;
@@ -51,7 +52,7 @@ public final class Benchmarks {
     /** All tables. */
     public static List<Table> tables() {
         return List.of(BroadcastTable.table(), BroadcastTable.columns(), PointToPointTable.table(),
-                OutsideTable.table(), SpawnTable.table(), AlarmTable.resets(), AlarmTable.scale(),
+                OutsideTable.table(), SpawnTable.table(), AlarmTable.resets(), AlarmTable.scale(), MvcTable.table(),
                 MemoryTable.table(), KeyTable.table(), KeyTable.sends(), StoreTable.table(), BacklogTable.table(),
                 AllocationTable.table(),
                 SavinaTable.table(),

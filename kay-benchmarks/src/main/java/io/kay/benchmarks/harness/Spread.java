@@ -3,9 +3,9 @@ package io.kay.benchmarks.harness;
 import java.util.Collection;
 
 /** Lowest, middle and highest of some figures. */
-record Spread(double lowest, double median, double highest) {
+public record Spread(double lowest, double median, double highest) {
 
-    static Spread of(Collection<Double> figures) {
+    public static Spread of(Collection<Double> figures) {
         if (figures.isEmpty()) {
             throw new IllegalArgumentException("No figures; a case needs one fork and one repeat at least");
         }

@@ -31,6 +31,10 @@
         </dependency>
         <dependency>
             <groupId>io.kay</groupId>
+            <artifactId>kay-spring-boot-inspector</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.kay</groupId>
             <artifactId>kay-cluster</artifactId>
         </dependency>
         <dependency>

@@ -78,6 +78,11 @@
                 <artifactId>kay-spring-boot-starter</artifactId>
                 <version>${project.version}</version>
             </dependency>
+            <dependency>
+                <groupId>io.kay</groupId>
+                <artifactId>kay-spring-boot-inspector</artifactId>
+                <version>${project.version}</version>
+            </dependency>
         </dependencies>
     </dependencyManagement>
 </project>

@@ -41,6 +41,10 @@
             <artifactId>kay-spring-boot-starter</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.kay</groupId>
+            <artifactId>kay-spring-boot-inspector</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-actuator</artifactId>
         </dependency>

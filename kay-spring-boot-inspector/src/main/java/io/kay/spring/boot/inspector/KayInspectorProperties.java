@@ -1,0 +1,14 @@
+package io.kay.spring.boot.inspector;
+
+import java.util.List;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Settings of the inspector.
+ *
+ * @param frameAncestors Origins that may embed the page in a frame, such as https://admin.example.com.
+ */
+@ConfigurationProperties("management.endpoint.kayui")
+public record KayInspectorProperties(@DefaultValue List<String> frameAncestors) {}

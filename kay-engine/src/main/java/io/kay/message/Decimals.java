@@ -17,7 +17,25 @@ public final class Decimals {
     /** The most bytes of an unscaled value, which has up to 616 digits then. */
     static final int MAX_BYTES = 256;
 
+    /** So many digits always fit into a long. */
+    private static final int LONG_DIGITS = 18;
+
     private Decimals() {}
+
+    /** Whether a number can be written without a {@code BigInteger}. A subclass is not trusted to count its digits. */
+    private static boolean isSmall(BigDecimal value) {
+        return value.getClass() == BigDecimal.class && value.scale() == (short) value.scale()
+                && value.precision() <= LONG_DIGITS;
+    }
+
+    private static long unscaled(BigDecimal small) {
+        return small.scaleByPowerOfTen(small.scale()).longValue();
+    }
+
+    /** The fewest bytes that hold a number and its sign. */
+    private static int bytes(long unscaled) {
+        return (Long.SIZE - Long.numberOfLeadingZeros(unscaled < 0 ? ~unscaled : unscaled)) / Byte.SIZE + 1;
+    }
 
     /**
      * Bytes that a number takes.
@@ -26,7 +44,7 @@ public final class Decimals {
      * @throws LimitExceededException if the number is beyond the limits
      */
     public static int bound(BigDecimal value, String component) {
-        int bytes = value.unscaledValue().bitLength() / Byte.SIZE + 1;
+        int bytes = isSmall(value) ? bytes(unscaled(value)) : value.unscaledValue().bitLength() / Byte.SIZE + 1;
         if (value.scale() != (short) value.scale() || bytes > MAX_BYTES) {
             throw beyondLimits(value, component);
         }
@@ -41,6 +59,23 @@ public final class Decimals {
 
     /** Puts a number at the cursor of a block. Checks the limits again: {@link #bound} may have seen another number. */
     public static void put(Block block, BigDecimal value) {
+        if (isSmall(value)) {
+            putSmall(block, unscaled(value), value.scale());
+        } else {
+            putLarge(block, value);
+        }
+    }
+
+    private static void putSmall(Block block, long unscaled, int scale) {
+        int bytes = bytes(unscaled);
+        block.putShort((short) scale);
+        block.putInt(bytes);
+        for (int shift = (bytes - 1) * Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+            block.putByte((byte) (unscaled >> shift));
+        }
+    }
+
+    private static void putLarge(Block block, BigDecimal value) {
         int scale = value.scale();
         byte[] unscaled = value.unscaledValue().toByteArray();
         if (scale != (short) scale || unscaled.length > MAX_BYTES) {
@@ -53,7 +88,19 @@ public final class Decimals {
     /** Gets the number at the cursor of a block. */
     public static BigDecimal next(Block block) {
         int scale = block.nextShort();
-        return new BigDecimal(new BigInteger(block.nextBytes()), scale);
+        int bytes = block.getInt(block.cursor());
+        return bytes >= 1 && bytes <= Long.BYTES ? BigDecimal.valueOf(nextSmall(block, bytes), scale)
+                : new BigDecimal(new BigInteger(block.nextBytes()), scale);
+    }
+
+    private static long nextSmall(Block block, int bytes) {
+        int start = block.cursor() + Integer.BYTES;
+        long unscaled = block.getByte(start);
+        for (int i = 1; i < bytes; i++) {
+            unscaled = (unscaled << Byte.SIZE) | (block.getByte(start + i) & 0xFF);
+        }
+        block.seek(start + bytes);
+        return unscaled;
     }
 
     /**

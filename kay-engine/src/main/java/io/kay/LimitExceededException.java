@@ -9,7 +9,7 @@ package io.kay;
  * size. The instance is rolled back. An asker gets a {@link RefusedException}; a message that was only sent becomes a
  * {@link DeadLetter}.
  */
-public final class LimitExceededException extends IllegalArgumentException {
+public sealed class LimitExceededException extends IllegalArgumentException permits ListFullException {
 
     private static final long serialVersionUID = 1L;
 

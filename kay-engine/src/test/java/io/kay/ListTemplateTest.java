@@ -131,6 +131,37 @@ class ListTemplateTest {
                                 }
                             """, ""))),
 
+            new Derivation("state/BoundedLongList", "state/BoundedIntList", List.of(
+                    with("Long", "Int"),
+                    with("long", "int"),
+                    with("word(1 + index);", "ListWords.intIn(word(ListWords.wordOfInt(index)), index);"),
+                    with("word(1 + index, bits);",
+                            "int at = ListWords.wordOfInt(index);\n        word(at, ListWords.withInt(word(at), index, bits));"))),
+            new Derivation("state/BoundedLongList", "state/BoundedDoubleList", List.of(
+                    with("Long", "Double"),
+                    with("long", "double"),
+                    with("word(1 + index);", "Double.longBitsToDouble(word(1 + index));"),
+                    with("double bits", "double value"),
+                    with("index, bits)", "index, Double.doubleToRawLongBits(value))"),
+                    with("read(i) == value", "Double.compare(read(i), value) == 0"))),
+            new Derivation("state/BoundedLongList", "state/BoundedIdList", List.of(
+                    text -> text.substring(0, text.indexOf("\n    @Override\n    public final long[]")) + "}\n",
+                    with("LongList extends BoundedList implements LongList",
+                            "IdList<A> extends BoundedList implements IdList<A>"),
+                    with("import io.kay.LongList;", "import io.kay.Id;\nimport io.kay.IdList;"),
+                    with("LongList", "IdList"),
+                    with("LongConsumer action", "Consumer<? super Id<A>> action"),
+                    with("LongConsumer", "Consumer"),
+                    with("{@code long}s", "ids"),
+                    with("long value", "Id<A> value"),
+                    with("long get(", "Id<A> get("),
+                    with("long remove", "Id<A> remove"),
+                    with("read(existing(index))", "new Id<>(read(existing(index)))"),
+                    with("(index), value)", "(index), value.bits())"),
+                    with("open(index);", "long bits = value.bits();\n        open(index);"),
+                    with("write(index, value)", "write(index, bits)"),
+                    with("== value", "== value.bits()"))),
+
             new Derivation("LongMap", "TextMap", List.of(
                     with("LongMap", "TextMap"),
                     with("<Long,", "<String,"),

@@ -13,6 +13,11 @@ final class NoTails extends Tails {
     }
 
     @Override
+    protected void free(int ref) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     protected MemorySegment chunk(int ref) {
         throw new UnsupportedOperationException();
     }

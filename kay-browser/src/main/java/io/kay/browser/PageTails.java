@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.state.Tails;
@@ -68,13 +67,18 @@ final class PageTails extends Tails {
         // A value keeps its memory until its instance dies: pages are open for hours, not for months.
     }
 
+    @Override
+    protected void free(int ref) {
+        segments.set(ref - 1, NONE);
+        free.add(ref);
+    }
+
     /** An instance dies: frees its growing values and abandons its companions. */
     void remove(MemorySegment chunk, long row) {
         for (StateField field : layout().growing()) {
-            int ref = ref(chunk, row, field.offset());
-            if (ref != 0 && field.kind() != FieldKind.EXTERNAL) {
-                segments.set(ref - 1, NONE);
-                free.add(ref);
+            int ref = field.hasTail() ? tailOf(chunk, row, field.offset()) : 0;
+            if (ref != 0) {
+                free(ref);
             }
         }
         abandonExternals(chunk, row);

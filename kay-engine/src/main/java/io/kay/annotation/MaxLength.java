@@ -11,6 +11,10 @@ import java.lang.annotation.Target;
  * that is state. The row reserves two bytes for each character. Setting a longer text fails with a
  * {@link io.kay.LimitExceededException}.
  *
+ * <p>On the getter of an {@code IntList}, {@code LongList}, {@code DoubleList}, {@code IdList} or {@code RecordList}, it
+ * limits the number of elements. The row reserves room for all of them, which makes a short list faster. Adding one more
+ * fails with a {@link io.kay.ListFullException}.
+ *
  * <p>On a component of a message, or of a record in one, it also limits what a Spring application accepts as JSON.
  */
 @Documented
@@ -18,6 +22,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface MaxLength {
 
-    /** {@return the largest number of {@code char}s, 1 to 32767} */
+    /** {@return the largest number of {@code char}s or elements, 1 to 32767} */
     int value();
 }

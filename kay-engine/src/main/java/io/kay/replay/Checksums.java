@@ -1,5 +1,6 @@
 package io.kay.replay;
 
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,6 +15,7 @@ import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Routing;
+import io.kay.state.ListWords;
 import io.kay.state.StateBefore;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
@@ -53,10 +55,12 @@ final class Checksums {
         int sum = 0;
         for (StateField field : store.layout().fields()) {
             int value;
-            if (field.kind().hasTail()) {
+            if (field.hasTail()) {
                 StateBefore.Content changed = tails == null ? null : tails.next();
                 value = changed != null ? changed.used()
                         : store.tails().content(store.chunk(row), store.offset(row), field).length;
+            } else if (field.isBoundedList()) {
+                value = ListWords.content(MemorySegment.ofArray(bytes), field).length;
             } else {
                 value = switch (field.kind()) {
                     case ID, UUID, INSTANT, ALARM, ANSWER, EXTERNAL -> 0;

@@ -32,7 +32,7 @@ record FieldValue(String name, int shape, byte[] bytes) {
         for (StateField field : store.layout().fields()) {
             int from = field.offset();
             int to = from + field.size();
-            if (field.kind().hasTail()) {
+            if (field.hasTail()) {
                 if (tails.next() != null) {
                     changes.add(new FieldValue(field.name(), shape(field),
                             store.tails().content(store.chunk(row), store.offset(row), field)));
@@ -45,7 +45,8 @@ record FieldValue(String name, int shape, byte[] bytes) {
     }
 
     static int shape(StateField field) {
-        return Objects.hash(field.kind().name(), field.size(), field.constants(), field.elementBytes(),
+        int size = field.isBoundedList() ? -field.inRow() : field.size(); // two bounds can have one size
+        return Objects.hash(field.kind().name(), size, field.constants(), field.elementBytes(),
                 field.element().stream().map(part -> Objects.hash(part.name(), part.offset(), shape(part))).toList());
     }
 
@@ -64,7 +65,7 @@ record FieldValue(String name, int shape, byte[] bytes) {
     /** Writes the value to a touched row. */
     void install(InstanceStore store, int row) {
         StateField field = in(store.layout()).orElse(null);
-        if (field != null && field.kind().hasTail()) {
+        if (field != null && field.hasTail()) {
             store.tails().content(store.chunk(row), store.offset(row), field, bytes);
         } else if (field != null) {
             store.layout().write(bytes, 0, store.chunk(row), store.offset(row), field);

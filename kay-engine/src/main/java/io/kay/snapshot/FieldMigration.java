@@ -49,6 +49,8 @@ final class FieldMigration {
                         + ", which cannot be converted");
             } else if (before.kind() != field.kind()) {
                 changes.add(where + field.name() + " was " + before.kind() + " and is now " + field.kind());
+            } else if (before.inRow() != field.inRow()) {
+                changes.add(where + field.name() + " now lies " + place(field));
             } else if (!before.constants().equals(field.constants())) {
                 changes.add(where + field.name() + " was one of " + before.constants() + " and is now one of "
                         + field.constants());
@@ -68,6 +70,11 @@ final class FieldMigration {
             }
         }
         return null;
+    }
+
+    private static String place(StateField field) {
+        return field.inRow() == 0 ? "outside the row"
+                : "in the row, up to " + field.inRow() + (field.isBoundedList() ? " elements" : " digits");
     }
 
     private static String show(StateField field) {
@@ -99,7 +106,7 @@ final class FieldMigration {
         return pairs;
     }
 
-    /** Converts the fields inside the row or element itself. Companions are left out. */
+    /** Converts the fields inside the row or element itself. Companions and bounded lists are left out. */
     void convert(byte[] from, int fromOffset, byte[] to, int toOffset) {
         MemorySegment source = MemorySegment.ofArray(from);
         MemorySegment target = MemorySegment.ofArray(to);

@@ -1,5 +1,6 @@
 package io.kay.snapshot;
 
+import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.state.FieldKind;
+import io.kay.state.ListWords;
 import io.kay.state.RowImage;
 import io.kay.state.SlottedPage;
 import io.kay.state.StateField;
@@ -106,7 +108,7 @@ public final class LayoutMigration {
      *
      * @param id the instance
      * @param image its row in the old layout
-     * @throws SnapshotException if it contains an enum constant that no longer exists
+     * @throws SnapshotException if it contains an enum constant that no longer exists, or a list above its bound
      */
     public RowImage convert(long id, RowImage image) {
         byte[] row = new byte[now.stride()];
@@ -114,9 +116,11 @@ public final class LayoutMigration {
         try {
             rows.convert(image.row(), 0, row, 0);
             List<byte[]> converted = new ArrayList<>();
-            for (StateField field : now.growing()) {
-                if (field.kind().hasTail()) {
+            for (StateField field : now.fields()) {
+                if (field.hasTail()) {
                     converted.add(content(field, contents));
+                } else if (field.isBoundedList()) {
+                    fill(row, field, content(field, contents));
                 }
             }
             return RowImage.of(now, row, converted);
@@ -125,12 +129,23 @@ public final class LayoutMigration {
         }
     }
 
+    private static void fill(byte[] row, StateField list, byte[] content) {
+        int size = content.length / list.elementBytes();
+        if (size > list.inRow()) {
+            throw new SnapshotException(list.name() + " has " + size + " elements, but @MaxLength declares "
+                    + list.inRow() + ". Raise or remove it, or have instances shorten the list before the upgrade");
+        }
+        ListWords.fill(MemorySegment.ofArray(row), list, content);
+    }
+
     private Map<String, byte[]> contents(RowImage image) {
         Map<String, byte[]> contents = new LinkedHashMap<>();
         Iterator<byte[]> next = image.contents().iterator();
-        for (StateField field : old.growing()) {
-            if (field.kind().hasTail()) {
+        for (StateField field : old.fields()) {
+            if (field.hasTail()) {
                 contents.put(field.name(), next.next());
+            } else if (field.isBoundedList()) {
+                contents.put(field.name(), ListWords.content(MemorySegment.ofArray(image.row()), field));
             }
         }
         return contents;

@@ -150,9 +150,10 @@ final class ManifestReader {
             String[] words = take(what);
             List<String> constants = words[6].equals(ManifestWriter.NONE) ? List.of()
                     : Arrays.stream(words[6].split(",", -1)).map(ManifestReader::text).toList();
+            int inRow = isNext(ManifestWriter.IN_ROW) ? Integer.parseInt(take(ManifestWriter.IN_ROW)[1]) : 0;
             List<StateField> element = what.equals("field") ? fields("element") : List.of();
             fields.add(new StateField(text(words[1]), FieldKind.valueOf(words[2]), Integer.parseInt(words[3]),
-                    Integer.parseInt(words[4]), constants, Integer.parseInt(words[5]), element, List.of()));
+                    Integer.parseInt(words[4]), constants, Integer.parseInt(words[5]), element, List.of(), inRow));
         }
         return fields;
     }

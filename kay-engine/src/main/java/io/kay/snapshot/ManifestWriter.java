@@ -32,6 +32,7 @@ import io.kay.store.TimerTableImage;
  * type 1 Account 2 256 48                  number, name, partitions, first slot never used, size of a row
  * columns                                  if the rows of the type are stored by column
  * field balance LONG 16 8 0 -              name, kind, offset, size, size of an element, constants
+ * in-row 4                                 elements of a bounded list, or digits of a decimal, that the row holds
  * element road ID 0 8 0 -                  as field, for a record in a list or map
  * trait 2 Payer                            number, name
  * retired 3 Loan                           as trait, for a type or trait that no longer exists
@@ -52,7 +53,8 @@ import io.kay.store.TimerTableImage;
 final class ManifestWriter {
 
     static final String FORMAT = "kay-snapshot";
-    static final int VERSION = 3;
+    static final int VERSION = 4;
+    static final String IN_ROW = "in-row";
     static final String CHECKSUM = "crc32c ";
     /** Stands for an empty list or text. */
     static final String NONE = "-";
@@ -115,6 +117,9 @@ final class ManifestWriter {
             line(what, word(field.name()), field.kind(), field.offset(), field.size(), field.elementBytes(),
                     field.constants().isEmpty() ? NONE
                             : String.join(",", field.constants().stream().map(ManifestWriter::word).toList()));
+            if (field.inRow() > 0) {
+                line(IN_ROW, field.inRow());
+            }
             fields("element", field.element());
         }
     }

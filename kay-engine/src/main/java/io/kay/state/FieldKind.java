@@ -38,7 +38,7 @@ public enum FieldKind {
     LONG_TEXT_MAP(8), ID_TEXT_MAP(8),
     /** An unbounded {@code String}. */
     STRING(8),
-    /** A {@code BigDecimal}, as its text; zero if that is empty. */
+    /** A {@code BigDecimal}, as its text; zero if that is empty. Or one of the {@link DecimalWords}. */
     DECIMAL(8),
     /** A {@code byte[]}. */
     BYTES(8),
@@ -56,7 +56,7 @@ public enum FieldKind {
         return size;
     }
 
-    /** Whether values are stored in a tail. */
+    /** Whether values are stored in a tail, unless {@link StateField#hasTail} says otherwise. */
     public boolean hasTail() {
         return compareTo(INT_LIST) >= 0 && this != EXTERNAL;
     }

@@ -55,7 +55,7 @@ public final class RowImage {
     public void restore(MemorySegment chunk, long at, Tails tails) {
         Iterator<byte[]> next = contents.iterator();
         for (StateField field : layout.fields()) {
-            if (field.kind().hasTail()) {
+            if (field.hasTail()) {
                 tails.content(chunk, at, field, next.next());
             } else if (field.kind() == FieldKind.EXTERNAL) {
                 tails.companion(chunk, at, field.offset(), null);

@@ -141,7 +141,7 @@ public final class StateBefore {
         public void restore(MemorySegment chunk, long at, Tails tails) {
             int growing = 0;
             for (StateField field : layout.fields()) {
-                if (field.kind().hasTail()) {
+                if (field.hasTail()) {
                     TailUndo.Image undo = contents.get(growing++);
                     if (undo != null) {
                         tails.rewind(chunk, at, field, undo);

@@ -10,12 +10,13 @@ import java.util.List;
  * @param offset bytes from the start of the row
  * @param size size in bytes
  * @param constants names of the enum constants by ordinal, otherwise empty
- * @param elementBytes size of one element if the value has a tail, otherwise 0
+ * @param elementBytes size of one element if the value is a list or has a tail, otherwise 0
  * @param element fields of a record in a list or map, with offsets from its start; otherwise empty
  * @param formerly earlier names of the field
+ * @param inRow how many elements of a bounded list, or digits of a decimal, the row itself holds; otherwise 0
  */
 public record StateField(String name, FieldKind kind, int offset, int size, List<String> constants, int elementBytes,
-        List<StateField> element, List<String> formerly) {
+        List<StateField> element, List<String> formerly, int inRow) {
 
     /** The name of the only field of an element that is no record. No component can have it. */
     public static final String PLAIN = "this";
@@ -24,6 +25,12 @@ public record StateField(String name, FieldKind kind, int offset, int size, List
         formerly = List.copyOf(formerly);
         constants = List.copyOf(constants);
         element = List.copyOf(element);
+    }
+
+    /** Neither a bounded list nor a decimal in the row. */
+    public StateField(String name, FieldKind kind, int offset, int size, List<String> constants, int elementBytes,
+            List<StateField> element, List<String> formerly) {
+        this(name, kind, offset, size, constants, elementBytes, element, formerly, 0);
     }
 
     /** A value of a kind with a fixed size. */
@@ -41,6 +48,12 @@ public record StateField(String name, FieldKind kind, int offset, int size, List
     public static StateField text(String name, int offset, int maxLength) {
         return new StateField(name, FieldKind.TEXT, offset, FieldKind.TEXT.size() + 2 * maxLength, List.of(), 0,
                 List.of(), List.of());
+    }
+
+    /** A decimal that has a tail only while it does not fit into the row; see {@link DecimalWords}. */
+    public static StateField decimal(String name, int offset) {
+        return new StateField(name, FieldKind.DECIMAL, offset, FieldKind.DECIMAL.size(), List.of(), 1, List.of(),
+                List.of(), DecimalWords.DIGITS);
     }
 
     /** An enum constant. */
@@ -62,6 +75,26 @@ public record StateField(String name, FieldKind kind, int offset, int size, List
         return records(name, kind, offset, 0, List.of(of(PLAIN, FieldKind.STRING, 0)));
     }
 
+    /** The same list in the row; see {@link ListWords}. */
+    public StateField bounded(int maxLength) {
+        return new StateField(name, kind, offset, ListWords.bytes(kind, elementBytes, maxLength), constants,
+                elementBytes, element, formerly, maxLength);
+    }
+
+    /** Whether it is a list that lies in the row. */
+    public boolean isBoundedList() {
+        return inRow > 0 && kind != FieldKind.DECIMAL;
+    }
+
+    boolean packsDecimals() {
+        return inRow > 0 && kind == FieldKind.DECIMAL;
+    }
+
+    /** Whether the value may lie in a tail, so that only {@link Tails} reads and writes its bytes in the row. */
+    public boolean hasTail() {
+        return kind.hasTail() && !isBoundedList();
+    }
+
     /** Whether its elements are plain values, as opposed to records. */
     public boolean holdsPlainValues() {
         return element.size() == 1 && element.get(0).name.equals(PLAIN);
@@ -79,6 +112,6 @@ public record StateField(String name, FieldKind kind, int offset, int size, List
 
     /** The same value with earlier names. */
     public StateField formerly(String... names) {
-        return new StateField(name, kind, offset, size, constants, elementBytes, element, List.of(names));
+        return new StateField(name, kind, offset, size, constants, elementBytes, element, List.of(names), inRow);
     }
 }

@@ -90,10 +90,10 @@ public record StateLayout(List<StateField> fields, int stride, boolean columnar)
 
     /** The fields whose values lie outside the row: those with a tail, and companions on the heap. */
     public List<StateField> growing() {
-        return fields.stream().filter(field -> field.kind().hasTail() || field.kind() == FieldKind.EXTERNAL).toList();
+        return fields.stream().filter(field -> field.hasTail() || field.kind() == FieldKind.EXTERNAL).toList();
     }
 
     Stream<StateField> withTails() {
-        return fields.stream().filter(field -> field.kind().hasTail());
+        return fields.stream().filter(StateField::hasTail);
     }
 }

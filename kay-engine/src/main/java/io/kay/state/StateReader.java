@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,14 @@ public final class StateReader {
 
     static SequencedMap<String, Object> excerpt(List<StateField> fields, MemorySegment chunk, long row,
             Function<StateField, RowView.Beginning> contents) {
-        return read(fields, chunk, row, field -> beginning(field, contents.apply(field)), StateReader::shortText);
+        return read(fields, chunk, row, field -> beginning(field,
+                field.isBoundedList() ? shown(field, ListWords.content(chunk, field)) : contents.apply(field)),
+                StateReader::shortText);
+    }
+
+    static RowView.Beginning shown(StateField field, byte[] content) {
+        return new RowView.Beginning(Arrays.copyOf(content, Math.min(content.length, shownBytes(field))),
+                content.length);
     }
 
     /** Maximum number of bytes of a growing value that an excerpt needs. */

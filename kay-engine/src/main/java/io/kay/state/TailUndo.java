@@ -31,6 +31,8 @@ final class TailUndo {
     private byte[] saved = new byte[0];
     private byte[] log = new byte[0];
     private int logEnd;
+    /** The earlier value if it was a packed decimal, which is turned into bytes only for an image. */
+    private long packed;
 
     TailUndo(Tails tails) {
         this.tails = tails;
@@ -105,16 +107,30 @@ final class TailUndo {
         savedFrom = 0;
     }
 
+    /** A packed decimal is about to be replaced. */
+    void beforeReplace(long word) {
+        if (!changed) {
+            changed = true;
+            packed = word;
+            used = 0;
+            savedFrom = 0;
+            logEnd = 0;
+        }
+    }
+
     /** Grows whenever more is known. */
     long progress() {
         return changed ? 1L + used - savedFrom + logEnd : 0;
     }
 
     /** A handler call is about to change the value. */
+    @SuppressWarnings("ReferenceEquality")
     void enter(long number, MemorySegment ofChunk, long ofRow) {
         if (!isOf(number, ofChunk, ofRow)) {
             call = number;
-            chunk = ofChunk;
+            if (chunk != ofChunk) { // storing a reference costs the barriers of the garbage collector
+                chunk = ofChunk;
+            }
             row = ofRow;
             changed = false;
         }
@@ -128,6 +144,7 @@ final class TailUndo {
     private void begin(int usedBefore) {
         if (!changed) {
             changed = true;
+            packed = DecimalWords.NONE;
             used = usedBefore;
             savedFrom = usedBefore;
             logEnd = 0;
@@ -185,6 +202,10 @@ final class TailUndo {
     /** What is known now; null if the value is unchanged. */
     @Nullable
     Image image() {
+        if (changed && DecimalWords.isPacked(packed)) {
+            byte[] content = DecimalWords.content(packed);
+            return new Image(content.length, 0, content, log, 0);
+        }
         return changed ? new Image(used, savedFrom, saved, log, logEnd) : null;
     }
 }

@@ -1,6 +1,7 @@
 package io.kay.state;
 
 import java.lang.foreign.MemorySegment;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * eight bytes for each such value: a reference to its tail as an int (0 for none) and the number of elements as an int.
  * One thread at a time.
  *
+ * <p>A small decimal lies in those eight bytes instead: see {@link DecimalWords}. Its {@link #content} is its text all
+ * the same, so evidence, journals and conversions know one form only.
+ *
  * <p>This class also tracks the current handler call. A view of a growing value belongs to the call that created it and
  * is rejected afterwards. What a call overwrites is kept until the next call begins. After a panic, this yields the
  * state before the handler: see {@link TailUndo}.
@@ -26,9 +30,15 @@ public abstract class Tails {
 
     private static final byte LATIN1 = 0;
     private static final byte UTF16 = 1;
+    /** Bytes of the longest text that is copied without a temporary array. */
+    private static final int SHORT_TEXT = 128;
+    /** Brings the size of a tail into the upper half of its word, in either byte order. */
+    private static final int ROTATION =
+            MemorySegment.ofArray(new byte[] {1, 0}).get(RowAccess.SHORT, 0) == 1 ? 0 : Integer.SIZE;
 
     private final StateLayout layout;
     private final @Nullable TailUndo[] undos;
+    private final byte[] shortText = new byte[SHORT_TEXT];
     /** Kept states of instances whose handler threw, by instance id. */
     private final Map<Long, List<StateBefore>> kept = new HashMap<>();
     /** Companions that a handler call has set or removed: the call and the previous object, by field offset. */
@@ -84,6 +94,9 @@ public abstract class Tails {
      */
     protected abstract int grow(MemorySegment chunk, long row, int offset, int ref, int used, int bytes);
 
+    /** Frees a tail. The caller removes the reference to it. */
+    protected abstract void free(int ref);
+
     /** Reports that a tail has much more room than it needs. If that still holds later, the tail is shrunk. */
     protected abstract void shrinkLater(MemorySegment chunk, long row, int offset, int ref);
 
@@ -120,6 +133,21 @@ public abstract class Tails {
     /** The reference to the tail of a field, or the handle of its companion. */
     protected final int ref(MemorySegment chunk, long row, int offset) {
         return chunk.get(RowAccess.INT, row + layout.distance(offset));
+    }
+
+    /** The reference to the tail of a field that may be a packed decimal, which has none. */
+    protected final int tailOf(MemorySegment chunk, long row, int offset) {
+        long word = word(chunk, row, offset);
+        return DecimalWords.isPacked(word) ? 0 : (int) word;
+    }
+
+    /** The size above the reference, or a packed decimal. */
+    private long word(MemorySegment chunk, long row, int offset) {
+        return Long.rotateLeft(chunk.get(RowAccess.LONG, row + layout.distance(offset)), ROTATION);
+    }
+
+    private void word(MemorySegment chunk, long row, int offset, long word) {
+        chunk.set(RowAccess.LONG, row + layout.distance(offset), Long.rotateLeft(word, ROTATION));
     }
 
     /** Sets what {@link #ref(MemorySegment, long, int)} returns. */
@@ -227,8 +255,32 @@ public abstract class Tails {
         return undo;
     }
 
-    /** The current content of a growing value. */
+    /** The number of elements of a list of numbers, ids or records, bounded or not. */
+    public final int count(MemorySegment chunk, long row, StateField field) {
+        return field.isBoundedList() ? (int) chunk.get(RowAccess.LONG, row + layout.distance(field.offset()))
+                : size(chunk, row, field.offset());
+    }
+
+    /** An element below the {@link #count} of a list: a whole number, or the bits of a double or an id. */
+    public final long element(MemorySegment chunk, long row, StateField field, int index) {
+        boolean ints = field.kind() == FieldKind.INT_LIST;
+        if (field.isBoundedList()) {
+            long word = chunk.get(RowAccess.LONG, row + layout.distance(ListWords.offset(field, index)));
+            return ints ? ListWords.intIn(word, index) : word;
+        }
+        int ref = ref(chunk, row, field.offset());
+        long at = offset(ref) + (long) index * field.elementBytes();
+        return ints ? chunk(ref).get(RowAccess.INT, at) : chunk(ref).get(RowAccess.LONG, at);
+    }
+
+    /** The current content of a growing value or a bounded list. */
     public final byte[] content(MemorySegment chunk, long row, StateField field) {
+        if (field.isBoundedList()) {
+            return ListWords.content(MemorySegment.ofArray(layout.copy(chunk, row)), field);
+        }
+        if (isPacked(chunk, row, field)) {
+            return DecimalWords.content(word(chunk, row, field.offset()));
+        }
         int ref = ref(chunk, row, field.offset());
         byte[] content = new byte[size(chunk, row, field.offset()) * field.elementBytes()];
         if (content.length > 0) {
@@ -239,6 +291,13 @@ public abstract class Tails {
 
     /** Replaces the content of a growing value. */
     public final void content(MemorySegment chunk, long row, StateField field, byte[] content) {
+        if (field.packsDecimals()) {
+            long word = DecimalWords.ofContent(content);
+            replaceDecimal(chunk, row, field.offset(), word, undo(chunk, row, field.offset()));
+            if (DecimalWords.isPacked(word)) {
+                return;
+            }
+        }
         int size = size(chunk, row, field.offset());
         long at = splice(chunk, row, field.offset(), field.elementBytes(), 0, size,
                 content.length / field.elementBytes());
@@ -313,6 +372,15 @@ public abstract class Tails {
     /** Restores a growing value to its earlier content. */
     final void rewind(MemorySegment chunk, long row, StateField field, TailUndo.Image undo) {
         int offset = field.offset();
+        if (field.packsDecimals()) {
+            byte[] content = new byte[undo.used()]; // a decimal is always saved whole
+            undo.copySaved(MemorySegment.ofArray(content), 0, 0, content.length);
+            long word = DecimalWords.ofContent(content);
+            replaceDecimal(chunk, row, offset, word, null);
+            if (DecimalWords.isPacked(word)) {
+                return;
+            }
+        }
         int used = size(chunk, row, offset) * field.elementBytes();
         int ref = ref(chunk, row, offset);
         for (StateBefore other : kept(chunk, row)) {
@@ -338,6 +406,9 @@ public abstract class Tails {
 
     /** The first bytes of the current content of a growing value. */
     final RowView.Beginning beginning(MemorySegment chunk, long row, StateField field) {
+        if (isPacked(chunk, row, field)) {
+            return StateReader.shown(field, content(chunk, row, field));
+        }
         int ref = ref(chunk, row, field.offset());
         int size = size(chunk, row, field.offset()) * field.elementBytes();
         byte[] first = new byte[Math.min(size, StateReader.shownBytes(field))];
@@ -385,14 +456,52 @@ public abstract class Tails {
 
     /** The text of a {@code String} value. */
     public final String getString(MemorySegment chunk, long row, int offset) {
+        long word = word(chunk, row, offset);
+        int size = (int) (word >> Integer.SIZE);
+        if (size == 0) {
+            return "";
+        }
+        if (size > 0 && size <= SHORT_TEXT) {
+            MemorySegment.copy(chunk((int) word), RowAccess.BYTE, offset((int) word), shortText, 0, size);
+            if (shortText[0] == LATIN1) {
+                return new String(shortText, 1, size - 1, StandardCharsets.ISO_8859_1);
+            }
+        }
         return decode(content(chunk, row, layout.at(offset)));
     }
 
     /** Replaces a {@code String} value. */
     public final void setString(MemorySegment chunk, long row, int offset, String value) {
+        if (encodeShort(value)) {
+            setText(chunk, row, offset, shortText, 1 + value.length());
+            return;
+        }
         boolean narrow = isNarrow(value);
         requirePossible(offset, 1 + (long) value.length() * (narrow ? 1 : Character.BYTES)); // before allocation
-        content(chunk, row, layout.at(offset), encode(value, narrow));
+        byte[] bytes = encode(value, narrow);
+        setText(chunk, row, offset, bytes, bytes.length);
+    }
+
+    /** Whether a text is short, narrow and not empty. If so, its bytes are now in {@link #shortText}. */
+    private boolean encodeShort(String value) {
+        if (value.isEmpty() || value.length() >= SHORT_TEXT) {
+            return false;
+        }
+        int all = 0;
+        shortText[0] = LATIN1;
+        for (int i = 0; i < value.length(); i++) {
+            char next = value.charAt(i);
+            all |= next;
+            shortText[1 + i] = (byte) next;
+        }
+        return all <= 0xFF;
+    }
+
+    private void setText(MemorySegment chunk, long row, int offset, byte[] bytes, int length) {
+        long at = splice(chunk, row, offset, 1, 0, size(chunk, row, offset), length);
+        if (length > 0) {
+            MemorySegment.copy(bytes, 0, chunk(ref(chunk, row, offset)), RowAccess.BYTE, at, length);
+        }
     }
 
     private static boolean isNarrow(String value) {
@@ -450,6 +559,85 @@ public abstract class Tails {
             bytes[2 * i + 2] = (byte) value.charAt(i);
         }
         return bytes;
+    }
+
+    // Decimals
+
+    /** A decimal as one of the {@link DecimalWords}. If that is not packed, use {@link #getDecimal}. */
+    public final long decimalWord(MemorySegment chunk, long row, int offset) {
+        long word = word(chunk, row, offset);
+        return word == 0 ? DecimalWords.ZERO : word;
+    }
+
+    /** The number in a {@code BigDecimal} value. */
+    public final BigDecimal getDecimal(MemorySegment chunk, long row, int offset) {
+        long word = decimalWord(chunk, row, offset);
+        return DecimalWords.isPacked(word) ? DecimalWords.unpack(word)
+                : RowAccess.decimal(getString(chunk, row, offset));
+    }
+
+    /** Replaces the value of a {@link StateField#decimal}. */
+    public final void setDecimal(MemorySegment chunk, long row, int offset, BigDecimal value) {
+        long word = DecimalWords.pack(value);
+        if (DecimalWords.isPacked(word)) {
+            setPacked(chunk, row, offset, word);
+        } else {
+            setLarge(chunk, row, offset, value.toString());
+        }
+    }
+
+    private void setPacked(MemorySegment chunk, long row, int offset, long word) {
+        long was = word(chunk, row, offset);
+        TailUndo undo = undo(chunk, row, offset);
+        if (DecimalWords.isPacked(was) && kept.isEmpty()) {
+            undo.beforeReplace(was);
+            word(chunk, row, offset, word);
+        } else {
+            replaceDecimal(chunk, row, offset, word, undo);
+        }
+    }
+
+    private void setLarge(MemorySegment chunk, long row, int offset, String text) {
+        if (DecimalWords.isPacked(word(chunk, row, offset))) {
+            // First what can fail, so that the number stays if there is no memory.
+            requirePossible(offset, 1L + text.length());
+            int ref = grow(chunk, row, offset, 0, 0, 1 + text.length());
+            replaceDecimal(chunk, row, offset, DecimalWords.NONE, undo(chunk, row, offset));
+            ref(chunk, row, offset, ref);
+        }
+        setString(chunk, row, offset, text);
+    }
+
+    private boolean isPacked(MemorySegment chunk, long row, StateField field) {
+        return field.packsDecimals() && DecimalWords.isPacked(word(chunk, row, field.offset()));
+    }
+
+    /**
+     * Replaces a decimal of either form by a packed one, or by an empty text for {@link DecimalWords#NONE}.
+     *
+     * @param ofCall the undo of the current handler call; null during a rollback
+     */
+    private void replaceDecimal(MemorySegment chunk, long row, int offset, long word, @Nullable TailUndo ofCall) {
+        long was = word(chunk, row, offset);
+        if (ofCall != null) {
+            save(was, ofCall);
+        }
+        if (!kept.isEmpty()) {
+            kept(chunk, row).forEach(state -> save(was, state.undo(offset, this)));
+        }
+        int ref = tailOf(chunk, row, offset);
+        if (ref != 0) {
+            free(ref);
+        }
+        word(chunk, row, offset, word);
+    }
+
+    private static void save(long decimal, TailUndo undo) {
+        if (DecimalWords.isPacked(decimal)) {
+            undo.beforeReplace(decimal);
+        } else {
+            undo.beforeShift((int) decimal, (int) (decimal >> Integer.SIZE), 0);
+        }
     }
 
     // Companions on the heap

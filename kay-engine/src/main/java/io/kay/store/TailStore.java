@@ -11,7 +11,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.commit.CommitOutput;
-import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.state.Tails;
@@ -141,7 +140,8 @@ final class TailStore extends Tails {
         return of;
     }
 
-    private void free(int ref) {
+    @Override
+    protected void free(int ref) {
         SizeClass from = sizeClass(ref);
         from.free(index(ref));
         if (from.isWasteful()) {
@@ -176,7 +176,7 @@ final class TailStore extends Tails {
     }
 
     private void shrink(MemorySegment chunk, long row, int field) {
-        int ref = ref(chunk, row, field);
+        int ref = tailOf(chunk, row, field);
         if (ref == 0) {
             return;
         }
@@ -228,8 +228,8 @@ final class TailStore extends Tails {
     /** An instance dies: frees its tails and abandons its companions. */
     void remove(MemorySegment chunk, long row) {
         for (StateField field : layout().growing()) {
-            int ref = ref(chunk, row, field.offset());
-            if (ref != 0 && field.kind() != FieldKind.EXTERNAL) {
+            int ref = field.hasTail() ? tailOf(chunk, row, field.offset()) : 0;
+            if (ref != 0) {
                 free(ref);
             }
         }

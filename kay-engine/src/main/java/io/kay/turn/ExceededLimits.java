@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
 import io.kay.LimitExceededException;
+import io.kay.ListFullException;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.guard.Text;
@@ -34,12 +35,13 @@ final class ExceededLimits {
         this.limit = new ReportLimit(services.time());
     }
 
-    /** Whether a message may have brought a value that did not fit. One of fixed size has no text and no decimal. */
+    /** Whether a message may have brought a value that did not fit. One of fixed size can only fill a list. */
     static boolean isCause(MessageType handled, Throwable thrown) {
         if (handled.codec().requestIdName() != null) { // the id may be taken, or the instance's table full
             return thrown instanceof LimitExceededException || thrown instanceof RequestConflictException;
         }
-        return thrown instanceof LimitExceededException && handled.size() == MessageCodec.VARIABLE;
+        return thrown instanceof ListFullException
+                || (thrown instanceof LimitExceededException && handled.size() == MessageCodec.VARIABLE);
     }
 
     /** What the asker is told. */

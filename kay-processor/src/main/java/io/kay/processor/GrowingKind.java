@@ -39,6 +39,11 @@ enum GrowingKind {
         return ClassName.get("io.kay.state", "Row" + simpleName);
     }
 
+    /** The superclass of the view of a list with a bound. */
+    ClassName boundedView() {
+        return ClassName.get("io.kay.state", "Bounded" + simpleName);
+    }
+
     /** Whether it is seen through a view that changes it in place, and so has no setter. */
     boolean isView() {
         return !simpleName.isEmpty();

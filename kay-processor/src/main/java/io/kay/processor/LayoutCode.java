@@ -13,6 +13,9 @@ final class LayoutCode {
     // StateField.of("pieces", FieldKind.INT, 0)
     static CodeBlock field(RowLayout.Field field, ElementCodecs elements) {
         CodeBlock now = now(field, elements);
+        if (field.isBoundedList()) {
+            now = CodeBlock.of("$L.bounded($L)", now, field.maxLength());
+        }
         return field.formerly().isEmpty() ? now
                 : CodeBlock.of("$L.formerly($L)", now, CodeBlock.join(
                         field.formerly().stream().map(name -> CodeBlock.of("$S", name)).toList(), ", "));
@@ -24,7 +27,7 @@ final class LayoutCode {
             case Shape.Primitive primitive -> of(field, field.isAlarm() ? "ALARM" : primitive.scalar().name());
             case Shape.Address _ -> of(field, "ID");
             case Shape.Value value -> of(field, value.value().kind());
-            case Shape.Decimal _ -> of(field, "DECIMAL");
+            case Shape.Decimal _ -> CodeBlock.of("$T.decimal($S, $L)", Names.STATE_FIELD, field.name(), field.offset());
             case Shape.Text _ when field.grows() -> of(field, "STRING");
             case Shape.Growing growing when growing.kind() == GrowingKind.TEXT_LIST
                     || growing.element().orElse(null) instanceof Shape.Text ->

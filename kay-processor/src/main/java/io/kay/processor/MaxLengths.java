@@ -1,6 +1,7 @@
 package io.kay.processor;
 
 import java.util.Optional;
+import java.util.Set;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
@@ -10,13 +11,17 @@ import javax.lang.model.type.TypeMirror;
 
 import com.palantir.javapoet.ClassName;
 
-/** Reads the bound that a {@code String} in state may have, and in a growing list must have. */
+/** Reads the bound that a {@code String} or a list in state may have, and a text in an element must have. */
 record MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
 
     /** The result after an error about the bound. */
     static final int INVALID = -1;
 
     private static final int MAX = 32767;
+    /** As much as the longest text takes. */
+    private static final int MAX_LIST_BYTES = 64 << 10;
+    private static final Set<GrowingKind> LISTS = Set.of(GrowingKind.INT_LIST, GrowingKind.LONG_LIST,
+            GrowingKind.DOUBLE_LIST, GrowingKind.ID_LIST, GrowingKind.RECORD_LIST);
 
     /** The bound on a getter, 0 if there is none. */
     int ofGetter(ExecutableElement getter, TypeMirror type, Element where, String path) {
@@ -30,6 +35,28 @@ record MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
                     path + ": @MaxLength is for String, not for " + mirrors.display(type) + "; remove it");
         }
         return 0;
+    }
+
+    /** The bound on the getter of a value that is modified in place, 0 if there is none. */
+    int ofList(ExecutableElement getter, Shape.Growing list, Element where, String path) {
+        Optional<AnnotationMirror> annotation = mirrors.annotation(getter, Names.MAX_LENGTH);
+        if (annotation.isEmpty()) {
+            return 0;
+        }
+        if (!LISTS.contains(list.kind()) || BoundedListCode.elementBytes(list) == 0) {
+            diagnostics.error(where, path + ": @MaxLength is for String, IntList, LongList, DoubleList, IdList and a"
+                    + " RecordList with components, not for " + mirrors.display(getter.getReturnType())
+                    + "; remove it");
+            return INVALID;
+        }
+        int length = checked(annotation.get(), getter, where, path);
+        long bytes = BoundedListCode.bytes(list, length);
+        if (bytes > MAX_LIST_BYTES) {
+            diagnostics.error(where, path + ": @MaxLength(" + length + ") reserves " + bytes + " bytes in each row, but"
+                    + " at most " + MAX_LIST_BYTES + " are possible; lower it or remove it");
+            return INVALID;
+        }
+        return length;
     }
 
     /**

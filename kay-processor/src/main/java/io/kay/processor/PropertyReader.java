@@ -86,7 +86,9 @@ final class PropertyReader {
                 : new ShapeReader(mirrors, diagnostics, mirrors.packageOf(members.type()),
                         TypeQualifier.forSubclass(members.type(), mirrors), isKey ? Usage.KEY : Usage.STATE)
                         .read(type, where, Members.path(getter));
-        int maxLength = maxLengths.ofGetter(getter, type, where, Members.path(getter));
+        int maxLength = shape.orElse(null) instanceof Shape.Growing list && list.kind().isView()
+                ? maxLengths.ofList(getter, list, where, Members.path(getter))
+                : maxLengths.ofGetter(getter, type, where, Members.path(getter));
         if (isKey) {
             refuseSetters(accessors, members);
             return shape.map(read -> new Property(name, mirrors.formerNames(getter), read, maxLength, getter,
@@ -97,8 +99,8 @@ final class PropertyReader {
                 diagnostics.error(sources.reportable(superfluous, members.type()), Members.path(superfluous) + ": "
                         + mirrors.display(type) + " is modified in place; remove the setter");
             }
-            return shape
-                    .map(read -> new Property(name, mirrors.formerNames(getter), read, 0, getter, Optional.empty()));
+            return shape.map(read -> new Property(name, mirrors.formerNames(getter), read, maxLength, getter,
+                    Optional.empty()));
         }
         if (accessors.setters().isEmpty()) {
             diagnostics.error(where,

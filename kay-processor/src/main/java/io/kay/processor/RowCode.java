@@ -50,8 +50,8 @@ final class RowCode {
         return switch (shape) {
             case Shape.Primitive primitive -> primitive.scalar().getFromRow(layout.distance(offset));
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.getString(chunk, row, $L)", offset);
-            case Shape.Decimal _ ->
-                CodeBlock.of("$T.decimal(tails.getString(chunk, row, $L))", Names.ROW_ACCESS, offset);
+            case Shape.Decimal _ -> CodeBlock.of("tails.getDecimal(chunk, row, $L)", offset);
+            case Shape.Growing _ when field.isBoundedList() -> BoundedListCode.view(field, qualified(path), elements);
             case Shape.Growing growing -> getGrowing(growing, offset);
             case Shape.Text _ when layout.columnar() ->
                 CodeBlock.of("$T.getText(chunk, row, $L)", Names.COLUMNS, offset);
@@ -120,7 +120,7 @@ final class RowCode {
         writes.addStatement(switch (shape) {
             case Shape.Primitive primitive -> primitive.scalar().setInRow(layout.distance(offset), value);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.setString(chunk, row, $L, $L)", offset, value);
-            case Shape.Decimal _ -> CodeBlock.of("tails.setString(chunk, row, $L, $L.toString())", offset, value);
+            case Shape.Decimal _ -> CodeBlock.of("tails.setDecimal(chunk, row, $L, $L)", offset, value);
             case Shape.Growing _ -> CodeBlock.of("tails.setBytes(chunk, row, $L, $L)", offset, value);
             case Shape.Text _ when layout.columnar() -> CodeBlock.of("$T.setText(chunk, row, $L, $L, $L, $S)",
                     Names.COLUMNS, offset, value, field.maxLength(), qualified(path));

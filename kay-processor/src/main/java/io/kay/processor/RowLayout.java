@@ -40,7 +40,14 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
             return shape.equals(Property.ALARM);
         }
 
+        boolean isBoundedList() {
+            return shape instanceof Shape.Growing && maxLength > 0;
+        }
+
         int size() {
+            if (isBoundedList()) {
+                return Math.toIntExact(BoundedListCode.bytes((Shape.Growing) shape, maxLength));
+            }
             return isText() ? Integer.BYTES + 2 * maxLength
                     : grows() && !(shape instanceof Shape.Growing)
                             ? GrowingKind.BYTES.rowBytes()
@@ -54,7 +61,7 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
 
         /** Whether the value lies outside the row. */
         boolean grows() {
-            return shape instanceof Shape.Growing || shape instanceof Shape.Decimal
+            return (shape instanceof Shape.Growing && !isBoundedList()) || shape instanceof Shape.Decimal
                     || (shape instanceof Shape.Text && maxLength == 0);
         }
 
@@ -77,9 +84,9 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
         }
     }
 
-    /** Whether a value lies outside the row. */
+    /** Whether {@code Tails} is needed: for a value outside the row, or to tell when a view is stale. */
     boolean grows() {
-        return fields.values().stream().anyMatch(Field::grows);
+        return fields.values().stream().anyMatch(field -> field.grows() || field.isBoundedList());
     }
 
     /** The distance from the start of a row to its byte at an offset. */
@@ -119,6 +126,7 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
         List<Field> packed = declared.stream()
                 .sorted(Comparator.comparing(Field::isText)
                         .thenComparing(Comparator.comparingInt(Field::alignment).reversed())
+                        .thenComparing(Field::isBoundedList)
                         .thenComparing(Comparator.comparingInt(Field::size).reversed()))
                 .toList();
         for (Field field : packed) {

@@ -64,6 +64,7 @@ final class RowWriter {
                 row.addMethod(bridge(handler));
             }
         }
+        BoundedListCode.addToRow(row, actor.rows(), undo);
         row.addFields(rowCode.enums().fieldSpecs());
         row.addField(Names.MEMORY_SEGMENT, "chunk");
         row.addField(Thread.class, "owner");

@@ -26,8 +26,10 @@ final class UndoCode {
         this.layout = layout;
         Stream<String> alarms =
                 layout.fields().values().stream().filter(RowLayout.Field::isAlarm).map(RowLayout.Field::path);
-        Stream<String> set =
-                layout.properties().stream().filter(property -> property.setter().isPresent()).map(Property::name);
+        Stream<String> set = layout.properties()
+                .stream()
+                .filter(property -> !property.isKey() && !property.isAlarm())
+                .map(Property::name);
         this.properties = Stream.concat(alarms, set).filter(property -> !fields(property).isEmpty()).toList();
     }
 

@@ -1,0 +1,20 @@
+package io.kay;
+
+/**
+ * A handler added an element to a list that has as many as its {@link io.kay.annotation.MaxLength} allows. The list is
+ * unchanged. If the handler does not catch it, its message is refused as {@link LimitExceededException} describes,
+ * whatever components it has.
+ */
+public final class ListFullException extends LimitExceededException {
+
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * Made by kay.
+     *
+     * @param message the list and its bound
+     */
+    public ListFullException(String message) {
+        super(message);
+    }
+}

@@ -1,0 +1,77 @@
+package io.kay.processor;
+
+import javax.lang.model.element.Modifier;
+
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeSpec;
+
+/**
+ * Writes the parts of a flyweight for a list with {@code @MaxLength}. Each list has a view class of its own, so that the
+ * JIT knows where the words are however many lists an application has.
+ */
+final class BoundedListCode {
+
+    private BoundedListCode() {}
+
+    /** Bytes of a list in its row, as in {@code io.kay.state.ListWords}. */
+    static long bytes(Shape.Growing list, int maxLength) {
+        long words = list.kind() == GrowingKind.INT_LIST ? maxLength / 2
+                : (long) maxLength * Math.ceilDiv(elementBytes(list), Long.BYTES);
+        return Long.BYTES * (1 + words);
+    }
+
+    static int elementBytes(Shape.Growing list) {
+        return list.element()
+                .map(record -> RowLayout.of(record).stride())
+                .orElse(list.kind() == GrowingKind.INT_LIST ? Integer.BYTES : Long.BYTES);
+    }
+
+    // new BoundedIntList(tails, 8, 4, "Patrol.route") {
+    //     @Override protected long word(int index) { return route$word(index); }
+    //     @Override protected void word(int index, long value) { route$word(index, value); }
+    // }
+    static CodeBlock view(RowLayout.Field field, String name, ElementCodecs elements) {
+        Shape.Growing list = (Shape.Growing) field.shape();
+        return CodeBlock.builder()
+                .add("new $T$L(tails, $L, $L, $S$L) {\n", list.kind().boundedView(),
+                        list.type() instanceof ParameterizedTypeName ? "<>" : "", field.offset(), field.maxLength(),
+                        name, list.element().map(record -> CodeBlock.of(", $L", elements.instance(record)))
+                                .orElse(CodeBlock.of("")))
+                .add("@$T protected long word(int index) { return $L(index); }\n", Override.class, word(field))
+                .add("@$T protected void word(int index, long value) { $L(index, value); }\n}", Override.class,
+                        word(field))
+                .build();
+    }
+
+    // private long route$word(int index) { … }
+    //
+    // private void route$word(int index, long value) { … }
+    static void addToRow(TypeSpec.Builder row, RowLayout layout, UndoCode undo) {
+        for (RowLayout.Field field : layout.fields().values()) {
+            if (!field.isBoundedList()) {
+                continue;
+            }
+            CodeBlock at = CodeBlock.of("$T.LONG, row + $L + (long) index * $L", Names.ROW_ACCESS,
+                    layout.distance(field.offset()), layout.distance(Long.BYTES));
+            row.addMethod(MethodSpec.methodBuilder(word(field))
+                    .addModifiers(Modifier.PRIVATE)
+                    .addParameter(int.class, "index")
+                    .returns(long.class)
+                    .addStatement("return chunk.get($L)", at)
+                    .build());
+            row.addMethod(MethodSpec.methodBuilder(word(field))
+                    .addModifiers(Modifier.PRIVATE)
+                    .addParameter(int.class, "index")
+                    .addParameter(long.class, "value")
+                    .addCode(undo.save(field.path()))
+                    .addStatement("chunk.set($L, value)", at)
+                    .build());
+        }
+    }
+
+    private static String word(RowLayout.Field field) {
+        return field.path() + "$word";
+    }
+}

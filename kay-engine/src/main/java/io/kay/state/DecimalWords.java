@@ -1,6 +1,7 @@
 package io.kay.state;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A decimal of up to 16 digits as one word, which takes the place of the reference to a tail in a row.
@@ -70,13 +71,14 @@ public final class DecimalWords {
         return value;
     }
 
-    /** What a tail would hold for the number. */
+    /** What a tail would hold for the number: a zero, which marks a text as Latin-1, and its digits. */
     static byte[] content(long word) {
-        return Tails.encode(unpack(word).toString());
+        return ("\0" + unpack(word)).getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** The word for the content of a tail; {@link #NONE} also for the empty one of a field that was never set. */
     static long ofContent(byte[] content) {
-        return content.length == 0 || content.length > TEXT_BYTES ? NONE : pack(new BigDecimal(Tails.decode(content)));
+        return content.length == 0 || content.length > TEXT_BYTES || content[0] != 0 ? NONE
+                : pack(new BigDecimal(new String(content, 1, content.length - 1, StandardCharsets.ISO_8859_1)));
     }
 }

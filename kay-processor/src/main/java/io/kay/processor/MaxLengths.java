@@ -43,14 +43,14 @@ record MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
         if (annotation.isEmpty()) {
             return 0;
         }
-        if (!LISTS.contains(list.kind()) || BoundedListCode.elementBytes(list) == 0) {
+        if (!LISTS.contains(list.kind()) || RowLayout.elementBytes(list) == 0) {
             diagnostics.error(where, path + ": @MaxLength is for String, IntList, LongList, DoubleList, IdList and a"
                     + " RecordList with components, not for " + mirrors.display(getter.getReturnType())
                     + "; remove it");
             return INVALID;
         }
         int length = checked(annotation.get(), getter, where, path);
-        long bytes = BoundedListCode.bytes(list, length);
+        long bytes = RowLayout.listBytes(list, length);
         if (bytes > MAX_LIST_BYTES) {
             diagnostics.error(where, path + ": @MaxLength(" + length + ") reserves " + bytes + " bytes in each row, but"
                     + " at most " + MAX_LIST_BYTES + " are possible; lower it or remove it");

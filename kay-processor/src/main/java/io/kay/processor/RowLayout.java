@@ -46,7 +46,7 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
 
         int size() {
             if (isBoundedList()) {
-                return Math.toIntExact(BoundedListCode.bytes((Shape.Growing) shape, maxLength));
+                return Math.toIntExact(listBytes((Shape.Growing) shape, maxLength));
             }
             return isText() ? Integer.BYTES + 2 * maxLength
                     : grows() && !(shape instanceof Shape.Growing)
@@ -138,6 +138,19 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
             end = Math.addExact(offset, field.size());
         }
         return new RowLayout(properties, fields, aligned(end, alignment), columnar);
+    }
+
+    /** Bytes of a bounded list in its row, as in {@code io.kay.state.ListWords}. */
+    static long listBytes(Shape.Growing list, int maxLength) {
+        long words = list.kind() == GrowingKind.INT_LIST ? maxLength / 2
+                : (long) maxLength * Math.ceilDiv(elementBytes(list), Long.BYTES);
+        return Long.BYTES * (1 + words);
+    }
+
+    static int elementBytes(Shape.Growing list) {
+        return list.element()
+                .map(record -> of(record).stride())
+                .orElse(list.kind() == GrowingKind.INT_LIST ? Integer.BYTES : Long.BYTES);
     }
 
     /** The path of a component. */

@@ -192,6 +192,15 @@ class PropertyReaderTest extends RefusalTest {
     }
 
     @Test
+    void aListThatCannotLieInTheRowIsRefused() {
+        assertStateRefused("@MaxLength(3) abstract io.kay.TextList names(); // here\n", "Car.names: @MaxLength is for"
+                + " String, IntList, LongList, DoubleList, IdList and a RecordList with components, not for TextList;"
+                + " remove it");
+        assertStateRefused("@MaxLength(8192) abstract io.kay.LongList trips(); // here\n", "Car.trips: @MaxLength(8192)"
+                + " reserves 65544 bytes in each row, but at most 65536 are possible; lower it or remove it");
+    }
+
+    @Test
     void aBoundOnWhatIsNoTextIsRefused() {
         assertStateRefused("""
                 @MaxLength(3) // here

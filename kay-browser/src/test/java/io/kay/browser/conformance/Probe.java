@@ -77,6 +77,12 @@ abstract class Probe implements Actor<Probe>, Hearer {
 
     protected abstract IntList ints();
 
+    protected abstract @MaxLength(3) IntList scales();
+
+    protected abstract BigDecimal price();
+
+    protected abstract void price(BigDecimal value);
+
     protected abstract LongList longs();
 
     protected abstract DoubleList doubles();
@@ -120,6 +126,8 @@ abstract class Probe implements Actor<Probe>, Hearer {
 
     /** The answer is the booking before it. */
     record Book(Booking booking) implements Question<Probe, Booking> {}
+
+    record Reprice(BigDecimal price) implements Question<Probe, String> {}
 
     record Tag(String tag) implements Message<Probe> {}
 
@@ -207,6 +215,17 @@ abstract class Probe implements Actor<Probe>, Hearer {
     long[] gather(Gather gather) {
         return new long[] {gather.shorts()[1], gather.chars()[1], gather.ints()[1],
                 Float.floatToRawIntBits(gather.floats()[1]), Double.doubleToRawLongBits(gather.doubles()[1])};
+    }
+
+    @Receive
+    String reprice(Reprice reprice) {
+        BigDecimal was = price();
+        price(reprice.price());
+        if (scales().size() == 3) {
+            scales().removeAt(0);
+        }
+        scales().add(price().scale());
+        return was + " " + price() + " " + scales().toList();
     }
 
     @Receive

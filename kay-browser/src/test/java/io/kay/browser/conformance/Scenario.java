@@ -105,6 +105,11 @@ final class Scenario {
             write("a map, a decimal number and a text that may be missing",
                     trade.stock() + " " + trade.price() + " " + trade.note().orElse("no note"));
         }
+        Id<Probe> priced = machine.spawn(new Probe.Born(2));
+        for (String price : List.of("19.90", "-9999999999999999", "99999999999999999", "0.000", "-1.28", "1E+128",
+                "-999999999999999999", "9999999999999999999", "1E-127", "0E+3", "-9223372036854775808", "1E-128")) {
+            write("a decimal and a list in the row", machine.ask(priced, new Probe.Reprice(new BigDecimal(price))));
+        }
         write("an answer with records and enums",
                 machine.ask(machine.spawn(new Probe.Born(2)), new Probe.Pairs(2)));
         bookings();

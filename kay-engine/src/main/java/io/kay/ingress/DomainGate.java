@@ -22,6 +22,7 @@ import io.kay.inbox.RetainedBlock;
 import io.kay.link.Arrival;
 import io.kay.link.Channel;
 import io.kay.link.Departure;
+import io.kay.link.DomainCalls;
 import io.kay.link.DomainEndpoint;
 import io.kay.link.PeerMessages;
 import io.kay.link.StreamId;
@@ -51,6 +52,7 @@ public final class DomainGate implements DomainEndpoint {
     private final AskExpiry expiry;
     private final Timers timers;
     private final Forwarding forwarding;
+    private final DomainCalls calls = new DomainCalls();
     /** Null without commits. */
     private final @Nullable FrameGate frames;
     /** Whether the journal refused what arrived last, and since when. Any thread; a late value costs one more try. */
@@ -94,6 +96,11 @@ public final class DomainGate implements DomainEndpoint {
     /** What the domain remembers of messages that are forwarded by key. */
     public Forwarding forwarding() {
         return forwarding;
+    }
+
+    @Override
+    public DomainCalls calls() {
+        return calls;
     }
 
     @Override

@@ -15,6 +15,11 @@ public interface DomainEndpoint {
     /** The number of the domain in its ids. */
     int domain();
 
+    /** Its services for other domains, by default none, and its way to theirs. */
+    default DomainCalls calls() {
+        return new DomainCalls();
+    }
+
     /**
      * Who is told the number of a domain for which blocks wait. Called by the thread that published a block while none
      * waited, which may be a worker, and harmless if called more often. It returns at once. Set before the domain is

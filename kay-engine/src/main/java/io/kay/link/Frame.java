@@ -9,6 +9,9 @@ public sealed interface Frame {
     /** The first frame of a connection; the transport defines its content. */
     non-sealed interface Greeting extends Frame {}
 
+    /** A frame of {@link DomainCalls}; the transport defines its content. */
+    non-sealed interface OfCall extends Frame {}
+
     /** A frame about one stream. */
     sealed interface OfStream extends Frame {
 

@@ -2,6 +2,7 @@ package io.kay.link;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ public final class SteppedLinks {
     private final PeerMessages messages;
     private final Transit transit;
     private final Map<String, SteppedConnection> connections = new HashMap<>();
+    private final Map<String, Domains> peers = new HashMap<>();
 
     /**
      * @param machine name of the machine
@@ -46,6 +48,7 @@ public final class SteppedLinks {
     /** Connects a domain of this machine. Its messages pass as soon as the topology says that it runs here. */
     public void add(DomainStreams streams) {
         domains.add(streams);
+        streams.endpoint().calls().connect((to, service, request, _) -> call(to, service, request));
         streams.endpoint().onDeparture(to -> {
             SteppedConnection connection = connections.get(domains.location(to).machine());
             if (connection != null) {
@@ -53,6 +56,16 @@ public final class SteppedLinks {
             }
         });
         refresh();
+    }
+
+    /** Unlike a frame, a call arrives at once. */
+    private CompletableFuture<byte[]> call(int to, String service, byte[] request) {
+        String there = domains.location(to).machine();
+        SteppedConnection connection = connections.get(there);
+        Domains peer = peers.get(there);
+        return peer == null || connection == null || connection.isBroken()
+                ? CompletableFuture.failedFuture(DomainCallException.notRunning(to))
+                : DomainCalls.answer(peer, to, service, request);
     }
 
     /** Disconnects a domain, if it runs here. */
@@ -87,6 +100,8 @@ public final class SteppedLinks {
         near.join(far);
         connections.put(other.machine(), near);
         other.connections.put(machine(), far);
+        peers.put(other.machine(), other.domains);
+        other.peers.put(machine(), domains);
         near.exchange().refresh();
         far.exchange().refresh();
     }

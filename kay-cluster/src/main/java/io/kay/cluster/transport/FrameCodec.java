@@ -26,6 +26,7 @@ final class FrameCodec {
     private static final byte MESSAGES = 4;
     private static final byte CONFIRM = 5;
     private static final byte REOPEN = 6;
+    private static final byte CALL = 7;
 
     /** For frames that belong to no stream. */
     private static final StreamId NO_STREAM = new StreamId(0, 0, Channel.ESSENTIAL);
@@ -37,6 +38,11 @@ final class FrameCodec {
     static FrameHeader header(Frame frame, int length) {
         return switch (frame) {
             case Frame.Greeting _ -> new FrameHeader(length, HELLO, NO_STREAM, 0, 0, 0, 0, 0, 0);
+            case Frame.OfCall call -> {
+                CallPiece piece = (CallPiece) call;
+                yield new FrameHeader(length, CALL, NO_STREAM, 0, 0, 0, piece.number(), piece.remaining(),
+                        piece.kind());
+            }
             case Heartbeat beat ->
                 new FrameHeader(length, HEARTBEAT, NO_STREAM, 0, 0, 0, beat.time(), 0, beat.answer() ? 1 : 0);
             case Open open -> new FrameHeader(length, OPEN, open.stream(), open.opening(), open.sourceEpoch(),
@@ -54,6 +60,7 @@ final class FrameCodec {
     static ByteBuffer payload(Frame frame) {
         return switch (frame) {
             case Hello hello -> hello.encode();
+            case CallPiece piece -> piece.bytes().duplicate();
             case Messages messages ->
                 messages.block().bytes().asSlice(0, messages.block().end()).asByteBuffer();
             default -> EMPTY;
@@ -69,6 +76,7 @@ final class FrameCodec {
         int most = switch (header.kind()) {
             case HELLO -> Hello.MOST_BYTES;
             case MESSAGES -> Messages.MOST_BYTES;
+            case CALL -> CallPiece.MOST_BYTES;
             default -> 0;
         };
         if (header.length() > most) {
@@ -94,6 +102,7 @@ final class FrameCodec {
             case CONFIRM -> new Confirm(header.stream(), header.opening(), header.run(), header.number(),
                     header.position());
             case REOPEN -> new Reopen(header.stream(), header.opening());
+            case CALL -> new CallPiece(header.number(), header.count(), header.position(), payload.asByteBuffer());
             default -> throw new MalformedFrameException("There is no frame of kind " + header.kind());
         };
     }

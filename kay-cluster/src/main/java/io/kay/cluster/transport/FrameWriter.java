@@ -25,7 +25,7 @@ final class FrameWriter {
 
     /** Writes the first bytes of a connection. */
     void writePreamble() throws IOException {
-        wire.write(new ByteBuffer[] {Preamble.ours()}, 1);
+        wire.write(new ByteBuffer[] {Preamble.withCalls()}, 1);
     }
 
     /** Adds a frame to those to be written; at most {@link #MOST}. */

@@ -157,7 +157,8 @@ final class Link implements AutoCloseable {
         compare(greeted.hello());
         Exchange exchange = new Exchange(peer.name(), domains,
                 MessageClass.translate(greeted.hello().classes(), classes), bell::ring);
-        Session next = new Session(peer.name(), greeted.connection(), exchange, bell, counters);
+        PeerCalls calls = new PeerCalls(peer.name(), greeted.connection().reader().knowsCalls(), domains, bell::ring);
+        Session next = new Session(peer.name(), greeted.connection(), exchange, calls, bell, counters);
         session = next;
         if (closed || accepted.get() != null) { // close() or accept() may have missed this session
             next.close();
@@ -214,6 +215,13 @@ final class Link implements AutoCloseable {
         if (present != null) {
             present.exchange().depart(from, to);
         }
+    }
+
+    /** Null while there is no connection. Any thread. */
+    @Nullable
+    PeerCalls calls() {
+        Session present = session;
+        return present == null ? null : present.calls();
     }
 
     /** Looks again at all domains. Any thread. */

@@ -122,6 +122,7 @@ public final class Links implements AutoCloseable {
      */
     public void add(DomainStreams streams) {
         domains.add(streams);
+        streams.endpoint().calls().connect(new CallRouter(domains, links));
         streams.endpoint().onDeparture(to -> depart(streams, to));
         refresh();
     }

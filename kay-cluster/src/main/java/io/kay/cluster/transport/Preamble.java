@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 
 import io.kay.link.MalformedFrameException;
 
-/** The first eight bytes of a connection: the letters KAY, version, byte order and three zeros. */
+/** The first eight bytes of a connection: the letters KAY, version, byte order, a bit for each option, two zeros. */
 final class Preamble {
 
     static final int BYTES = 8;
@@ -14,9 +14,21 @@ final class Preamble {
     /** Raised with each change of frames that an older build would misunderstand. */
     private static final byte VERSION = 3;
     private static final byte ORDER = (byte) (ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN ? 'L' : 'B');
+    /** Where the options are. A build ignores those that it does not know. */
+    private static final int OPTIONS = 5;
+    private static final byte CALLS = 1;
 
     private Preamble() {}
 
+    static ByteBuffer withCalls() {
+        return ours().put(OPTIONS, CALLS);
+    }
+
+    static boolean offersCalls(ByteBuffer theirs) {
+        return (theirs.get(OPTIONS) & CALLS) != 0;
+    }
+
+    /** Without options. */
     static ByteBuffer ours() {
         return ByteBuffer.allocate(BYTES).putInt(NAME << 8 | VERSION).put(ORDER).rewind();
     }

@@ -35,6 +35,7 @@ final class Session implements AutoCloseable {
     private final String peer;
     private final Connection connection;
     private final Exchange exchange;
+    private final PeerCalls calls;
     private final Bell bell;
     private final LinkCounters counters;
 
@@ -56,12 +57,17 @@ final class Session implements AutoCloseable {
     private long confirmAt;
     private boolean confirming;
 
-    Session(String peer, Connection connection, Exchange exchange, Bell bell, LinkCounters counters) {
+    Session(String peer, Connection connection, Exchange exchange, PeerCalls calls, Bell bell, LinkCounters counters) {
         this.peer = peer;
         this.connection = connection;
         this.exchange = exchange;
+        this.calls = calls;
         this.bell = bell;
         this.counters = counters;
+    }
+
+    PeerCalls calls() {
+        return calls;
     }
 
     Exchange exchange() {
@@ -92,6 +98,7 @@ final class Session implements AutoCloseable {
         } finally {
             close();
             Interrupts.join(reader);
+            calls.close();
         }
         return !refused;
     }
@@ -102,6 +109,9 @@ final class Session implements AutoCloseable {
         try {
             long now = System.nanoTime();
             addHeartbeats(writer, now);
+            if (calls.next() instanceof CallPiece piece) {
+                writer.add(piece);
+            }
             if (exchange.withholds() && now - nextRoom >= 0) {
                 exchange.lookForRoom();
                 nextRoom = now + ROOM_NANOS;
@@ -203,6 +213,7 @@ final class Session implements AutoCloseable {
     private void receive(Frame frame) {
         switch (frame) {
             case OfStream ofStream -> exchange.receive(ofStream);
+            case Frame.OfCall piece -> calls.receive((CallPiece) piece);
             case Heartbeat beat when beat.answer() ->
                 counters.roundTrip((System.nanoTime() & Long.MAX_VALUE) - beat.time());
             case Heartbeat beat -> {

@@ -1,0 +1,74 @@
+package io.kay.link;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests and responses between kay's own services in different domains, as for queries. They share the links with
+ * messages, but no stream: they are in no journal, commit or snapshot, and in no order with messages. A service gets a
+ * request at most once. Pages of browsers have no link, so they reach no service. Any thread.
+ */
+public final class DomainCalls {
+
+    /** Maximum size of a request and of a response. */
+    public static final int MAX_BYTES = 64 << 20;
+
+    /** Answers requests. What a caller should know of a failure belongs into the response; all else is only logged. */
+    public interface Service {
+
+        /** Over real links each request has a virtual thread. In a simulation it has the caller's. */
+        CompletableFuture<byte[]> answer(byte[] request);
+    }
+
+    /** Brings a call to the domain's {@link DomainCalls#answer}. */
+    public interface Carrier {
+
+        /** As {@link DomainCalls#call}. */
+        CompletableFuture<byte[]> call(int domain, String service, byte[] request, Duration timeout);
+    }
+
+    private final Map<String, Service> services = new ConcurrentHashMap<>();
+    /** Volatile: set by the thread that connects the domain, read by callers. */
+    private volatile @Nullable Carrier carrier;
+
+    /** Offers a service. A change of its bytes needs a new name, as machines may have different versions. */
+    public void serve(String name, Service service) {
+        services.put(name, service);
+    }
+
+    /** Lets calls leave. */
+    public void connect(Carrier links) {
+        carrier = links;
+    }
+
+    /**
+     * Calls a service of any domain of the cluster. Never blocks.
+     *
+     * @param timeout includes the wait for a domain that moves, and for a link
+     * @return the response, or a {@link DomainCallException}. Continuations must not block
+     */
+    public CompletableFuture<byte[]> call(int domain, String service, byte[] request, Duration timeout) {
+        Carrier links = carrier;
+        return links != null ? links.call(domain, service, request, timeout)
+                : CompletableFuture.failedFuture(new DomainCallException(DomainCallException.Reason.UNREACHABLE,
+                        "This system is not connected with domain " + domain + ". Try again when it has started"));
+    }
+
+    /** Hands a request to a service of one of a machine's domains. Never throws. */
+    public static CompletableFuture<byte[]> answer(Domains machine, int domain, String name, byte[] request) {
+        DomainStreams streams = machine.streams(domain);
+        if (streams == null || !machine.isHere(domain)) {
+            return CompletableFuture.failedFuture(DomainCallException.notRunning(domain));
+        }
+        Service service = streams.endpoint().calls().services.get(name);
+        if (service == null) {
+            return CompletableFuture.failedFuture(new DomainCallException(DomainCallException.Reason.UNSUPPORTED,
+                    machine.machine() + " does not offer " + name + ". Give all machines one version and configuration"));
+        }
+        return CompletableFuture.completedFuture(request).thenCompose(service::answer);
+    }
+}

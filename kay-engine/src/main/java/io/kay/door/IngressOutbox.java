@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Moment;
+import io.kay.message.Origin;
 import io.kay.route.Mailbox;
 import io.kay.route.Outbox;
 import io.kay.route.PendingOutboxes;
@@ -60,6 +61,7 @@ final class IngressOutbox implements Outbox.Publisher {
         this.time = execution;
         this.probe = execution.probe(routing);
         this.outbox = new Outbox(routing, this, probe);
+        outbox.origin(Origin.OUTSIDE);
     }
 
     /** Begins a moment. All of the one before is published, so nothing later can overtake it. */
@@ -136,6 +138,8 @@ final class IngressOutbox implements Outbox.Publisher {
         publish(lane);
         long now = now();
         batch.fill(now);
+        batch.origin(Origin.OUTSIDE);
+        outbox.tap().publishes(lane, batch);
         if (batch.messages() == 0) { // its only message could not be written
             outbox.shelf().release(batch);
         } else if (held != null) {

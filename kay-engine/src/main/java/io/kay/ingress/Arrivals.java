@@ -18,6 +18,7 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
+import io.kay.message.Origin;
 import io.kay.message.PageRequest;
 import io.kay.reply.DomainAnswers;
 import io.kay.reply.PendingAsks;
@@ -111,6 +112,7 @@ final class Arrivals {
         this.messages = registry.messages();
         this.publisher = new TurnPublisher(routing, new SendProbe());
         this.outbox = publisher.outbox();
+        outbox.origin(Origin.ofDomain(from));
         this.adoption = new Adoption(messages, new KeyArrivals(registry, ingress, seen));
     }
 

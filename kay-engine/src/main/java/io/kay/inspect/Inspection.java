@@ -29,10 +29,8 @@ import io.kay.panic.Panics;
 import io.kay.persistence.IngressJournal;
 import io.kay.persistence.Snapshots;
 import io.kay.reply.Results;
-import io.kay.route.Counters;
 import io.kay.route.DeadLetters;
 import io.kay.route.KeyedRecipient;
-import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.store.ChunkStorage;
@@ -44,9 +42,7 @@ import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
 import io.kay.turn.QueuedMessages;
 import io.kay.turn.Watch;
-import io.kay.worker.Activity;
 import io.kay.worker.SlowCalls;
-import io.kay.worker.Worker;
 import io.kay.worker.Workers;
 
 /** The parts of an engine that {@code io.kay.inspect} may see. Any thread. */
@@ -68,6 +64,8 @@ public final class Inspection {
     private final TimeSource time;
     private final @Nullable Snapshots snapshots;
     private final @Nullable IngressJournal journal;
+    private final PartitionCounters counters;
+    private final Sampler sampler;
 
     /**
      * The inspection of one system.
@@ -111,6 +109,8 @@ public final class Inspection {
         this.time = time;
         this.snapshots = snapshots;
         this.journal = journal;
+        this.counters = new PartitionCounters(workers, time);
+        this.sampler = new Sampler(timers, time, counters, deadLetters, scans);
     }
 
     /** Name, phase and start of the system. */
@@ -147,31 +147,8 @@ public final class Inspection {
     List<PartitionView> partitions(ActorTypeDefinition<?> type) {
         return registered(type).mailboxes()
                 .stream()
-                .map(mailbox -> new PartitionView(mailbox.index(), !mailbox.isIdle(), counters(mailbox)))
+                .map(mailbox -> new PartitionView(mailbox.index(), !mailbox.isIdle(), counters.of(mailbox)))
                 .toList();
-    }
-
-    private TypeView.Counters counters(Mailbox mailbox) {
-        long messages = mailbox.messages();
-        long bytes = mailbox.user().bytes() + mailbox.essential().bytes();
-        Counters counters = mailbox.counters();
-        return new TypeView.Counters(counters.instances(), messages, bytes, Duration.ofNanos(oldestAge(mailbox)),
-                counters.handled(), counters.dead(), counters.rejected(), counters.refusedBirths(), counters.panics(),
-                counters.storeBytes(), counters.turns(), Duration.ofNanos(counters.turnNanos()));
-    }
-
-    /** The owner updates the time only after a turn. Messages of a running turn have waited at least since it began. */
-    private long oldestAge(Mailbox mailbox) {
-        long oldest = age(mailbox.oldest());
-        if (mailbox.isScheduled() && mailbox.messages() > 0) {
-            for (Worker worker : workers.all()) {
-                Activity activity = worker.activity();
-                if (activity != null && activity.lane() == mailbox.lane()) {
-                    return Math.max(oldest, age(activity.since()));
-                }
-            }
-        }
-        return oldest;
     }
 
     /** Calls of handlers, and of callbacks on workers, now running for longer than {@code kay.slow-handler}. */
@@ -182,10 +159,6 @@ public final class Inspection {
     /** The number of calls since the start, in turns of an actor type, that exceeded {@code kay.slow-handler}. */
     long slowCalls(ActorTypeDefinition<?> type) {
         return slowCalls.count(type.name());
-    }
-
-    private long age(long since) {
-        return since == 0 ? 0 : Math.max(0, time.nanoTime() - since);
     }
 
     /** The workers, in order. */
@@ -336,7 +309,8 @@ public final class Inspection {
         if (partition == null) {
             return CompletableFuture.failedFuture(new NoSuchInstanceException("No instance has the id " + id));
         }
-        Watch watch = new Watch(partition.turn(), registry.messages(), time, id.bits(), messages, signal);
+        Watch watch = new Watch(partition.turn(), registry, time, id.bits(), messages, signal);
+        sampler.accompany(watch);
         CompletableFuture<Watch> begun = lookAt(partition, id, owner -> {
             owner.turn().watches().add(watch);
             timers.after(within, () -> callbacks.run(() -> watch.end(Watch.End.TIME_OVER)));
@@ -374,6 +348,10 @@ public final class Inspection {
                 .filter(known -> known.definition().equals(type))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(type.name() + " belongs to another system"));
+    }
+
+    Sampler sampler() {
+        return sampler;
     }
 
     Timers timers() {

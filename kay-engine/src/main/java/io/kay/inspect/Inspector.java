@@ -65,6 +65,11 @@ public final class Inspector {
         return inspection.timers().bytes();
     }
 
+    /** {@return the views of rates, flow, handlers, dead letters and due times} */
+    public Sampler sampler() {
+        return inspection.sampler();
+    }
+
     /** What it reads. */
     Inspection inspection() {
         return inspection;

@@ -23,7 +23,7 @@ public final class InstanceWatch implements AutoCloseable {
      */
     public @Nullable WatchedMessage next() {
         HandlerCall next = watch.next();
-        return next == null ? null : WatchedMessage.of(next);
+        return next == null ? null : WatchedMessage.of(next, watch.registry());
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.route.Registry;
 import io.kay.turn.HandlerCall;
 
 /**
@@ -13,13 +14,31 @@ import io.kay.turn.HandlerCall;
  * @param number 1 for the first since the watch began; a gap counts messages dropped because they were not taken in
  *     time
  * @param at when it was handled, since the watch began
- * @param message the record
+ * @param message the record; for an alarm, a text that names it
  * @param outcome what happened to the instance
  * @param thrown what the handler threw, null if nothing
  * @param changes what the handler changed; for a value too large to be shown whole, that it was written to
+ * @param sender who sent the message
+ * @param sent up to 32 messages that the handler sent, in order for each recipient; no timers, collects or returned answer
+ * @param sentCount how many it sent
  */
 public record WatchedMessage(long number, Duration at, Object message, Outcome outcome, @Nullable Throwable thrown,
-        List<FieldChange> changes) {
+        List<FieldChange> changes, Party sender, List<SentMessage> sent, long sentCount) {
+
+    /**
+     * A message of an unknown sender, whose handler sent nothing.
+     *
+     * @param number 1 for the first since the watch began
+     * @param at when it was handled, since the watch began
+     * @param message the record
+     * @param outcome what happened to the instance
+     * @param thrown what the handler threw, null if nothing
+     * @param changes what the handler changed
+     */
+    public WatchedMessage(long number, Duration at, Object message, Outcome outcome, @Nullable Throwable thrown,
+            List<FieldChange> changes) {
+        this(number, at, message, outcome, thrown, changes, Party.UNKNOWN, List.of(), 0);
+    }
 
     /** What happened to the instance. */
     public enum Outcome {
@@ -31,9 +50,11 @@ public record WatchedMessage(long number, Duration at, Object message, Outcome o
         PANICKED
     }
 
-    static WatchedMessage of(HandlerCall call) {
+    static WatchedMessage of(HandlerCall call, Registry registry) {
         Outcome outcome = call.died() ? Outcome.DIED : call.thrown() == null ? Outcome.LIVES : Outcome.PANICKED;
         return new WatchedMessage(call.number(), Duration.ofNanos(call.nanos()), call.message(), outcome, call.thrown(),
-                FieldChange.between(call.before().read(), call.after().read(), call.after().written()));
+                FieldChange.between(call.before().read(), call.after().read(), call.after().written()),
+                Party.sender(call.sender(), registry),
+                call.sent().first().stream().map(each -> SentMessage.of(each, registry)).toList(), call.sent().count());
     }
 }

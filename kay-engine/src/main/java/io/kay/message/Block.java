@@ -38,6 +38,7 @@ public final class Block {
     private boolean spawns;
     private long filledSince;
     private @Nullable Moment moment;
+    private int origin;
     private int cursor;
     /**
      * Whether a snapshot retains the block. Set during a cut, cleared under the lock of this object by the last of reader
@@ -131,12 +132,23 @@ public final class Block {
         }
     }
 
+    /** Who has filled it; see {@code Origin}. */
+    public int origin() {
+        return origin;
+    }
+
+    /** Sets the {@link #origin()}. */
+    public void origin(int sender) {
+        origin = sender;
+    }
+
     /** Empties the block. */
     public void clear() {
         end = 0;
         read = 0;
         messages = 0;
         spawns = false;
+        origin = 0;
         moment(null);
     }
 
@@ -162,6 +174,7 @@ public final class Block {
         messages = source.messages;
         spawns = source.spawns;
         filledSince = source.filledSince;
+        origin = source.origin;
         moment(source.moment);
     }
 

@@ -13,7 +13,9 @@ import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.guard.UserCode;
 import io.kay.message.Block;
+import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.sample.Sampling;
 
 /** Passes dead letters to their listeners. Any worker. */
 public final class DeadLetters {
@@ -25,19 +27,28 @@ public final class DeadLetters {
 
     private final List<Consumer<? super DeadLetter>> observers;
     private final LongAdder toNobody = new LongAdder();
+    private final DeadLetterSamples samples;
 
     public DeadLetters(List<Consumer<? super DeadLetter>> observers) {
         this.observers = List.copyOf(observers);
+        this.samples = new DeadLetterSamples(new Sampling());
+    }
+
+    public DeadLetterSamples samples() {
+        return samples;
     }
 
     /** A message to an id that belongs to no actor type of this system. */
-    void nobody(long recipient, Supplier<?> message) {
+    void nobody(long recipient, String className, Supplier<?> message) {
         toNobody.increment();
-        misdirected(NOBODY, recipient, message);
+        misdirected(NOBODY, recipient, className, message);
     }
 
     /** A message to a type that does not understand it. */
-    void misdirected(String type, long recipient, Supplier<?> message) {
+    void misdirected(String type, long recipient, String className, Supplier<?> message) {
+        if (samples.takes()) {
+            samples.add(type, recipient, null, new MessageSample(className, null));
+        }
         if (observed()) {
             show(new DeadLetter(type, new Id<>(recipient), message.get()));
         }
@@ -47,10 +58,15 @@ public final class DeadLetters {
      * A message in a block that found no instance.
      *
      * @param key the key that named the recipient; null if its id did
+     * @param offset where its envelope starts
      */
     public void dead(String type, long recipient, @Nullable String key, MessageType message, Block block,
-            int payload) {
+            int offset) {
+        if (samples.takes()) {
+            samples.add(type, recipient, key, MessageSample.at(message, block, offset));
+        }
         if (observed()) {
+            int payload = offset + Envelope.size(Envelope.kind(block, offset));
             show(new DeadLetter(type, new Id<>(recipient), EncodedMessage.shown(message, block, payload), key));
         }
     }

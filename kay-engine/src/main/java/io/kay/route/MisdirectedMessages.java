@@ -17,6 +17,7 @@ import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.MessageType;
+import io.kay.sample.Sampling;
 
 /**
  * Handles messages and questions with an impossible address: no instance has it, or its type has no handler for them.
@@ -57,6 +58,10 @@ public final class MisdirectedMessages {
         }
     }
 
+    Sampling sampling() {
+        return deadLetters.samples().sampling;
+    }
+
     /** Limits the warnings for one reason. */
     private static final class Warnings {
 
@@ -77,37 +82,37 @@ public final class MisdirectedMessages {
 
     /** A message to an address that does not belong to this system, or of which no actor type understands it. */
     public void unrouted(long to, MessageType type, Supplier<?> message) {
-        count(to, message);
+        count(to, type.codec().type().getName(), message);
         warn(to, type);
     }
 
     /** A message to several actor types, of which this one does not understand it. */
     void unrouted(RegisteredType<?> recipient, long to, MessageType type, Supplier<?> message) {
-        count(recipient, to, message);
+        count(recipient, to, type.codec().type().getName(), message);
         warn(to, type);
     }
 
     /** A message of another build, which this one cannot read, by the name of its class. */
     public void unknown(long to, String message) {
-        count(to, () -> "an unknown " + message);
+        count(to, message, () -> "an unknown " + message);
         warn(Reason.BUILD, () -> message + " is a dead letter: it " + Reason.BUILD.text
                 + ". Update the application on all machines before any of them sends new messages");
     }
 
-    private void count(long to, Supplier<?> message) {
+    private void count(long to, String className, Supplier<?> message) {
         RegisteredType<?>[] recipients = recipients(to);
         for (RegisteredType<?> recipient : recipients) {
-            count(recipient, to, message);
+            count(recipient, to, className, message);
         }
         if (recipients.length == 0) {
-            deadLetters.nobody(to, message);
+            deadLetters.nobody(to, className, message);
         }
     }
 
-    private void count(RegisteredType<?> recipient, long to, Supplier<?> message) {
+    private void count(RegisteredType<?> recipient, long to, String className, Supplier<?> message) {
         Mailbox mailbox = Id.slot(to) == Id.ALL_SLOTS ? recipient.mailboxes().getFirst() : recipient.mailbox(to);
         mailbox.counters().misdirected();
-        deadLetters.misdirected(recipient.name(), to, message);
+        deadLetters.misdirected(recipient.name(), to, className, message);
     }
 
     /** A question to such an address. Returns the reason why it has no answer. */

@@ -29,6 +29,7 @@ public final class Outbox {
     private final Registry registry;
     private final Publisher publisher;
     private final SendProbe probe;
+    private final FlowTap tap;
     private final BlockShelf blocks;
     private final MessageFinder finder;
     private final FreeIds free = new FreeIds();
@@ -41,6 +42,7 @@ public final class Outbox {
     private int touchedCount;
     private int uses;
     private boolean births;
+    private int origin;
     private @Nullable Moment moment;
 
     /** Takes the blocks to their inboxes: at the end of a turn, or as the recipients ask for them. */
@@ -61,6 +63,7 @@ public final class Outbox {
         this.registry = routing.registry();
         this.publisher = publisher;
         this.probe = probe;
+        this.tap = new FlowTap(registry, routing.sampling());
         this.blocks = new BlockShelf(routing.blocks());
         this.finder = registry.finder();
         this.many = registry.lanes();
@@ -77,12 +80,29 @@ public final class Outbox {
     /** Sets the moment of what is written next. A block has only one, so the touched lanes are published first. */
     public void moment(Moment next) {
         if (!next.equals(moment)) {
-            for (int i = 0; i < touchedCount; i++) {
-                publisher.publishEarly(touched[i]);
-            }
-            forgetTouched();
+            publishTouched();
             moment = next;
         }
+    }
+
+    /** The same for the {@linkplain Block#origin() origin}. */
+    public void origin(int next) {
+        if (next != origin) {
+            publishTouched();
+            origin = next;
+        }
+    }
+
+    private void publishTouched() {
+        for (int i = 0; i < touchedCount; i++) {
+            publisher.publishEarly(touched[i]);
+        }
+        forgetTouched();
+    }
+
+    /** Sees each block that is {@linkplain #take taken}. Its producer shows it those that it fills elsewhere. */
+    public FlowTap tap() {
+        return tap;
     }
 
     /**
@@ -381,6 +401,7 @@ public final class Outbox {
             block = blocks.acquire(bytes);
             block.fill(publisher.now());
             block.moment(moment);
+            block.origin(origin);
             open[lane] = block;
         }
         if (!isTouched[lane]) {
@@ -458,6 +479,9 @@ public final class Outbox {
         if (block != null && block.messages() == 0) {
             blocks.release(block);
             return null;
+        }
+        if (block != null) {
+            tap.publishes(lane, block);
         }
         return block;
     }

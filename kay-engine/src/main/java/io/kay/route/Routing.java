@@ -1,6 +1,7 @@
 package io.kay.route;
 
 import io.kay.inbox.BlockPool;
+import io.kay.sample.Sampling;
 
 /**
  * What every outbox of a system writes to.
@@ -10,4 +11,10 @@ import io.kay.inbox.BlockPool;
  * @param operations keeps the operations under way
  * @param unrouted gets the messages that no partition of this system can take
  */
-public record Routing(Registry registry, BlockPool blocks, Operations operations, MisdirectedMessages unrouted) {}
+public record Routing(Registry registry, BlockPool blocks, Operations operations, MisdirectedMessages unrouted) {
+
+    /** Gets samples while somebody looks. */
+    public Sampling sampling() {
+        return unrouted.sampling();
+    }
+}

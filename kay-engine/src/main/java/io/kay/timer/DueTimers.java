@@ -13,6 +13,7 @@ import io.kay.Id;
 import io.kay.inbox.InboxReader;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.Origin;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.Outbox;
@@ -68,6 +69,8 @@ public final class DueTimers {
             timers.ticker.backOff();
         } finally {
             if (fired != null) {
+                fired.origin(Origin.TIMER);
+                outbox.tap().publishes(timers.mailbox.lane(), fired);
                 inbox.inbox.bypassed(fired.messages(), fired.end());
                 inbox.readFirst(List.of(fired));
                 fired = null;

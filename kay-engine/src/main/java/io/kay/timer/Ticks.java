@@ -10,6 +10,7 @@ import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.Clock;
 import io.kay.message.Block;
 import io.kay.message.Moment;
+import io.kay.message.Origin;
 import io.kay.route.Mailbox;
 import io.kay.route.Routing;
 
@@ -113,6 +114,7 @@ public final class Ticks {
         tick.appendTo(block);
         block.moment(isRecorded() ? new Moment(tick.now(), tick.uptime()) : null);
         of(to).issued(tick);
+        block.origin(Origin.TIMER);
         (tick.paused() ? to.essential() : to.user()).offer(block);
         to.schedule(since);
     }

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Fate;
 import io.kay.dispatch.AlarmRules;
+import io.kay.message.MessageKind;
 import io.kay.store.AlarmIndex;
 import io.kay.store.InstanceStore;
 
@@ -99,11 +100,14 @@ final class AlarmPass {
                 requests.compact(row);
                 return;
             }
+            turn.beforeCalls(MessageKind.ALARM, alarm, row);
             died = rules.fire(alarm, store.chunk(row), store.offset(row), turn.dispatcher(), turn.world()) == Fate.DIE;
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
+            turn.probe().after(1);
             var _ = panics.panicOnAlarm(thrown, firing, rules.subject(alarm));
             return;
         }
+        turn.probe().after(1);
         turn.counters().handled++;
         if (turn.watches().contains(firing)) {
             turn.watches().handled(row, rules.subject(alarm), died);

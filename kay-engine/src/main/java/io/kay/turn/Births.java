@@ -11,6 +11,7 @@ import io.kay.RefusedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.panic.Panics;
@@ -63,8 +64,7 @@ final class Births {
             RowImage.blank(store.layout()).restore(store.chunk(row), store.offset(row), store.tails());
         } else if (!unborn) { // a retry, but an essential message has ended the instance
             turn.counters().dead++;
-            deadLetters.dead(turn.type().name(), id, null, type(block, offset), block,
-                    offset + Envelope.size(kind));
+            deadLetters.dead(turn.type().name(), id, null, type(block, offset), block, offset);
             return InstanceStore.NONE;
         } else if (keys != null && defer(keys, block, offset)) {
             return InstanceStore.NONE;
@@ -80,8 +80,10 @@ final class Births {
         turn.alarms().renew(row);
         Dispatcher dispatcher = turn.dispatcher();
         dispatcher.at(store.chunk(row), store.offset(row));
+        turn.beforeCalls(MessageKind.SPAWNING, Envelope.tag(block, offset), row);
         dispatcher.spawn(turn.type().handler(Envelope.tag(block, offset)), block, offset + Envelope.size(kind),
                 turn.world());
+        turn.probe().after(1);
         turn.counters().handled++;
         waitlist.born(id);
         if (keys != null) {

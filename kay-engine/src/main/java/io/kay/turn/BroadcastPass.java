@@ -15,6 +15,7 @@ import io.kay.PanickedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.InboxReader;
 import io.kay.message.AnswerHandles;
+import io.kay.message.MessageKind;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
 import io.kay.store.InstanceStore;
@@ -221,6 +222,7 @@ public final class BroadcastPass {
             try {
                 count = store.touchOnly(row, count);
                 handled = call(row, count);
+                turn.probe().after(Math.min(count, handled + 1));
                 clock = measured ? passes.time().nanoTime() : 0;
                 if (measured) {
                     budget.took(Math.max(1, handled), clock - begin);
@@ -229,6 +231,7 @@ public final class BroadcastPass {
                 clock = 0;
                 int failed = count == 1 ? row
                         : row + (int) ((turn.dispatcher().row() - store.offset(row)) / store.layout().step());
+                turn.probe().after(failed - row + 1);
                 turn.counters().handled += failed - row;
                 if (failed(thrown, store.id(failed), () -> idsFrom(store, failed + 1))) {
                     return false;
@@ -269,6 +272,7 @@ public final class BroadcastPass {
             try {
                 store.touchOnly(row, 1);
                 int handled = call(row, 1);
+                turn.probe().after(1);
                 turn.counters().handled++;
                 if (turn.watches().contains(ids[i])) {
                     turn.watches().handled(row, shown(), handled == 0);
@@ -277,6 +281,7 @@ public final class BroadcastPass {
                     store.remove(row);
                 }
             } catch (Throwable thrown) { // any of them: JVM errors are panics too
+                turn.probe().after(1);
                 if (failed(thrown, ids[i], () -> Arrays.copyOfRange(ids, rest, ids.length))) {
                     return false;
                 }
@@ -307,6 +312,7 @@ public final class BroadcastPass {
             dispatcher.at(chunk, row); // if decoding throws, a rollback must not undo what the previous call wrote
             handled = decoded();
         }
+        turn.beforeCalls(isBroadcast() ? MessageKind.BROADCAST : MessageKind.COLLECT, message.type().tag(), first);
         if (passes.requests().takes(handler)) {
             return request(first, handled) == Fate.DIE ? 0 : 1;
         }

@@ -67,7 +67,7 @@ final class ExceededLimits {
         } else {
             turn.counters().dead++;
             deadLetters.dead(turn.type().name(), instance, null, handled.type(),
-                    EncodedMessage.open(handled.letter(Envelope.MESSAGE, instance)), Envelope.size(Envelope.MESSAGE));
+                    EncodedMessage.open(handled.letter(Envelope.MESSAGE, instance)), 0);
         }
         if (!(exceeded instanceof RequestConflictException)) {
             limit.report(

@@ -27,7 +27,7 @@ final class Firings {
     /** Does a short part of a tick's work. Returns whether the tick is done; otherwise it must stay unread. */
     boolean fire(Tick tick) {
         turn.time().advance(tick.now(), tick.uptime());
-        if (!due.fire(tick, turn.runner().outbox())) {
+        if (!fireTimers(tick)) {
             return false;
         }
         if (!tick.paused() && !alarms.fire(tick.now() / 1000)) {
@@ -37,6 +37,15 @@ final class Firings {
         announceAlarms();
         ticker.handled(tick);
         return true;
+    }
+
+    private boolean fireTimers(Tick tick) {
+        turn.probe().timersSend(true);
+        try {
+            return due.fire(tick, turn.runner().outbox());
+        } finally {
+            turn.probe().timersSend(false);
+        }
     }
 
     /** Gives up a tick in which the engine itself threw. A later one does the rest. */

@@ -2,6 +2,7 @@ package io.kay.turn;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.route.SentMessages;
 import io.kay.state.RowView;
 
 /**
@@ -15,12 +16,14 @@ import io.kay.state.RowView;
  * @param thrown what the handler threw, null if nothing
  * @param before state before the call
  * @param after state as the call left it
+ * @param sender the {@link io.kay.message.Origin} of the message
+ * @param sent what the handler sent
  */
 public record HandlerCall(long number, long nanos, Object message, long messageBytes, boolean died,
         @Nullable Throwable thrown,
-        RowView before, RowView after) {
+        RowView before, RowView after, int sender, SentMessages sent) {
 
     long bytes() {
-        return messageBytes + before.bytes() + after.bytes();
+        return messageBytes + before.bytes() + after.bytes() + sent.bytes();
     }
 }

@@ -13,6 +13,7 @@ import io.kay.message.AnswerHandles;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.LateAnswer;
+import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.message.Moment;
@@ -39,6 +40,7 @@ final class MessageLoop {
     private final RegisteredType<?> type;
     private final InstanceStore store;
     private final Counters counters;
+    private final CallProbe probe;
     private final Passes passes;
     private final Firings firings;
     private final PartitionTime time;
@@ -76,6 +78,7 @@ final class MessageLoop {
         this.type = turn.type();
         this.store = turn.store();
         this.counters = turn.counters();
+        this.probe = turn.probe();
         this.passes = passes;
         this.firings = firings;
         this.time = turn.time();
@@ -108,6 +111,7 @@ final class MessageLoop {
         readingEssential = from.essential;
         left = atMost;
         readBlocks(from, atMost);
+        probe.endReading();
         reading = false;
     }
 
@@ -129,6 +133,7 @@ final class MessageLoop {
                 while (!waits && block.readOffset() < block.end() && from.isCurrent(block) && !isWanted()
                         && continues(from, atMost)) {
                     time.expire();
+                    probe.reads(block);
                     int count = batch.decode(block, block.readOffset(), isPlain() ? left : 1);
                     if (count > 0) {
                         receive(from, block, count);
@@ -143,6 +148,7 @@ final class MessageLoop {
                     }
                 }
             } catch (Throwable thrown) { // everything: JVM errors are panics too
+                probe.after(1);
                 panic(thrown, from, block, current);
             }
             read(from, block);
@@ -266,8 +272,10 @@ final class MessageLoop {
                 turn.deferred().add(batch.recipient(message), block, batch.offset(message));
                 message++;
             } else {
+                boolean alone = probe.isOn() && turn.beforeCalls(MessageKind.MESSAGE,
+                        Envelope.tag(block, batch.offset(message)), batch.rows[message]);
                 message = requests.takes(batch.handler(message)) ? receive(block, message)
-                        : receive(block, message, batch.sameHandler(message));
+                        : receive(block, message, alone ? message + 1 : batch.sameHandler(message));
             }
         }
     }
@@ -299,6 +307,7 @@ final class MessageLoop {
     }
 
     private void handled(int row, Block block, int offset, Fate fate) {
+        probe.after(1);
         counters.handled++;
         if (turn.watches().contains(store.id(row))) {
             watched(row, block, offset, fate == Fate.DIE);
@@ -321,12 +330,14 @@ final class MessageLoop {
                     turn.world());
         } catch (Throwable thrown) { // rethrown, after recording which message failed
             int failed = dispatcher.reached();
+            probe.after(failed - first + 1);
             counters.handled += failed - first;
             reached(block, batch.offset(failed), batch.end(failed), failed - first + 1);
             throw thrown;
         }
         boolean died = end >= 0 && end < to;
         int last = end < 0 ? ~end : Math.min(end, to - 1);
+        probe.after(last - first + 1);
         counters.handled += last - first + 1;
         reached(block, batch.offset(last), batch.end(last), last - first + 1);
         if (turn.watches().contains(batch.recipient(last))) {
@@ -414,12 +425,14 @@ final class MessageLoop {
         dispatcher.at(store.chunk(row), store.offset(row));
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));
         int handler = type.handler(asked.tag());
+        turn.beforeCalls(MessageKind.QUESTION, asked.tag(), row);
         if (requests.takes(handler)) {
             handled(row, block, offset, requests.handle(row, asked, question,
                     requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset))));
             return;
         }
         Object answer = Answers.present(dispatcher.answer(handler, question, turn.world()), type, question);
+        probe.after(1);
         counters.handled++;
         if (turn.watches().contains(recipient)) {
             int payload = offset + Envelope.size(Envelope.QUESTION); // the handler may have changed the object
@@ -449,8 +462,7 @@ final class MessageLoop {
 
     private void dead(Block block, int offset) {
         deadLetters.dead(type.name(), Envelope.recipient(block, offset), named.key(block, offset),
-                messages.of(Envelope.tag(block, offset)), block,
-                offset + Envelope.size(Envelope.kind(block, offset)));
+                messages.of(Envelope.tag(block, offset)), block, offset);
     }
 
     private void operate(Block block, int offset) {

@@ -90,7 +90,7 @@ public final class Partition implements Asker {
         this.store = new InstanceStore(services.storage(), type.definition().layout(),
                 Integer.numberOfTrailingZeros(type.mailboxes().size()), type.reservations(), type.keyFormat());
         this.counters = mailbox.counters();
-        this.turn = new TurnState(mailbox, store, blocks, time, new PartitionTime(timers.ticks()),
+        this.turn = new TurnState(mailbox, store, routing, time, new PartitionTime(timers.ticks()),
                 services.sender().gate());
         this.replies = new PendingReplies(this, mailbox, services.diagnoses(), services.firstAsk());
         this.gate = new IngressGate(mailbox, services.sender());
@@ -315,6 +315,7 @@ public final class Partition implements Asker {
     /** Asks all instances of this partition, for {@code CollectOperation}. */
     public void collect(EncodedMessage question, BroadcastPass.Answers answers) {
         MessageType asked = question.type();
+        turn.probe().collects(asked.tag());
         new BroadcastPass(passes, type().handler(asked.tag()), question, turn.reader(asked.codec().essential()),
                 MergedAnswers.of(question, routing.blocks(), answers))
                 .run();

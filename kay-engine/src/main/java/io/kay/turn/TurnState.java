@@ -10,13 +10,14 @@ import io.kay.Instance;
 import io.kay.World;
 import io.kay.dispatch.Dispatcher;
 import io.kay.door.OutputGate;
-import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
 import io.kay.lifecycle.TimeSource;
+import io.kay.message.MessageKind;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.Counters;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
+import io.kay.route.Routing;
 import io.kay.state.RowView;
 import io.kay.state.StateBefore;
 import io.kay.state.StateReader;
@@ -43,6 +44,7 @@ public final class TurnState {
     private final Watches watches = new Watches(this);
     private final Cause cause;
     private final CommitMark mark;
+    private final CallProbe probe;
     /** Set when the system starts, before the worker's thread starts. */
     private @Nullable Dispatcher dispatcher;
     /** The worker of the current or last turn. */
@@ -53,9 +55,10 @@ public final class TurnState {
     private int timedMessage;
     private long timedInstance;
 
-    TurnState(Mailbox mailbox, InstanceStore store, BlockPool blocks, TimeSource time, PartitionTime clock,
+    TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
             OutputGate gate) {
         this.mark = new CommitMark(gate, store);
+        this.probe = new CallProbe(mailbox, routing, time);
         this.clock = clock;
         this.cause = new Cause(clock, mailbox.counters());
         this.mailbox = mailbox;
@@ -65,7 +68,7 @@ public final class TurnState {
         this.alarms = new Alarms(type.definition(), store, paused, clock);
         this.user = new InboxReader(mailbox.user(), false);
         this.essential = new InboxReader(mailbox.essential(), true);
-        this.deferred = new DeferredMessages(blocks, time, user, essential);
+        this.deferred = new DeferredMessages(routing.blocks(), time, user, essential);
     }
 
     /** Sets the dispatcher, which calls the handlers. Called before the first turn. */
@@ -84,6 +87,7 @@ public final class TurnState {
         dispatcher().reached(0);
         cause.beginTurn(worker);
         mark.beginTurn(worker);
+        probe.update(worker);
         clock.expire();
     }
 
@@ -166,6 +170,20 @@ public final class TurnState {
 
     public Alarms alarms() {
         return alarms;
+    }
+
+    public CallProbe probe() {
+        return probe;
+    }
+
+    /**
+     * Announces calls of one handler, the first on a row; {@link CallProbe#after} ends them.
+     *
+     * @param subject the tag of the message, or the number of the alarm
+     * @return whether the probe would rather time a single call
+     */
+    public boolean beforeCalls(MessageKind kind, int subject, int first) {
+        return probe.isOn() && probe.before(kind, subject, !watches.isEmpty() && watches.contains(store.id(first)));
     }
 
     public Watches watches() {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.TimeSource;
-import io.kay.message.MessageTypes;
+import io.kay.route.Registry;
+import io.kay.route.SentMessages;
 import io.kay.state.RowView;
 
 /**
@@ -34,7 +35,7 @@ public final class Watch implements AutoCloseable {
     }
 
     private final TurnState turn;
-    private final MessageTypes messages;
+    private final Registry registry;
     private final TimeSource time;
     private final long id;
     private final long limit;
@@ -47,14 +48,19 @@ public final class Watch implements AutoCloseable {
     private long seen;
     private @Nullable End end;
 
-    public Watch(TurnState turn, MessageTypes messages, TimeSource time, long id, long limit, Runnable signal) {
+    public Watch(TurnState turn, Registry registry, TimeSource time, long id, long limit, Runnable signal) {
         this.turn = turn;
-        this.messages = messages;
+        this.registry = registry;
         this.time = time;
         this.id = id;
         this.limit = limit;
         this.signal = signal;
         this.began = time.nanoTime();
+    }
+
+    /** Gives names to the numbers in its calls. */
+    public Registry registry() {
+        return registry;
     }
 
     long id() {
@@ -106,20 +112,21 @@ public final class Watch implements AutoCloseable {
     }
 
     /** Records that the instance has handled a message. Owner only. */
-    void handled(Object message, boolean died, @Nullable Throwable thrown, RowView before, RowView after) {
-        if (keep(message, died, thrown, before, after)) {
+    void handled(Object message, boolean died, @Nullable Throwable thrown, RowView before, RowView after,
+            SentMessages sent) {
+        if (keep(message, died, thrown, before, after, sent)) {
             UserCode.run("The signal of a watch", signal, signal::run);
         }
     }
 
     private synchronized boolean keep(Object message, boolean died, @Nullable Throwable thrown, RowView before,
-            RowView after) {
+            RowView after, SentMessages sent) {
         if (end != null) {
             return false;
         }
         HandlerCall call =
                 new HandlerCall(++seen, time.nanoTime() - began, message, sizeOf(message), died,
-                        thrown, before, after);
+                        thrown, before, after, turn.probe().sender(), sent);
         untaken.add(call);
         bytes += call.bytes();
         while (untaken.size() > MAX_CALLS || (bytes > MAX_BYTES && untaken.size() > 1)) {
@@ -133,8 +140,8 @@ public final class Watch implements AutoCloseable {
         return true;
     }
 
-    /** Approximate size of a message in memory. */
+    /** Approximate size of a message in memory. A text stands for an alarm or an unreadable message. */
     private long sizeOf(Object message) {
-        return messages.of(message).bound(message);
+        return message instanceof String text ? text.length() : registry.messages().of(message).bound(message);
     }
 }

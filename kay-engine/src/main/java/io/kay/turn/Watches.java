@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.NoSuchInstanceException;
+import io.kay.route.SentMessages;
 import io.kay.state.RowView;
 import io.kay.store.InstanceStore;
 
@@ -48,6 +49,7 @@ public final class Watches {
         }
         if (watch.end() == null) {
             byId.computeIfAbsent(watch.id(), _ -> new ArrayList<>()).add(watch);
+            turn.probe().update(turn.runner()); // this turn may have begun before the sampling
         }
     }
 
@@ -102,8 +104,9 @@ public final class Watches {
 
     private void seen(long id, Object message, boolean died, @Nullable Throwable thrown, RowView before,
             RowView after) {
+        SentMessages sent = turn.probe().takeSent();
         for (Watch watch : List.copyOf(Objects.requireNonNull(byId.get(id)))) {
-            watch.handled(message, died, thrown, before, after);
+            watch.handled(message, died, thrown, before, after, sent);
             if (watch.end() != null) {
                 remove(watch);
             }

@@ -10,6 +10,7 @@ import io.kay.KayException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
+import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
 import io.kay.reply.Results;
 import io.kay.route.EncodedMessage;
@@ -97,10 +98,12 @@ public final class PageOperation<R> implements Operation {
                 if (decoded == null || asked.codec().carriesArrays()) {
                     decoded = question.decode(blocks);
                 }
+                turn.beforeCalls(MessageKind.COLLECT, asked.tag(), row);
                 @SuppressWarnings("unchecked") // the handler returns the question's answer type
                 R answer = (R) AnswerCopy.of(blocks, asked, Objects.requireNonNull(
                         partition.requests().takes(handler) ? partition.requests().collect(row, asked, decoded)
                                 : dispatcher.answer(handler, decoded, turn.world())));
+                turn.probe().after(1);
                 answers.add(answer);
                 turn.counters().handled++;
                 if (turn.watches().contains(turn.store().id(row))) {
@@ -108,6 +111,7 @@ public final class PageOperation<R> implements Operation {
                 }
             }
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
+            turn.probe().after(1);
             KayException reason = partition.panics().failed(thrown, turn.store().id(row), question);
             turn.completions().afterTurn(() -> results.release(result, null, reason, turn.mark().commit()));
             return;

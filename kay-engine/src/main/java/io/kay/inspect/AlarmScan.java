@@ -1,0 +1,69 @@
+package io.kay.inspect;
+
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+import io.kay.Instance;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.AlarmDefinition;
+import io.kay.sample.DueCounts;
+import io.kay.state.RowAccess;
+import io.kay.state.RowAlarm;
+import io.kay.state.Tails;
+import io.kay.timer.SystemTime;
+
+/** Counts the alarms of an actor type by due time. */
+final class AlarmScan implements ScanVisitor<List<DueView.Group>> {
+
+    private static final long UNREAD = Long.MIN_VALUE;
+
+    private final String type;
+    private final SystemTime time;
+    private final List<Counted> alarms;
+    /** In microseconds; read for each slice, as a scan can take seconds. */
+    private long now = UNREAD;
+
+    private record Counted(AlarmDefinition alarm, long distance, DueCounts counts) {}
+
+    AlarmScan(ActorTypeDefinition<?> type, SystemTime time) {
+        this.type = type.name();
+        this.time = time;
+        this.alarms = type.alarms()
+                .stream()
+                .filter(alarm -> alarm.idle() || !alarm.name().startsWith("#")) // the others are the engine's
+                .map(alarm -> new Counted(alarm, type.layout().distance(alarm.offset()), new DueCounts()))
+                .toList();
+    }
+
+    boolean isNeeded() {
+        return !alarms.isEmpty();
+    }
+
+    @Override
+    public void visit(MemorySegment chunk, long row, Tails tails) {
+        if (now == UNREAD) {
+            now = time.now() / 1000;
+        }
+        for (Counted each : alarms) {
+            long due = chunk.get(RowAccess.LONG, row + each.distance());
+            if (due != RowAlarm.UNSET) {
+                each.counts().add(due - now);
+            }
+        }
+    }
+
+    @Override
+    public void pause(LongFunction<Optional<Instance<?>>> pictures) {
+        now = UNREAD;
+    }
+
+    @Override
+    public List<DueView.Group> finish() {
+        return alarms.stream()
+                .map(each -> DueView.Group.of(type, each.alarm().idle() ? DueView.Kind.IDLE : DueView.Kind.ALARM,
+                        each.alarm().name(), each.counts()))
+                .toList();
+    }
+}

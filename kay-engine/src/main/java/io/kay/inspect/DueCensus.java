@@ -1,0 +1,64 @@
+package io.kay.inspect;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.sample.DueCounts;
+import io.kay.timer.TimerCensus;
+import io.kay.timer.Timers;
+
+/** Counts timers and alarms, once for all who ask meanwhile. Any thread. */
+final class DueCensus {
+
+    private static final Duration SCAN_TIMEOUT = Duration.ofMinutes(1);
+
+    private final Registry registry;
+    private final Timers timers;
+    private final Scans scans;
+    /** Guarded by this. */
+    private @Nullable CompletableFuture<DueView> last;
+
+    DueCensus(Timers timers, Scans scans) {
+        this.registry = timers.routing().registry();
+        this.timers = timers;
+        this.scans = scans;
+    }
+
+    synchronized CompletableFuture<DueView> take() {
+        if (last == null || last.isDone()) {
+            last = start();
+        }
+        return last.copy(); // who gives up cancels nothing for the others
+    }
+
+    /** Scans one type after the other, which leaves the other places for scans free. */
+    private CompletableFuture<DueView> start() {
+        CompletableFuture<List<DueView.Group>> groups =
+                CompletableFuture.completedFuture(timers).thenApply(TimerCensus::of).thenApply(this::describe);
+        for (RegisteredType<?> type : registry.types()) {
+            AlarmScan scan = new AlarmScan(type.definition(), timers.ticks().time());
+            if (scan.isNeeded()) {
+                groups = groups.thenCompose(before -> scans.start(type, scan, SCAN_TIMEOUT)
+                        .thenApply(found -> Stream.concat(before.stream(), found.stream()).toList()));
+            }
+        }
+        return groups.thenApply(all -> new DueView(DueCounts.bounds(), all));
+    }
+
+    private List<DueView.Group> describe(Map<TimerCensus.Group, DueCounts> counted) {
+        List<DueView.Group> groups = new ArrayList<>();
+        counted.forEach((group, counts) -> groups.add(DueView.Group.of(Party.typeName(group.type(), registry),
+                DueView.Kind.TIMER, registry.messages().of(group.tag()).codec().type().getName(), counts)));
+        groups.sort(Comparator.comparing(DueView.Group::name));
+        return List.copyOf(groups);
+    }
+}

@@ -1,0 +1,44 @@
+package io.kay.inspect;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+import io.kay.message.MessageKind;
+import io.kay.route.Registry;
+import io.kay.sample.Second;
+
+/**
+ * Who has sent what to whom.
+ *
+ * @param covered the time that was sampled, up to now
+ * @param edges the busiest first
+ */
+public record FlowView(Duration covered, List<Edge> edges) {
+
+    /**
+     * The messages of one class and kind between two parties.
+     *
+     * @param from the sender
+     * @param to the recipient
+     * @param kind how they were sent
+     * @param message class name of the message, or of the answered question
+     * @param messages their number; a broadcast or collect counts once
+     * @param bytes their size with envelopes; 0 for collects within a domain
+     * @param estimated whether the numbers are scaled up from a part of the messages
+     */
+    public record Edge(Party from, Party to, MessageKind kind, String message, long messages, long bytes,
+            boolean estimated) {}
+
+    static FlowView of(Second sum, Duration covered, Registry registry) {
+        List<Edge> edges = new ArrayList<>();
+        sum.flow()
+                .forEach((edge, traffic) -> edges.add(new Edge(Party.sender(edge.from(), registry),
+                        Party.recipient(edge, registry), edge.kind(),
+                        registry.messages().of(edge.tag()).codec().type().getName(), traffic.messages(),
+                        traffic.bytes(), traffic.isEstimated())));
+        edges.sort(Comparator.comparingLong(Edge::messages).reversed().thenComparing(Edge::message));
+        return new FlowView(covered, List.copyOf(edges));
+    }
+}

@@ -1,0 +1,173 @@
+package io.kay.inspect;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+import io.kay.lifecycle.TimeSource;
+import io.kay.route.DeadLetters;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.sample.Sampling;
+import io.kay.sample.Second;
+import io.kay.timer.Timers;
+import io.kay.turn.Watch;
+
+/**
+ * The views of one domain that need samples. A call starts the sampling, so the first finds no figures yet. All callers
+ * share the samples; they are dropped a minute after the last call or watch. Any thread.
+ */
+public final class Sampler {
+
+    private static final int KEPT = 60;
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private final Registry registry;
+    private final Sampling sampling;
+    private final Timers timers;
+    private final TimeSource time;
+    private final PartitionCounters counters;
+    private final DeadLetters deadLetters;
+    private final DueCensus due;
+    // Guarded by this. The oldest is first, and all are empty while nobody looks.
+    private final Deque<Second> seconds = new ArrayDeque<>();
+    private final Deque<RatePoint> points = new ArrayDeque<>();
+    private final List<Watch> watches = new ArrayList<>();
+    private final Map<String, TypeView.Counters> lastCounters = new HashMap<>();
+    private long lastLook;
+    private long begun;
+
+    Sampler(Timers timers, TimeSource time, PartitionCounters counters, DeadLetters deadLetters, Scans scans) {
+        this.registry = timers.routing().registry();
+        this.sampling = timers.routing().sampling();
+        this.timers = timers;
+        this.time = time;
+        this.counters = counters;
+        this.deadLetters = deadLetters;
+        this.due = new DueCensus(timers, scans);
+    }
+
+    /** {@return whether samples are being taken} This call does not start or prolong that. */
+    public boolean isSampling() {
+        return sampling.current() != null;
+    }
+
+    /** {@return a point for each of the last 60 seconds that were sampled, the oldest first} */
+    public synchronized List<RatePoint> rates() {
+        look();
+        return List.copyOf(points);
+    }
+
+    /**
+     * Who has sent what to whom.
+     *
+     * @param last how far to look back, 1 to 60 seconds; the current second is added
+     * @return the flow
+     * @throws IllegalArgumentException if the time is out of range
+     */
+    public FlowView flow(Duration last) {
+        Second sum = sum(last);
+        return FlowView.of(sum, Duration.ofNanos(time.nanoTime() - sum.began()), registry);
+    }
+
+    /**
+     * How often handlers were called, and how long they took.
+     *
+     * @param last how far to look back, 1 to 60 seconds; the current second is added
+     * @return the handlers of all types that were called
+     * @throws IllegalArgumentException if the time is out of range
+     */
+    public HandlersView handlers(Duration last) {
+        Second sum = sum(last);
+        return HandlersView.of(sum, Duration.ofNanos(time.nanoTime() - sum.began()), registry);
+    }
+
+    /** {@return the dead letters since the start} */
+    public DeadLettersView deadLetters() {
+        look();
+        long dead = registry.mailboxes().stream().mapToLong(mailbox -> mailbox.counters().dead()).sum();
+        return DeadLettersView.of(dead + deadLetters.toNobody(), deadLetters.samples().read());
+    }
+
+    /**
+     * Counts timers on the calling thread, and alarms by scans, or joins a count under way. It starts no sampling.
+     *
+     * @return the counts. Fails with an {@link io.kay.InspectionException} if too many scans run, or one takes a minute
+     */
+    public CompletableFuture<DueView> due() {
+        return due.take();
+    }
+
+    /** Samples as long as a watch is active: only then do blocks name their senders. */
+    synchronized void accompany(Watch watch) {
+        look();
+        watches.removeIf(other -> other.end() != null);
+        watches.add(watch);
+    }
+
+    private Second sum(Duration last) {
+        if (Objects.requireNonNull(last, "last").compareTo(SECOND) < 0 || last.compareTo(MINUTE) > 0) {
+            throw new IllegalArgumentException("last must be from 1 to 60 seconds, but is " + last);
+        }
+        List<Second> window;
+        synchronized (this) {
+            look();
+            window = seconds.reversed().stream().limit(last.toSeconds() + 1).toList();
+        }
+        Second sum = new Second(0, window.getLast().began());
+        window.forEach(second -> second.addTo(sum));
+        return sum;
+    }
+
+    private synchronized void look() {
+        lastLook = time.nanoTime();
+        if (seconds.isEmpty()) {
+            registry.types().forEach(type -> lastCounters.put(type.name(), counters.of(type)));
+            beginSecond(lastLook);
+        }
+    }
+
+    private void beginSecond(long now) {
+        seconds.add(new Second(++begun, now));
+        sampling.current(seconds.getLast());
+        timers.after(SECOND, this::endSecond);
+    }
+
+    private synchronized void endSecond() {
+        long now = time.nanoTime();
+        watches.removeIf(watch -> watch.end() != null);
+        if (!watches.isEmpty()) {
+            lastLook = now;
+        }
+        if (now - lastLook >= MINUTE.toNanos()) {
+            sampling.current(null);
+            seconds.clear();
+            points.clear();
+            lastCounters.clear();
+            return;
+        }
+        points.add(point(now - seconds.getLast().began()));
+        if (points.size() > KEPT) {
+            points.removeFirst();
+            seconds.removeFirst();
+        }
+        beginSecond(now);
+    }
+
+    private RatePoint point(long nanos) {
+        Map<String, RatePoint.Rates> rates = new HashMap<>();
+        for (RegisteredType<?> type : registry.types()) {
+            TypeView.Counters is = counters.of(type);
+            TypeView.Counters was = Objects.requireNonNull(lastCounters.put(type.name(), is));
+            rates.put(type.name(), RatePoint.Rates.between(was, is, nanos));
+        }
+        return new RatePoint(time.now(), Map.copyOf(rates));
+    }
+}

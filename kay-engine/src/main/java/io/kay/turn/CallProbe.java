@@ -1,0 +1,164 @@
+package io.kay.turn;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.Block;
+import io.kay.message.MessageKind;
+import io.kay.message.Origin;
+import io.kay.route.Mailbox;
+import io.kay.route.Routing;
+import io.kay.route.SentMessages;
+import io.kay.sample.Sampling;
+import io.kay.sample.Second;
+import io.kay.sample.Thinning;
+
+/**
+ * Times the handler calls of one partition, and learns for a watch who sent a message and what its handler sends. While
+ * nobody looks, a batch of calls costs a few checks of one field. Owner only.
+ */
+public final class CallProbe {
+
+    private static final int EXACT_CALLS = 256;
+    private static final int KINDS = MessageKind.values().length;
+
+    private final Mailbox mailbox;
+    private final int ownOrigin;
+    private final int subjects;
+    private final Sampling sampling;
+    private final TimeSource time;
+    /** The worker of this turn; null if nobody looked when it began. */
+    private @Nullable Runner runner;
+    private @Nullable Thinning thinning;
+    /** Of the message that is read; unknown and 0 for a call that does not follow directly from an inbox. */
+    private int sender;
+    private long queuedSince;
+    /** The running call, if it is timed. */
+    private Second.@Nullable Handler timed;
+    private int weight;
+    private long began;
+    /** Of the running or last call, if it is watched. */
+    private @Nullable SentMessages sent;
+    private boolean recording;
+
+    CallProbe(Mailbox mailbox, Routing routing, TimeSource time) {
+        this.mailbox = mailbox;
+        this.ownOrigin = Origin.ofType(mailbox.type().number());
+        this.subjects = Math.max(routing.registry().messages().size(), mailbox.type().definition().alarms().size());
+        this.sampling = routing.sampling();
+        this.time = time;
+    }
+
+    /** Learns whether somebody looks. Between two handlers. */
+    void update(Runner worker) {
+        if (sampling.current() != null) {
+            runner = worker;
+            timed = null;
+            recording = false;
+        } else if (runner != null) {
+            runner = null;
+        }
+        worker.outbox().origin(runner == null ? Origin.UNKNOWN : ownOrigin);
+    }
+
+    boolean isOn() {
+        return runner != null;
+    }
+
+    /** Says whether timers or handlers send from now on. */
+    void timersSend(boolean timers) {
+        if (runner != null) {
+            runner.outbox().origin(timers ? Origin.TIMER : ownOrigin);
+        }
+    }
+
+    /** The next message of a block is read. */
+    void reads(Block block) {
+        if (runner != null) {
+            sender = Origin.of(block, block.readOffset());
+            queuedSince = block.filledSince();
+            sent = null;
+        }
+    }
+
+    /** No inbox is read any longer. */
+    void endReading() {
+        if (runner != null) {
+            sender = Origin.UNKNOWN;
+            queuedSince = 0;
+        }
+    }
+
+    /** Counts a collect for the flow. Within a domain it travels as an operation, which no block describes. */
+    void collects(short tag) {
+        Second second = sampling.current();
+        if (second != null && mailbox.index() == 0 && sender != Origin.UNKNOWN) {
+            second.of(new Second.Edge(sender, ownOrigin, mailbox.type().number(), MessageKind.COLLECT, tag))
+                    .add(1, 0, 1);
+        }
+    }
+
+    /** Calls of one handler follow. Returns whether they are rare enough to be timed one by one. */
+    boolean before(MessageKind kind, int subject, boolean watched) {
+        Second second = sampling.current();
+        if (second == null || runner == null) {
+            return false;
+        }
+        if (watched) {
+            runner.publishSent(); // so all blocks until the end of the call hold only its messages
+            sent = new SentMessages();
+            recording = true;
+            runner.outbox().tap().recordTo(sent);
+        }
+        if (thinning == null) {
+            thinning = new Thinning(subjects * KINDS, EXACT_CALLS);
+        }
+        weight = thinning.weight(second, source(kind, subject), 1);
+        if (weight > 0) {
+            timed = new Second.Handler(mailbox.type().number(), kind, subject);
+            began = time.nanoTime();
+        }
+        return weight == 1;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // never stored
+    private static int source(MessageKind kind, int subject) {
+        return subject * KINDS + kind.ordinal();
+    }
+
+    /** A number of calls have returned or thrown. Does nothing if none was announced. */
+    public void after(int calls) {
+        if (runner != null) {
+            end(runner, calls);
+        }
+    }
+
+    private void end(Runner worker, int calls) {
+        if (timed != null) {
+            long took = time.nanoTime() - began;
+            Second second = sampling.current();
+            if (second != null) {
+                long waited = queuedSince == 0 ? 0 : Math.max(0, began - queuedSince);
+                second.of(timed).add(Math.max(1, calls), took, waited, weight);
+            }
+            timed = null;
+        }
+        if (recording) {
+            recording = false;
+            worker.publishSent();
+            worker.outbox().tap().recordTo(null);
+        }
+    }
+
+    /** The {@link Origin} of the last call's message. */
+    int sender() {
+        return sender;
+    }
+
+    /** What the last call has sent, if it was watched. */
+    SentMessages takeSent() {
+        SentMessages taken = sent == null ? new SentMessages() : sent;
+        sent = null;
+        return taken;
+    }
+}

@@ -120,9 +120,10 @@ public final class ClusterOperations {
         return CountsDescriptor.of(system(domain).inspector().system());
     }
 
-    DeadLettersDescriptor deadLetters(int domain, int limit) {
+    /** Adds the complete list of the last dead letters to their samples. */
+    DeadLettersDescriptor deadLetters(int domain, int limit, DeadLettersDescriptor sampled) {
         List<DeadLettersDescriptor.Letter> last = deadLetters.of(domain).stream().limit(limit).toList();
-        return new DeadLettersDescriptor(counts(domain).deadLetters(), last);
+        return new DeadLettersDescriptor(sampled.total(), sampled.notCounted(), sampled.groups(), last);
     }
 
     List<ClusterDomain> domains() {

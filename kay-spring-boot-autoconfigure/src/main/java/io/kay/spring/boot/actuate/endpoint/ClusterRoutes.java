@@ -81,7 +81,8 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
         }
         return switch (parse(request.path())) {
             case Target.Counts() -> cluster.counts(request.domain());
-            case Target.DeadLetters() -> cluster.deadLetters(request.domain(), limit(request.query()));
+            case Target.DeadLetters() -> cluster.deadLetters(request.domain(), limit(request.query()),
+                    own.domain(request.domain()).samples().deadLetters(null, show));
             case Target below -> SystemRoutes.read(own.domain(request.domain()), below, request.query(), show);
         };
     }

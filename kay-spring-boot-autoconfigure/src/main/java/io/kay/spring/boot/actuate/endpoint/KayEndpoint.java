@@ -47,6 +47,7 @@ public class KayEndpoint {
     private final TypeOperations ofType;
     private final SnapshotOperations snapshots;
     private final TimerOperations timers;
+    private final SampleOperations samples;
     private final Show showValues;
     private final Function<Engine, KayEndpoint> others;
     private final @Nullable ClusterOperations cluster;
@@ -83,6 +84,7 @@ public class KayEndpoint {
         this.ofType = new TypeOperations(inspector, sanitizer, waiting);
         this.snapshots = new SnapshotOperations(system, inspector, waiting);
         this.timers = new TimerOperations(system, sanitizer);
+        this.samples = new SampleOperations(inspector, sanitizer, waiting);
         this.showValues = showValues;
         this.others = other -> new KayEndpoint(other, other.inspector(), sanitizingFunctions, showValues, timeout,
                 keys, null);
@@ -264,6 +266,10 @@ public class KayEndpoint {
 
     Id<?> idWithKey(String type, String key) {
         return instances.idWithKey(requireType(type).name(), key);
+    }
+
+    SampleOperations samples() {
+        return samples;
     }
 
     Duration timeout() {

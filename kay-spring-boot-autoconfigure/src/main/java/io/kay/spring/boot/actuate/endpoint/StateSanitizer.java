@@ -26,6 +26,7 @@ import io.kay.guard.UserCode;
 import io.kay.inspect.FieldStatistics;
 import io.kay.inspect.PartitionQueues;
 import io.kay.inspect.QueueView;
+import io.kay.inspect.SentMessage;
 import io.kay.inspect.WatchedMessage;
 
 /**
@@ -94,7 +95,7 @@ final class StateSanitizer {
         return hides(type + "." + field, value, showValues);
     }
 
-    private boolean hides(String key, @Nullable Object value, boolean showValues) {
+    boolean hides(String key, @Nullable Object value, boolean showValues) {
         return !Objects.equals(value, sanitize(key, value, showValues));
     }
 
@@ -137,19 +138,32 @@ final class StateSanitizer {
     }
 
     WatchDescriptor.Message describe(String type, WatchedMessage seen, boolean showValues) {
+        String alarm = seen.message() instanceof String text && text.startsWith("alarm ") ? text : null;
         return new WatchDescriptor.Message(seen.number(), seen.at().toNanos() / 1e6,
-                seen.message().getClass().getName(), message(type, seen.message(), showValues), seen.outcome().name(),
+                alarm == null ? seen.message().getClass().getName() : alarm,
+                alarm == null ? message(type, seen.message(), showValues) : null, seen.outcome().name(),
                 seen.thrown() == null ? null : seen.thrown().getClass().getName(),
                 seen.changes()
                         .stream()
                         .map(change -> new WatchDescriptor.Message.Change(change.field(),
                                 sanitize(type + "." + change.field(), change.before(), showValues),
                                 sanitize(type + "." + change.field(), change.after(), showValues)))
-                        .toList());
+                        .toList(),
+                seen.sender(), seen.sent().stream().map(sent -> describe(type, sent, showValues)).toList(),
+                seen.sentCount());
+    }
+
+    /** Values have the keys that they have in the recipient's queue; without its type, no function could know them. */
+    private WatchDescriptor.Message.Sent describe(String sender, SentMessage sent, boolean showValues) {
+        String type = sent.to().type();
+        return new WatchDescriptor.Message.Sent(sent.kind().name(), sent.type(), sent.to(),
+                sent.recipient().isNone() ? null : sanitize(sender + ".recipient", sent.recipient(), showValues),
+                type == null ? null : message(type, sent.message(), showValues));
     }
 
     /** A message, its values sanitized under keys such as {@code Car.Enter.position}. */
-    private @Nullable Object message(String type, @Nullable Object message, boolean showValues) {
+    @Nullable
+    Object message(String type, @Nullable Object message, boolean showValues) {
         return message == null ? null : sanitize(type + "." + message.getClass().getSimpleName(), message, showValues);
     }
 
@@ -160,7 +174,8 @@ final class StateSanitizer {
         return sanitized;
     }
 
-    private @Nullable Object sanitize(String key, @Nullable Object value, boolean showValues) {
+    @Nullable
+    Object sanitize(String key, @Nullable Object value, boolean showValues) {
         return switch (excerpt(value)) {
             case Excerpt beginning -> beginning(key, beginning, showValues);
             case SortedMap<?, ?> entries when hidesKeys(key, entries, showValues) -> SanitizableData.SANITIZED_VALUE;

@@ -25,6 +25,13 @@ final class SystemRoutes {
                 delegate.top(type, field, query.kNumber(), query.orderName(), query.secondsNumber(), show);
             case Target.Queue(String type, String partition) ->
                 delegate.queues(type, number(partition), query.messagesNumber(), show);
+            case Target.Rates() -> delegate.samples().rates();
+            case Target.Flow() -> delegate.samples().flow(query.secondsNumber());
+            case Target.Handlers() -> delegate.samples().handlers(null, query.secondsNumber());
+            case Target.HandlersOfType(String type) ->
+                delegate.samples().handlers(delegate.requireType(type).name(), query.secondsNumber());
+            case Target.DeadLetters() -> delegate.samples().deadLetters(query.limitNumber(), show);
+            case Target.Due() -> delegate.samples().due(query.secondsNumber(), show);
             case Target.Timers() -> delegate.timers(query.cursor(), query.limitNumber(), show);
             case Target.Timer(String name) -> delegate.timer(name, show);
             case Target.Panics() -> delegate.panics(show);
@@ -33,7 +40,7 @@ final class SystemRoutes {
             case Target.Snapshot(String name) -> delegate.snapshot(name);
             case Target.Cluster() -> delegate.cluster();
             case Target.Domain _,Target.OfDomain _,Target.OfAll _ -> throw KayEndpointException.noCluster();
-            case Target.Machine _,Target.Voters _,Target.Counts _,Target.DeadLetters _ -> throw nothingToRead();
+            case Target.Machine _,Target.Voters _,Target.Counts _ -> throw nothingToRead();
             case Target.Nothing() -> throw nothingToRead();
             case Target.NothingOfType(String _) -> throw nothingToRead();
         };
@@ -51,6 +58,7 @@ final class SystemRoutes {
         return KayEndpointException.notFound("There is nothing at this path; try types, types/{type},"
                 + " types/{type}/instances, types/{type}/instances/{id}, types/{type}/instances/{id}/watch,"
                 + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field}, timers,"
+                + " due, rates, flow, handlers, types/{type}/handlers, dead-letters,"
                 + " types/{type}/partitions/{n}/queue, panics, panics/{number}, snapshots, snapshots/{name}, cluster,"
                 + " cluster/panics, cluster/dead-letters, cluster/types/{type}/instances or cluster/domains/{number}");
     }

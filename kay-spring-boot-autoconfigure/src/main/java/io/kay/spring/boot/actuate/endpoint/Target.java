@@ -31,6 +31,17 @@ sealed interface Target {
 
     record Queue(String type, String partition) implements OfType {}
 
+    record Rates() implements Target {}
+
+    record Flow() implements Target {}
+
+    record Handlers() implements Target {}
+
+    record HandlersOfType(String type) implements OfType {}
+
+    /** Timers and alarms by due time. */
+    record Due() implements Target {}
+
     record Timers() implements Target {}
 
     record Timer(String name) implements Target {}
@@ -66,7 +77,6 @@ sealed interface Target {
     /** Only of a domain of a cluster. */
     record Counts() implements Target {}
 
-    /** Only of a domain of a cluster. */
     record DeadLetters() implements Target {}
 
     /** The system of a domain. */
@@ -94,6 +104,10 @@ sealed interface Target {
             };
             case "timers" -> path.length == 1 ? new Timers()
                     : new Timer(String.join("/", Arrays.copyOfRange(path, 1, path.length)));
+            case "rates" -> path.length == 1 ? new Rates() : new Nothing();
+            case "flow" -> path.length == 1 ? new Flow() : new Nothing();
+            case "handlers" -> path.length == 1 ? new Handlers() : new Nothing();
+            case "due" -> path.length == 1 ? new Due() : new Nothing();
             case "counts" -> path.length == 1 ? new Counts() : new Nothing();
             case "dead-letters" -> path.length == 1 ? new DeadLetters() : new Nothing();
             case "cluster" -> path.length == 1 ? new Cluster() : ofCluster(path);
@@ -111,6 +125,7 @@ sealed interface Target {
         if (!path[1].equals("domains")) {
             return switch (parse(Arrays.copyOfRange(path, 1, path.length))) {
                 case Types _,Type _,Instances _,Panics _,DeadLetters _,Snapshots _,Timers _ -> new OfAll();
+                case Rates _,Flow _,Handlers _,HandlersOfType _,Due _ -> new OfAll();
                 default -> new Nothing();
             };
         }
@@ -132,6 +147,7 @@ sealed interface Target {
             case "instances/3/" -> new Instances(type);
             case "instances/4/" -> new Instance(type, which);
             case "instances/5/watch" -> new Watch(type, which);
+            case "handlers/3/" -> new HandlersOfType(type);
             case "keys/4/" -> new Keyed(type, which);
             case "statistics/4/" -> new Statistics(type, which);
             case "top/4/" -> new Top(type, which);

@@ -5,6 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
+import io.kay.inspect.Party;
+
 /**
  * The messages that an instance handled during a watch.
  *
@@ -19,14 +21,34 @@ public record WatchDescriptor(String type, String id, String end,
      *
      * @param number 1 for the first message since the watch began
      * @param millis when it was handled, in milliseconds since the watch began
-     * @param type class name of the message
+     * @param type class name of the message, or {@code alarm} and the name of one
      * @param message its components, sanitized
      * @param outcome LIVES, DIED or PANICKED
      * @param exception class name of the exception that the handler threw, absent if none
      * @param changes fields that the handler changed
+     * @param sender who sent the message
+     * @param sent up to 32 messages that the handler sent
+     * @param sentCount how many it sent
      */
     public record Message(long number, double millis, String type, @Nullable Object message,
-            String outcome, @Nullable String exception, List<Change> changes) {
+            String outcome, @Nullable String exception, List<Change> changes, Party sender, List<Sent> sent,
+            long sentCount) {
+
+        /** A message of an unknown sender, whose handler sent nothing. */
+        public Message(long number, double millis, String type, @Nullable Object message, String outcome,
+                @Nullable String exception, List<Change> changes) {
+            this(number, millis, type, message, outcome, exception, changes, new Party(Party.Kind.UNKNOWN, null, null),
+                    List.of(), 0);
+        }
+
+        /**
+         * A message that the handler sent.
+         *
+         * @param type class name of the message
+         * @param recipient the id, sanitized; absent for a key, a broadcast or an answer
+         * @param message its components, sanitized
+         */
+        public record Sent(String kind, String type, Party to, @Nullable Object recipient, @Nullable Object message) {}
 
         /**
          * A changed field.

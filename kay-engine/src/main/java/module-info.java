@@ -26,17 +26,19 @@ module io.kay.engine {
     exports io.kay.lifecycle; // LifeCycle.Phase
     exports io.kay.link; // DomainIdentity, LinkView, Topology
     exports io.kay.persistence; // Snapshots
+    exports io.kay.remote; // DomainStore, ClaimedDomain
     exports io.kay.route; // DuplicateNameException, GuestType
     exports io.kay.turn; // Watch.End
 
     // For kay's other modules
     exports io.kay.commit to io.kay.cluster, io.kay.test;
     exports io.kay.door to io.kay.test;
-    exports io.kay.file to io.kay.cluster, io.kay.test;
-    exports io.kay.guard to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.file to io.kay.cluster, io.kay.jdbc, io.kay.test;
+    exports io.kay.guard to io.kay.cluster, io.kay.gateway, io.kay.jdbc, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.guest to io.kay.gateway, io.kay.spring.boot.autoconfigure;
     exports io.kay.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;
     exports io.kay.ingress to io.kay.cluster, io.kay.test;
+    exports io.kay.journal to io.kay.jdbc;
     exports io.kay.reply to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.store to io.kay.cluster, io.kay.test;
     exports io.kay.timer to io.kay.test;

@@ -34,6 +34,8 @@ import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
 import io.kay.persistence.Persistence;
 import io.kay.persistence.StateLocation;
+import io.kay.remote.ClaimedDomain;
+import io.kay.remote.DomainStore;
 import io.kay.route.GuestType;
 import io.kay.route.OtherDomains;
 import io.kay.store.ChunkStorage;
@@ -70,6 +72,8 @@ public final class ActorSystemBuilder {
     private @Nullable SnapshotSettings snapshots;
     private @Nullable JournalSettings journal;
     private boolean commits;
+    private @Nullable DomainStore store;
+    private @Nullable ClaimedDomain claimed;
     private long inboxLimit = 256L << 20;
     private long inboxTotal = MemoryLimit.NO_TOTAL;
     private long memoryLimit = MemoryLimit.OF_PROCESS;
@@ -291,6 +295,30 @@ public final class ActorSystemBuilder {
     }
 
     /**
+     * Keeps the state of a single system in a remote store. Needs {@linkplain #commits commits}. {@link #build} checks
+     * that it can read the state, and then takes it from any system that still runs. Settings for
+     * {@linkplain #snapshots snapshots} are optional; their directory and number to keep are ignored.
+     *
+     * @param value such as a {@code JdbcStore}; close it after the system. Null, the default, for the directory
+     * @return this
+     */
+    public ActorSystemBuilder store(@Nullable DomainStore value) {
+        store = value;
+        return this;
+    }
+
+    /**
+     * As {@link #store}, for a cluster, which claims its domains itself.
+     *
+     * @param value is closed when the system stops, or cannot be built
+     * @return this
+     */
+    public ActorSystemBuilder claimed(ClaimedDomain value) {
+        claimed = value;
+        return this;
+    }
+
+    /**
      * Inbox size of one partition, in bytes, at which external senders start to block. 1024 or more, of which at most 8
      * GiB count; 256 MiB by default. The {@linkplain #inboxTotal total} may make them block earlier.
      *
@@ -475,7 +503,12 @@ public final class ActorSystemBuilder {
     }
 
     private void requireUsableCommits() {
-        if (commits && snapshots == null) {
+        boolean remote = store != null || claimed != null;
+        if (remote && (!commits || journal != null)) {
+            throw new IllegalArgumentException("kay.store.type=jdbc (builder: store) keeps only commits. Set"
+                    + " kay.commits.enabled=true, and switch kay.journal.enabled off (builder: commits, journal)");
+        }
+        if (commits && snapshots == null && !remote) {
             throw new IllegalArgumentException(
                     "Commits need a snapshot directory: set kay.snapshot.directory (builder: snapshots)");
         }
@@ -485,14 +518,32 @@ public final class ActorSystemBuilder {
         }
     }
 
-    private Engine buildWhole(boolean dryRun) {
-        requireUsableDomain();
-        requireUsableCommits();
+    private Settings settings(boolean dryRun) {
         int spread = partitions > 0 ? partitions : Integer.highestOneBit(2 * workers - 1);
-        Settings settings = new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
+        return new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
                 List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun);
+    }
+
+    private Engine buildWhole(boolean dryRun) {
+        requireUsableDomain();
+        requireUsableCommits();
+        Settings settings = settings(dryRun);
+        if (claimed != null) {
+            RemoteStart remote = new RemoteStart(execution, types, snapshots);
+            return dryRun ? remote.read(settings, claimed.directory()) : remote.resume(settings, claimed);
+        }
+        if (store != null) {
+            RemoteStart remote = new RemoteStart(execution, types, snapshots);
+            if (dryRun) {
+                return remote.read(settings, store.prefetch(domain));
+            }
+            if (store.domains().contains(domain)) { // a version that cannot run must not depose one that does
+                remote.read(settings(true), store.prefetch(domain)).close();
+            }
+            return remote.resume(settings, store.claim(domain, 0));
+        }
         if (snapshots == null) {
             if (journal != null) {
                 throw new IllegalArgumentException(

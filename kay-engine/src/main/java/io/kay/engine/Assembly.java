@@ -182,6 +182,9 @@ final class Assembly {
         DomainIdentity identity = settings.identity();
         long run = identity == null ? 0 : Runs.of(identity);
         ingress = new Ingress(routing, lifeCycle, execution, workers, backpressure, run);
+        if (persistence != null && persistence.directory().claim() != null) {
+            ingress.gate().fenceReads();
+        }
         timers = new Timers(ingress, panics, lifeCycle, storage, execution.clock(name));
         results = new Results(lifeCycle, execution, workers, outputs, diagnoses,
                 new HeldResults(ingress.gate(), callbacks, timers, execution, settings.askTimeout()));

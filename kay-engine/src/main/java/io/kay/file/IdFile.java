@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.remote.ClaimedDomain;
 import io.kay.store.IdMarks;
 
 /**
@@ -153,6 +154,11 @@ public final class IdFile implements IdMarks {
         }
     }
 
+    /** The content of a file that has this record from a remote store. */
+    public static byte[] withRecord(byte[] record) {
+        return ByteBuffer.allocate(2 * RECORD_BYTES).put(0, record).put(RECORD_BYTES, record).array();
+    }
+
     private static boolean isIntactAs(int version, byte[] bytes, int from) {
         byte[] copy = bytes.clone();
         ByteBuffer.wrap(copy).putInt(from + VERSION_AT, version);
@@ -222,7 +228,14 @@ public final class IdFile implements IdMarks {
     }
 
     @Override
+    @SuppressWarnings("ByteBufferBackingArray") // a record fills its array
     public synchronized boolean save() {
+        ClaimedDomain claim = directory.claim();
+        if (claim != null) { // it is durable before any later commit, so before any of these ids is acknowledged
+            number++;
+            claim.saveIds(encode().array());
+            return true;
+        }
         if (failing && System.nanoTime() - failedAt < RETRY_NANOS) {
             return false;
         }

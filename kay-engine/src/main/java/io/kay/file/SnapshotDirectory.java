@@ -16,11 +16,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.remote.ClaimedDomain;
 
 /**
  * The directory of one system's snapshots, locked against other processes while it is open. Each snapshot is a
@@ -48,13 +50,15 @@ public final class SnapshotDirectory implements AutoCloseable {
     private volatile Disk disk;
     private final Path path;
     private final DirectoryLock lock;
+    private final @Nullable ClaimedDomain claim;
     /** Entries whose removal has failed, so that the log names each once. */
     private final Set<Path> unremoved = ConcurrentHashMap.newKeySet();
 
-    private SnapshotDirectory(Disk disk, Path path, DirectoryLock lock) {
+    private SnapshotDirectory(Disk disk, Path path, DirectoryLock lock, @Nullable ClaimedDomain claim) {
         this.disk = disk;
         this.path = path;
         this.lock = lock;
+        this.claim = claim;
     }
 
     /**
@@ -68,6 +72,15 @@ public final class SnapshotDirectory implements AutoCloseable {
 
     /** Like {@link #open(Path)}, through the calls of a disk. */
     public static SnapshotDirectory open(Path path, Disk disk) {
+        return open(path, disk, null);
+    }
+
+    /** Opens the cache of a remote store. The claim takes the place of the lock, and is closed with the directory. */
+    public static SnapshotDirectory open(ClaimedDomain claim) {
+        return open(claim.directory(), CacheDisk.UNFLUSHED, claim);
+    }
+
+    private static SnapshotDirectory open(Path path, Disk disk, @Nullable ClaimedDomain claim) {
         try {
             disk.createDirectories(path);
         } catch (IOException e) {
@@ -75,7 +88,7 @@ public final class SnapshotDirectory implements AutoCloseable {
                     + FileProblems.of(e), e);
         }
         DirectoryLock lock = DirectoryLock.take(disk, path);
-        SnapshotDirectory directory = new SnapshotDirectory(disk, path, lock);
+        SnapshotDirectory directory = new SnapshotDirectory(disk, path, lock, claim);
         boolean opened = false;
         try {
             directory.removeHalfDone();
@@ -128,6 +141,11 @@ public final class SnapshotDirectory implements AutoCloseable {
         return path;
     }
 
+    /** Null unless the directory is only the cache of a remote store. */
+    public @Nullable ClaimedDomain claim() {
+        return claim;
+    }
+
     /** The disk through which the directory is accessed. */
     public Disk disk() {
         return disk;
@@ -139,7 +157,11 @@ public final class SnapshotDirectory implements AutoCloseable {
      * @throws SnapshotException if another system may be using it now: nothing may be written any more
      */
     public void look() {
-        lock.look();
+        if (claim == null) {
+            lock.look();
+        } else if (isLost()) {
+            throw claim.lost().join();
+        }
     }
 
     /**
@@ -159,7 +181,7 @@ public final class SnapshotDirectory implements AutoCloseable {
 
     /** Whether a {@link #look} has found that another system got in. That is final. */
     public boolean isLost() {
-        return lock.isLost();
+        return claim == null ? lock.isLost() : claim.lost().isDone();
     }
 
     /**
@@ -169,7 +191,17 @@ public final class SnapshotDirectory implements AutoCloseable {
      *     operator knows
      */
     public void requireOwn() {
-        lock.requireOwn();
+        if (claim == null) {
+            lock.requireOwn();
+            return;
+        }
+        look();
+        try {
+            disk.createDirectories(path); // a cache may be wiped
+        } catch (IOException e) {
+            throw new SnapshotException("The cache " + path.toAbsolutePath() + " cannot be used: " + FileProblems.of(e)
+                    + ". Make it writable, or change kay.store.cache", e);
+        }
     }
 
     /**
@@ -257,7 +289,7 @@ public final class SnapshotDirectory implements AutoCloseable {
     /** Marks an incomplete snapshot as complete. All its files must have reached the disk. */
     public void complete(Path half, String name) throws IOException {
         disk.syncDirectory(half);
-        lock.look(); // another system that now writes here would take this snapshot for its own
+        look(); // another system that now writes here would take this snapshot for its own
         Path complete = complete(name);
         disk.move(half, complete);
         lock.known(number(complete));
@@ -283,7 +315,7 @@ public final class SnapshotDirectory implements AutoCloseable {
     }
 
     /** Removes as much of an entry as possible. Windows and NFS hold on to files that are mapped or open. */
-    void tryRemove(Path entry) {
+    public void tryRemove(Path entry) {
         try {
             Path doomed = entry;
             if (number(entry) > 0) { // renamed first: half a snapshot must not look complete
@@ -303,6 +335,8 @@ public final class SnapshotDirectory implements AutoCloseable {
     /** Releases the directory for others. */
     @Override
     public void close() {
-        lock.close();
+        try (claim) {
+            lock.close();
+        }
     }
 }

@@ -17,7 +17,7 @@ import io.kay.file.SnapshotDirectory;
  * record only when such a name is on disk, so a file without records may be ignored. After a failure the caller must
  * {@link #abandon} the log: a flush that is repeated may succeed although the bytes are lost.
  */
-public final class CommitLog {
+public final class CommitLog implements CommitSink {
 
     /** Most bytes of one commit. A file that has as many gets a successor, so that each can be mapped. */
     public static final int MAX_COMMIT_BYTES = 256 << 20;
@@ -43,16 +43,12 @@ public final class CommitLog {
         this.unused = firstFile;
     }
 
-    /** Whether commits can be appended. If not, only {@link #restart} helps. */
+    @Override
     public boolean isOpen() {
         return current != null;
     }
 
-    /**
-     * Writes a commit.
-     *
-     * @param beforeSnapshot whether it is that of a snapshot's cut, and so must not be in the prepared file
-     */
+    @Override
     public void append(ByteBuffer commit, boolean beforeSnapshot) throws IOException {
         if (Objects.requireNonNull(current).end() >= MAX_COMMIT_BYTES && !beforeSnapshot) {
             var _ = prepare();
@@ -61,12 +57,12 @@ public final class CommitLog {
         Objects.requireNonNull(current).append(commit);
     }
 
-    /** Returns once all appended commits are on disk. */
+    @Override
     public void flush() throws IOException {
         Objects.requireNonNull(current).flush();
     }
 
-    /** Creates the file that {@link #roll} or {@link #restart} will use. */
+    @Override
     public Start prepare() throws IOException {
         if (prepared == null) {
             prepared = CommitFile.create(directory.disk(), directory.path(), new CommitFormat(run, unusedNumber()));
@@ -75,7 +71,7 @@ public final class CommitLog {
         return new Start(run, prepared.number(), true);
     }
 
-    /** For a snapshot after which nothing is appended. */
+    @Override
     public Start prepareEnd() throws IOException {
         return new Start(run, unusedNumber(), false);
     }
@@ -88,14 +84,14 @@ public final class CommitLog {
         return unused;
     }
 
-    /** Continues in the prepared file. */
+    @Override
     public void roll() throws IOException {
         Objects.requireNonNull(current).append(CommitFormat.NEXT, Objects.requireNonNull(prepared).number());
         flush();
         usePrepared();
     }
 
-    /** Begins anew in the prepared file, after a complete snapshot that names it. */
+    @Override
     public void restart(long snapshot) throws IOException {
         usePrepared();
         Objects.requireNonNull(current).append(CommitFormat.BASE, snapshot);
@@ -108,7 +104,7 @@ public final class CommitLog {
         prepared = null;
     }
 
-    /** Appends nothing more to the current file. */
+    @Override
     public void abandon() {
         if (current != null) {
             current.close();
@@ -116,6 +112,7 @@ public final class CommitLog {
         }
     }
 
+    @Override
     public void close() {
         usePrepared();
         abandon();

@@ -27,7 +27,10 @@ import io.kay.file.FileProblems;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Interrupts;
 import io.kay.journal.CommitLog;
+import io.kay.journal.CommitSink;
+import io.kay.journal.RemoteLog;
 import io.kay.lifecycle.TimeSource;
+import io.kay.remote.ClaimedDomain;
 import io.kay.snapshot.SnapshotWriter;
 
 /**
@@ -57,7 +60,9 @@ public final class Committer {
     private final Duration patience;
     private final IngressJournal journal;
     private final Fallback snapshots;
-    private final CommitLog log;
+    private final CommitSink log;
+    /** Null if the state lies in the directory. */
+    private final @Nullable ClaimedDomain claim;
     private final LogBudget budget;
     private final List<Runnable> fences = new CopyOnWriteArrayList<>();
 
@@ -120,9 +125,23 @@ public final class Committer {
         this.patience = found.settings().patience();
         this.journal = journal;
         this.snapshots = snapshots;
-        this.log = new CommitLog(directory, found.journal().nextNumber());
+        this.claim = directory.claim();
+        this.log = claim == null ? new CommitLog(directory, found.journal().nextNumber())
+                : new RemoteLog(claim, Math.max(found.journal().nextNumber(), found.log().unusedFile()));
         this.budget = new LogBudget(directory, journal::stateBytes);
         this.mode = found.journal().isEmpty() ? Mode.BUILT : Mode.REPLAYING;
+        if (claim != null) { // not on the store's thread, for which the holder of the lock may wait
+            var _ = claim.lost().thenAcceptAsync(this::deposed, Thread::startVirtualThread);
+        }
+    }
+
+    private void deposed(SnapshotException reason) {
+        locked(() -> {
+            if (commits.end() == null) {
+                fail(reason);
+            }
+        });
+        commits.wake();
     }
 
     /**
@@ -295,6 +314,9 @@ public final class Committer {
                 count.incrementAndGet();
                 stored();
             } else if (out.isEmpty()) {
+                if (claim != null) {
+                    claim.confirm(); // for reads; any other commit is fenced by its append
+                }
                 stored();
             } else if (budget.isExhausted()) {
                 drop();
@@ -366,7 +388,7 @@ public final class Committer {
     private void fail(Throwable cause) {
         drop();
         KayException reason = cause instanceof KayException known ? known : explain(cause);
-        if (refusal == null) {
+        if (refusal == null && (claim == null || !directory.isLost())) {
             LOG.error("A commit failed. Messages from outside are refused until a snapshot takes its place", reason);
         }
         failures.incrementAndGet();
@@ -431,6 +453,7 @@ public final class Committer {
             leaveFile(isLast);
             commit.logged = !dropped;
             commit.written = budget.written();
+            commit.position = claim == null ? 0 : claim.position();
             out = new CommitOutput(MAX_BYTES); // one large commit must not take its memory for ever
         } catch (IOException e) {
             throw unwritable(e);
@@ -456,6 +479,18 @@ public final class Committer {
     /** Only the thread that has made the cut. */
     void writeSnapshot(SnapshotWriter writer) {
         Objects.requireNonNull(snapshot).write(writer);
+    }
+
+    /** With a remote store, a snapshot counts only once it is there. Only the thread that has made the cut. */
+    void uploadSnapshot(String name) {
+        if (claim != null) {
+            try {
+                claim.upload(directory.complete(name), Objects.requireNonNull(snapshot).position);
+            } catch (RuntimeException | Error e) {
+                directory.tryRemove(directory.complete(name));
+                throw e;
+            }
+        }
     }
 
     void completeSnapshot(long number) {

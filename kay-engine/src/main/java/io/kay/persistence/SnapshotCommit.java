@@ -34,6 +34,8 @@ final class SnapshotCommit {
     boolean logged;
     /** Bytes that the run had logged by then. */
     long written;
+    /** Its place in the log of a remote store. */
+    long position;
 
     SnapshotCommit(CommitLog.Start start) {
         this.start = start;
@@ -58,7 +60,16 @@ final class SnapshotCommit {
         } else {
             ByteBuffer in = ByteBuffer.wrap(section);
             log.commits().add(in, START_BYTES, section.length);
-            log.read(new CommitLog.Start(in.getLong(), in.getLong(), in.get() != 0));
+            log.read(start(in));
         }
+    }
+
+    /** Where the log continues after a snapshot that was taken with commits. */
+    static CommitLog.Start start(SnapshotReader snapshot) {
+        return start(ByteBuffer.wrap(snapshot.section(SECTION).orElseThrow()));
+    }
+
+    private static CommitLog.Start start(ByteBuffer in) {
+        return new CommitLog.Start(in.getLong(), in.getLong(), in.get() != 0);
     }
 }

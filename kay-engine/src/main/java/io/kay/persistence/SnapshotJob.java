@@ -290,10 +290,13 @@ public final class SnapshotJob implements ChunkSink {
     }
 
     /** Writes the manifest and makes the snapshot the newest one. */
-    Snapshot complete(int keep) {
+    Snapshot complete(int keep, @Nullable Committer committer) {
         ImageWriter description = new ImageWriter(sections, image(), writer);
         Manifest manifest = description.manifest(name, time, messages);
         writer.complete(manifest);
+        if (committer != null) {
+            committer.uploadSnapshot(name);
+        }
         atCut.forEach(action -> action.complete(number));
         Duration duration = Duration.ofNanos(System.nanoTime() - started);
         // Another machine may wait for the domain. A later snapshot removes the one too many.

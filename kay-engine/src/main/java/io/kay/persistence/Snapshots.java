@@ -433,7 +433,7 @@ public final class Snapshots {
             } else {
                 execution.copyChunks(job);
             }
-            Snapshot taken = job.complete(settings.keep());
+            Snapshot taken = job.complete(settings.keep(), committer);
             complete = true;
             if (committer != null) {
                 committer.completeSnapshot(number);

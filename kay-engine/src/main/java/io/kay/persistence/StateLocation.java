@@ -53,7 +53,7 @@ public final class StateLocation {
                 settings.verification(), settings.patience(), settings.discardTypes(), settings.discardMessages());
     }
 
-    private static Path find(Path root) {
+    static Path find(Path root) {
         if (Files.exists(root.resolve(IMPORTING))) {
             throw new SnapshotException(
                     "A cluster was interrupted while it moved the state in " + root + " to its folder "
@@ -108,7 +108,7 @@ public final class StateLocation {
     }
 
     /** A folder without a label was filled by hand, or has lost it. */
-    private static DomainLabel label(Path folder) {
+    static DomainLabel label(Path folder) {
         if (isLabelled(folder)) {
             return DomainLabel.read(folder);
         }

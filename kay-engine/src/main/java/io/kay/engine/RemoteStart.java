@@ -1,0 +1,65 @@
+package io.kay.engine;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.SnapshotSettings;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.Dependencies;
+import io.kay.file.CacheDisk;
+import io.kay.file.SnapshotDirectory;
+import io.kay.persistence.Persistence;
+import io.kay.remote.ClaimedDomain;
+
+/** Builds a system on what a remote store has put into its cache. */
+final class RemoteStart {
+
+    private final Execution execution;
+    private final Map<ActorTypeDefinition<?>, Dependencies> types;
+    private final @Nullable SnapshotSettings snapshots;
+
+    RemoteStart(Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
+            @Nullable SnapshotSettings snapshots) {
+        this.execution = execution;
+        this.types = types;
+        this.snapshots = snapshots;
+    }
+
+    /** A system that is never started. The store has just compared the checksums. */
+    Engine read(Settings settings, Path cache) {
+        return build(settings, Persistence.open(in(cache, SnapshotSettings.Verification.BACKGROUND), null,
+                path -> SnapshotDirectory.open(path, CacheDisk.UNFLUSHED), Set.of()));
+    }
+
+    Engine resume(Settings settings, ClaimedDomain claim) {
+        try {
+            return build(settings, Persistence.open(in(claim.directory(), SnapshotSettings.Verification.START), null,
+                    _ -> SnapshotDirectory.open(claim), Set.of()));
+        } catch (RuntimeException | Error e) {
+            claim.close();
+            throw e;
+        }
+    }
+
+    private SnapshotSettings in(Path cache, SnapshotSettings.Verification verification) {
+        SnapshotSettings given = snapshots == null ? SnapshotSettings.in(cache) : snapshots;
+        return new SnapshotSettings(cache, given.interval(), 1, given.onShutdown(), verification, given.patience(),
+                given.discardTypes(), given.discardMessages());
+    }
+
+    private Engine build(Settings settings, Persistence persistence) {
+        try (var _ = persistence.log()) {
+            ClaimedDomain claim = persistence.directory().claim();
+            if (claim != null) {
+                claim.requireCached();
+            }
+            return new Engine(new Assembly(settings, execution, types, persistence));
+        } catch (RuntimeException | Error e) {
+            persistence.close();
+            throw e;
+        }
+    }
+}

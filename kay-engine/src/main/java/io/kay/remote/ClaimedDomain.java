@@ -1,0 +1,68 @@
+package io.kay.remote;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+
+import io.kay.SnapshotException;
+
+/**
+ * The right to change one domain in a {@link DomainStore}, until the next claim. Any thread.
+ *
+ * <p>Writes take effect in the order of their calls, and none is skipped: the store repeats them until it succeeds, or
+ * the claim ends. A method that waits throws a {@link SnapshotException} if the claim is lost, or the store does not
+ * answer in time. What it has waited for may still take effect.
+ */
+public interface ClaimedDomain extends AutoCloseable {
+
+    /** {@return the snapshot directory in the cache, with the state at the time of the claim} */
+    Path directory();
+
+    /** Throws if files of the download have vanished, as a wiped cache must not pass for an empty domain. */
+    void requireCached();
+
+    /** {@return completes with the reason if another owner has come, or the store has lost acknowledged writes} */
+    CompletableFuture<SnapshotException> lost();
+
+    /**
+     * Adds a commit to the log, without waiting.
+     *
+     * @param commit is copied
+     */
+    void append(ByteBuffer commit);
+
+    /** Waits until all appended commits are durable. Any later owner gets them. */
+    void flush();
+
+    /** Waits until all writes are durable, and the store has confirmed the claim at a time after this call began. */
+    void confirm();
+
+    /** {@return the position in the log of the commit that was appended last} */
+    long position();
+
+    /**
+     * Makes a snapshot the one from which the next owner starts, and waits for that. One call at a time.
+     *
+     * @param snapshot a complete one in the {@link #directory}
+     * @param position of the last commit that it contains
+     */
+    void upload(Path snapshot, long position);
+
+    /**
+     * Replaces the record of the ids given out. Waits while the store answers, and never throws.
+     *
+     * @param record the newest one of the file {@code ids}
+     */
+    void saveIds(byte[] record);
+
+    /**
+     * Replaces the label, without waiting. An export writes it as {@code domain.properties}.
+     *
+     * @param label the text of that file
+     */
+    void saveLabel(String label);
+
+    /** Writes nothing more. A system closes its claim when it stops, or cannot be built. */
+    @Override
+    void close();
+}

@@ -1,0 +1,44 @@
+package io.kay.remote;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.SortedSet;
+
+import io.kay.SnapshotException;
+
+/**
+ * Keeps the state of domains, and lets one owner at a time change each. It hands state out as a snapshot directory in a
+ * local cache. Only kay's modules implement it. Any thread.
+ *
+ * <p>All methods block, and throw a {@link SnapshotException} if the store cannot be reached. They may be repeated.
+ */
+public interface DomainStore {
+
+    /** {@return the numbers of the domains that have state; a claim alone stores none} */
+    SortedSet<Integer> domains();
+
+    /**
+     * Reads what a cluster has noted about a domain.
+     *
+     * @param domain its number
+     * @return the text of its {@code domain.properties}, as imported or {@linkplain ClaimedDomain#saveLabel saved}
+     */
+    Optional<String> label(int domain);
+
+    /**
+     * Downloads the present state without disturbing its owner. A later claim fetches only what has changed.
+     *
+     * @param domain its number
+     * @return a snapshot directory for a dry run, valid until the next prefetch or claim of this domain
+     */
+    Path prefetch(int domain);
+
+    /**
+     * Takes a domain from its owner, and downloads all that any owner has acknowledged. An unknown one begins empty.
+     *
+     * @param domain its number
+     * @param granted rises from owner to owner; a claim with less than an earlier one is refused. 0 without a cluster
+     * @return for the builder of one system
+     */
+    ClaimedDomain claim(int domain, long granted);
+}

@@ -3,12 +3,15 @@ package io.kay.door;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
 import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.guard.Durations;
+import io.kay.guard.Interrupts;
 import io.kay.link.Channel;
 import io.kay.link.DomainStreams;
 import io.kay.message.MessageType;
@@ -33,6 +36,9 @@ final class Confirmations {
     private @Nullable DomainStreams others;
     /** Bound while a thread sends many messages. */
     private final ScopedValue<Unconfirmed> together = ScopedValue.newInstance();
+
+    /** How many threads send many messages or wait for them. Volatile: raised before a link can see their first. */
+    private final AtomicInteger batches = new AtomicInteger();
 
     /**
      * The confirmations of one system.
@@ -80,6 +86,24 @@ final class Confirmations {
      * sends within is among them.
      */
     void together(Runnable sending) {
+        batches.incrementAndGet();
+        try {
+            sendAndAwait(sending);
+        } finally {
+            batches.decrementAndGet();
+        }
+    }
+
+    boolean hasBatches() {
+        return batches.get() > 0;
+    }
+
+    /** Whether only the commit of another domain can acknowledge what the caller does, as this one is a front. */
+    boolean areRemote(Policy policy) {
+        return registry.fronts().isSelf() && (!policy.answered() || together.isBound());
+    }
+
+    private void sendAndAwait(Runnable sending) {
         Unconfirmed sent = new Unconfirmed();
         try {
             ScopedValue.where(together, sent).run(sending);
@@ -153,17 +177,32 @@ final class Confirmations {
     private void awaitDomain(int lane, boolean essential) {
         int domain = registry.domainOf(lane);
         DomainStreams streams = others;
-        if (streams == null || OtherDomains.isGuest(domain)) {
-            return; // a guest confirms nothing
+        if (streams == null || OtherDomains.isGuest(domain) || registry.fronts().contains(domain)
+                || (domain == Id.HERE && registry.fronts().isSelf())) {
+            return; // a guest confirms nothing, and a front, present or gone, has only guests
         }
         Channel channel = essential ? Channel.ESSENTIAL : Channel.USER;
         if (gate.isOn()) {
             // The commit has it, so it will arrive in any case. The wait lets a read through any machine find it.
             var _ = streams.awaitConfirmed(domain, channel, gate.isSimulated() ? 0 : Durations.nanos(patience));
+        } else if (registry.fronts().isSelf()) {
+            awaitCommitOf(streams, domain, channel);
         } else if (!streams.awaitConfirmed(domain, channel, Durations.nanos(patience))) {
             throw KayException.inDoubt(new JournalException("The message was sent, but domain " + domain
                     + " has not yet confirmed that it has it (waited up to " + patience
                     + "). It is lost if this process ends before that"));
+        }
+    }
+
+    /** Waits like a sender at the gate of that domain: as long, and also if it is interrupted. */
+    private void awaitCommitOf(DomainStreams streams, int domain, Channel channel) {
+        long deadline = System.nanoTime() + Durations.nanos(gate.timeout());
+        while (!Interrupts.setAside(() -> streams.awaitConfirmed(domain, channel, deadline - System.nanoTime()))) {
+            if (deadline - System.nanoTime() <= 0) {
+                throw KayException.inDoubt(new JournalException("Domain " + domain + " has not confirmed a commit within "
+                        + gate.timeout() + " (kay.inbox.max-wait); the health of the cluster tells why. The call may"
+                        + " take effect or not; repeat it only with a request id"));
+            }
         }
     }
 }

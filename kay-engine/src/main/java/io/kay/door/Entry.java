@@ -149,7 +149,7 @@ public final class Entry implements AutoCloseable {
     /** Gives a birth its id, unless it has one or another domain chooses it. Returns the lane that the input took. */
     private int address(Input input, Object message, long number, int asker) {
         long to = input.to();
-        if (!Envelope.isSpawn(input.kind()) || Id.version(to) != 0) {
+        if (!Envelope.isSpawn(input.kind()) || Id.version(to) != 0 || registry.fronts().isSelf()) {
             return write(input, to, message, number, asker);
         }
         RegisteredType<?> born = registry.spawned(input.type());
@@ -212,14 +212,15 @@ public final class Entry implements AutoCloseable {
         if (commit != OutputGate.NO_COMMIT) {
             confirmations.awaitCommit(commit);
         }
+        boolean remote = confirmations.areRemote(policy);
         if (appended != null && policy.waits() && policy.journaled()
-                && (log.isOn() || (commit != OutputGate.NO_COMMIT && !registry.isAlone()))) {
+                && (remote || log.isOn() || (commit != OutputGate.NO_COMMIT && !registry.isAlone()))) {
             confirmations.await(ticket, recipient, appended.type());
             if (birthApart != null) {
                 confirmations.await(0, recipient, birthApart);
             }
         } else if (policy.waits() && (ticket != 0 || commandLane >= 0)
-                && (isJournaled() || commit != OutputGate.NO_COMMIT)) {
+                && (remote || isJournaled() || commit != OutputGate.NO_COMMIT)) {
             confirmations.awaitCommand(ticket, commandLane);
         }
     }

@@ -274,9 +274,19 @@ public final class Ingress {
         confirmations.together(sending);
     }
 
+    /** Whether any thread is in {@link #together}, which also acknowledges its questions. */
+    public boolean hasBatches() {
+        return confirmations.hasBatches();
+    }
+
     /** Whether all inboxes of an address have room, or the message is essential. Does not wait. */
     public boolean hasRoom(long to, MessageType message) {
         return backpressure.hasRoom(to, message);
+    }
+
+    /** Whether the caller is a worker of this system. */
+    public boolean isOnWorker() {
+        return workers.isCurrent();
     }
 
     public InboxRoom room() {

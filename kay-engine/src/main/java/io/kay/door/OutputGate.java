@@ -83,6 +83,11 @@ public final class OutputGate implements Commits.Listener {
         replaying = value;
     }
 
+    /** How long a sender waits for its commit. */
+    Duration timeout() {
+        return timeout;
+    }
+
     /** Whether one thread runs everything, so that it must not block. */
     boolean isSimulated() {
         return execution.isVirtual();

@@ -53,6 +53,7 @@ import io.kay.route.KeyedRecipient;
 import io.kay.route.MessageFinder;
 import io.kay.route.RegisteredType;
 import io.kay.timer.Repeat;
+import io.kay.timer.TimerSetter;
 import io.kay.worker.Worker;
 import io.kay.world.SingleCollect;
 
@@ -67,7 +68,7 @@ public class Engine implements ActorSystem {
     private final Assembly parts;
     private final MessageFinder finder;
     private final Ingress ingress;
-    private final MessageLimits limits;
+    final MessageLimits limits;
     private final Shutdown shutdown;
     private final List<Actors<?>> actors;
 
@@ -106,7 +107,7 @@ public class Engine implements ActorSystem {
     }
 
     private <A> Actors<A> actorsOf(RegisteredType<A> type) {
-        return new TypedActors<>(this, parts.inspection, type);
+        return new TypedActors<>(this, this::shown, type);
     }
 
     /**
@@ -189,7 +190,8 @@ public class Engine implements ActorSystem {
             Function<? super T, ? extends Message<? super A>> message) {
         boolean[] begun = {false};
         try {
-            if (ingress.log().isOn() || (parts.commits.isOn() && !parts.registry.isAlone())) {
+            if (ingress.log().isOn() || (parts.commits.isOn() && !parts.registry.isAlone())
+                    || parts.registry.fronts().isSelf()) {
                 together(() -> items.forEach(item -> {
                     send(to.apply(item), message.apply(item));
                     begun[0] = true;
@@ -342,37 +344,37 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A> Timer sendAfter(Duration delay, Id<A> to, Message<? super A> message) {
-        return parts.timers.outside().set(null, Repeat.ONCE, delay, to, message);
+        return timerSetter().set(null, Repeat.ONCE, delay, to, message);
     }
 
     @Override
     public <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
-        return parts.timers.outside().set(null, Repeat.ONCE, delay, to, message);
+        return timerSetter().set(null, Repeat.ONCE, delay, to, message);
     }
 
     @Override
     public <A> Timer sendEvery(Duration period, Id<A> to, Message<? super A> message) {
-        return parts.timers.outside().set(null, Repeat.SKIPPING, period, to, message);
+        return timerSetter().set(null, Repeat.SKIPPING, period, to, message);
     }
 
     @Override
     public <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
-        return parts.timers.outside().set(null, Repeat.SKIPPING, period, to, message);
+        return timerSetter().set(null, Repeat.SKIPPING, period, to, message);
     }
 
     @Override
     public <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message) {
-        return parts.timers.outside().set(null, Repeat.CATCHING_UP, period, to, message);
+        return timerSetter().set(null, Repeat.CATCHING_UP, period, to, message);
     }
 
     @Override
     public <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
-        return parts.timers.outside().set(null, Repeat.CATCHING_UP, period, to, message);
+        return timerSetter().set(null, Repeat.CATCHING_UP, period, to, message);
     }
 
     @Override
     public NamedTimer timer(String name) {
-        return parts.timers.outside().timer(name);
+        return timerSetter().timer(name);
     }
 
     @Override
@@ -380,7 +382,16 @@ public class Engine implements ActorSystem {
         return parts.timers.list();
     }
 
+    TimerSetter timerSetter() {
+        return parts.timers.outside();
+    }
+
     // Inspection
+
+    /** The domains whose instances {@link Actors} counts and shows. */
+    List<Assembly> shown() {
+        return List.of(parts);
+    }
 
     @Override
     @SuppressWarnings("unchecked")

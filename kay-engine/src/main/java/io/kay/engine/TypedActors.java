@@ -1,7 +1,10 @@
 package io.kay.engine;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
@@ -9,19 +12,18 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.KeyedSpawning;
 import io.kay.Spawning;
-import io.kay.inspect.Inspection;
 import io.kay.route.RegisteredType;
 
 /** The actors of one type, for users. Any thread. */
 final class TypedActors<A> implements Actors<A> {
 
     private final ActorSystem system;
-    private final Inspection inspection;
+    private final Supplier<List<Assembly>> shown;
     private final RegisteredType<A> registered;
 
-    TypedActors(ActorSystem system, Inspection inspection, RegisteredType<A> registered) {
+    TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered) {
         this.system = system;
-        this.inspection = inspection;
+        this.shown = shown;
         this.registered = registered;
     }
 
@@ -77,7 +79,11 @@ final class TypedActors<A> implements Actors<A> {
 
     @Override
     public long count() {
-        return registered.count();
+        long all = all().bits();
+        return shown.get()
+                .stream()
+                .mapToLong(domain -> Objects.requireNonNull(domain.registry.typeAnywhere(all)).count())
+                .sum();
     }
 
     @Override
@@ -85,7 +91,12 @@ final class TypedActors<A> implements Actors<A> {
         if (Id.type(id.bits()) != registered.number()) {
             return CompletableFuture.failedFuture(new IllegalArgumentException(id + " is not an id of " + name()));
         }
-        return inspection.instance(id);
+        return shown.get()
+                .stream()
+                .filter(domain -> domain.registry.isHere(id.bits()))
+                .findFirst()
+                .map(domain -> domain.inspection.instance(id))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     @Override

@@ -63,6 +63,9 @@ public final class Guest {
          * @param outcome what the payload is, such as {@link Envelope#ANSWERED}
          */
         void answer(long number, byte outcome, Block block, int at, int bytes);
+
+        /** The instances were told that this guest is gone, so it must begin anew. */
+        default void dismissed() {}
     }
 
     /** What became of something that a guest sent. */

@@ -2,6 +2,7 @@ package io.kay.guest;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -150,9 +151,22 @@ public final class GuestGate implements AutoCloseable {
 
     /** Tells the instances here that the machine of another domain has failed, and all guests that it had are gone. */
     private void forgetGuestsOf(int domain) {
+        if (registry.fronts().isSelf()) {
+            return; // each domain tells its own instances
+        }
         GuestIncarnations theirs = GuestIncarnations.of(domain);
         tell(OtherDomains.FIRST_GUEST, Id.HERE, new DomainGone(OtherDomains.FIRST_GUEST, OtherDomains.LAST_GUEST,
                 theirs.from(), theirs.to()));
+    }
+
+    /** Keeps the ids of a front's guests apart from those of earlier fronts with its number. Before the first guest. */
+    public void succeed(int incarnation) {
+        numbers.skip(Math.floorMod(incarnation * GuestIncarnations.APART, incarnations.to() - incarnations.from()));
+    }
+
+    /** Ends all guests, as the cluster has taken this machine for gone. */
+    public void dismissAll() {
+        guests.values().forEach(guest -> Objects.requireNonNull(guest.receiver()).dismissed());
     }
 
     private static DomainGone gone(int domain, int incarnation) {

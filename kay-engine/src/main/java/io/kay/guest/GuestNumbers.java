@@ -61,6 +61,11 @@ public final class GuestNumbers {
         return new Use(number, incarnations.after(earlier));
     }
 
+    /** Begins with a later incarnation. Before the first guest. */
+    synchronized void skip(int count) {
+        Arrays.fill(used, count);
+    }
+
     /** Takes back the number of a guest that is gone. */
     synchronized void giveBack(Use use) {
         free.add(use.number);

@@ -125,7 +125,9 @@ final class Adoption {
         byte kind = Envelope.kind(block, offset);
         short tag = Envelope.tag(block, offset);
         int to = end;
-        if (KeyArrivals.isByKey(block, offset, kind)) {
+        if (KeyArrivals.isBirthWithoutKey(block, offset)) {
+            keys.adoptBirth(block, offset, messages.of(tag));
+        } else if (KeyArrivals.isByKey(block, offset, kind)) {
             to = keys.adopt(block, offset, from, messages.of(tag));
             byKey = true;
         } else if (KeyArrivals.isTimerByKey(block, offset)) {

@@ -56,7 +56,7 @@ public final class AnswerPages {
         int[] domains = IntStream
                 .concat(IntStream.of(registry.isHere(to) ? new int[] {registry.domain()} : new int[0]),
                         IntStream.of(registry.lanesAway(to, question.type())).map(registry::domainOf))
-                .filter(domain -> domain >= wanted)
+                .filter(domain -> domain >= wanted && !registry.fronts().contains(domain))
                 .sorted()
                 .toArray();
         if (domains.length == 0) {

@@ -89,6 +89,13 @@ public final class Asks {
         return refused != null ? questions.refused(refused) : submit(null, birth, timeout);
     }
 
+    /** Has another domain spawn an instance without a key, and tells what became of it. */
+    public <A> CompletableFuture<Id<A>> spawnIn(int domain, Object spawning, Duration timeout) {
+        MessageType type = registry.finder().find(spawning.getClass());
+        long to = Id.bits(domain, registry.spawned(type).number(), Id.ALL_SLOTS, 0);
+        return submit(null, ingress.encode(Envelope.TRY_SPAWN, to, type, spawning), timeout);
+    }
+
     /** Callers refuse first what a panic holds up, as the inbox of a paused partition may stay full. */
     private <R> CompletableFuture<R> submit(@Nullable Input birth, Input question, Duration timeout) {
         try (Entry entry = ingress.admit(Policy.ASK, question.to(), question.typeAfter(birth))) {

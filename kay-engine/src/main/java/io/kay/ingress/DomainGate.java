@@ -155,6 +155,9 @@ public final class DomainGate implements DomainEndpoint {
 
     @Override
     public @Nullable Departure numbered(int to, Channel channel, Block block) {
+        if (registry.fronts().isSelf() && !ingress.hasBatches()) {
+            var _ = Calls.mark(block, asks);
+        }
         if (frames == null) {
             return null;
         }
@@ -164,7 +167,7 @@ public final class DomainGate implements DomainEndpoint {
 
     @Override
     public @Nullable Block afterCrash(Block sent) {
-        return frames == null ? null : Calls.without(sent, blocks);
+        return frames == null && !registry.fronts().isSelf() ? null : Calls.without(sent, blocks);
     }
 
     @Override
@@ -289,5 +292,10 @@ public final class DomainGate implements DomainEndpoint {
     /** The system has handled its messages, and stops. */
     public void stop() {
         leave.run();
+    }
+
+    /** Whether a handler waits for an answer, or another domain for those of many instances. A stop would fail them. */
+    public boolean hasOpenQuestions() {
+        return !expiry.isIdle() || questions.hasUnfinished();
     }
 }

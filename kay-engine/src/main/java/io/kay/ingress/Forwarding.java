@@ -16,6 +16,8 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.KeyHomes;
 import io.kay.route.KeySuffix;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
 import io.kay.route.Stamp;
 
 /**
@@ -27,6 +29,7 @@ import io.kay.route.Stamp;
  */
 public final class Forwarding {
 
+    private final Registry registry;
     private final BlockPool blocks;
     private final IngressLog log;
     private final boolean commits;
@@ -36,6 +39,7 @@ public final class Forwarding {
     private final Map<StreamId, SeenStamps> seen = new ConcurrentHashMap<>();
 
     Forwarding(Ingress ingress) {
+        this.registry = ingress.routing().registry();
         this.blocks = ingress.routing().blocks();
         this.log = ingress.log();
         this.commits = ingress.gate().isOn();
@@ -85,8 +89,9 @@ public final class Forwarding {
         return false;
     }
 
-    private static boolean takesStamp(Block messages, int at) {
-        return Envelope.tag(messages, at) != PeerMessages.UNKNOWN
+    private boolean takesStamp(Block messages, int at) {
+        RegisteredType<?> type = registry.typeOf(Envelope.recipient(messages, at));
+        return type != null && type.keyFormat() != null && Envelope.tag(messages, at) != PeerMessages.UNKNOWN
                 && KeyArrivals.isByKey(messages, at, Envelope.kind(messages, at))
                 && Envelope.kind(messages, at) != Envelope.FIND; // it has no effect, and no replay repeats it
     }

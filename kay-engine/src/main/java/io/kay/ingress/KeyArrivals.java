@@ -94,6 +94,26 @@ final class KeyArrivals {
         return key;
     }
 
+    /** Whether a front asks this domain for an instance of a type without keys. */
+    static boolean isBirthWithoutKey(Block block, int offset) {
+        return Envelope.kind(block, offset) == Envelope.TRY_SPAWN
+                && Id.slot(Envelope.recipient(block, offset)) == Id.ALL_SLOTS;
+    }
+
+    /** Gives such a birth its id. */
+    void adoptBirth(Block block, int offset, MessageType type) {
+        long recipient = Envelope.recipient(block, offset);
+        RegisteredType<?> named = registry.typeOf(recipient);
+        if (named == null || named.keyFormat() != null || Envelope.isFromGuest(block, offset)
+                || type.codec().kind() != MessageCodec.Kind.SPAWNING || registry.spawned(type) != named) {
+            throw new MalformedFrameException("A birth without a key for " + new Id<>(recipient)
+                    + ", which cannot get it");
+        }
+        try (Entry entry = ingress.admit(Policy.LOOKUP)) {
+            Envelope.recipient(block, offset, entry.outbox().ids().of(named, ingress.log().isOn()).next());
+        }
+    }
+
     /** Whether a message sets a timer to a key, which may belong to any domain. */
     static boolean isTimerByKey(Block block, int offset) {
         return Envelope.kind(block, offset) == Envelope.SET_NAMED_TIMER

@@ -123,6 +123,15 @@ public final class DomainStreams {
         });
     }
 
+    /** Drops the frames for a front that is gone. Its streams go on counting, as its number is used again. */
+    public void abandon(int front) {
+        var _ = gate.still(() -> outgoing.values()
+                .stream()
+                .filter(stream -> stream.id().to() == front)
+                .mapToLong(Outgoing::abandon)
+                .sum());
+    }
+
     /** Whether these other domains have confirmed all that this one sent. */
     public boolean isDrained(Set<Integer> others) {
         return others.stream()

@@ -209,7 +209,7 @@ public final class Incoming {
                     + ", but the next one is " + next);
         }
         Arrival arrival = new Arrival(id, frame.run(), frame.number(), frame.block());
-        boolean delivered = endpoint.deliver(arrival, theirs);
+        boolean delivered = !gate.refuses(id.from()) && endpoint.deliver(arrival, theirs);
         if (delivered) {
             receive(arrival);
         }
@@ -257,7 +257,7 @@ public final class Incoming {
 
     /** Whether the domain can take more of this channel, and may say so. */
     boolean hasRoom() {
-        return !gate.isHeld() && endpoint.hasRoom(id.channel());
+        return !gate.isHeld() && !gate.refuses(id.from()) && endpoint.hasRoom(id.channel());
     }
 
     /** Whether the sender has to wait for room, or for a confirmation. */

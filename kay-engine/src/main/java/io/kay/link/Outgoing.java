@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -38,6 +39,12 @@ public final class Outgoing {
             this.block = block;
         }
     }
+
+    /** A thread that waits until all messages before a number are confirmed. */
+    private record Waiter(long upTo, CountDownLatch confirmed) {}
+
+    /** In the order of their numbers, so that a confirmation wakes only its own. */
+    private final Deque<Waiter> waiters = new ArrayDeque<>();
 
     private final StreamId id;
     private final DomainEndpoint endpoint;
@@ -255,25 +262,33 @@ public final class Outgoing {
             release(unsent, covered(unsent, confirm));
         }
         allowed = Math.max(allowed, confirm.allowed());
-        notifyAll(); // those that wait in awaitConfirmed
+        while (!waiters.isEmpty() && isConfirmed(waiters.getFirst().upTo)) {
+            waiters.removeFirst().confirmed.countDown();
+        }
         return waited && position < allowed;
     }
 
     /** As {@link DomainStreams#awaitConfirmed}. */
-    synchronized boolean awaitConfirmed(long nanos) {
-        long upTo = number - departing + endpoint.waiting(id.to(), id.channel());
-        long start = System.nanoTime();
-        long left = nanos;
-        while (!isConfirmed(upTo) && left > 0) {
-            try {
-                TimeUnit.NANOSECONDS.timedWait(this, left);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
+    boolean awaitConfirmed(long nanos) {
+        Waiter waiter;
+        synchronized (this) {
+            waiter = new Waiter(number - departing + endpoint.waiting(id.to(), id.channel()), new CountDownLatch(1));
+            if (isConfirmed(waiter.upTo)) {
+                return true;
             }
-            left = nanos - (System.nanoTime() - start);
+            waiters.add(waiter);
         }
-        return isConfirmed(upTo);
+        try {
+            if (waiter.confirmed.await(nanos, TimeUnit.NANOSECONDS)) {
+                return true;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        synchronized (this) {
+            waiters.remove(waiter);
+            return isConfirmed(waiter.upTo);
+        }
     }
 
     private boolean isConfirmed(long upTo) {

@@ -1,5 +1,6 @@
 package io.kay.link;
 
+import java.util.Set;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
@@ -13,6 +14,9 @@ public final class StreamGate {
     private int writing;
     /** Volatile: changed under the lock of this object, read by the threads of links. */
     private volatile int holds;
+
+    /** The domains whose frames stay with them. Volatile: set before a stop, read by the threads of links. */
+    private volatile Set<Integer> refused = Set.of();
 
     /**
      * Enters, for one step of one stream. Call {@link #leave} afterwards.
@@ -54,6 +58,15 @@ public final class StreamGate {
 
     public synchronized void release() {
         holds--;
+    }
+
+    /** Leaves further frames of some domains with their senders, for the next owner of this one. */
+    public void refuse(Set<Integer> senders) {
+        var _ = still(() -> refused = Set.copyOf(senders));
+    }
+
+    boolean refuses(int sender) {
+        return refused.contains(sender);
     }
 
     boolean isHeld() {

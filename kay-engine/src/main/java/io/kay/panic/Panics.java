@@ -248,4 +248,9 @@ public final class Panics {
             case INSTANCE -> to == panic.id().bits() && !panic.id().equals(Id.none());
         };
     }
+
+    /** Further panics get higher numbers than this one. */
+    public synchronized void numberAfter(long number) {
+        numbers = Math.max(numbers, number);
+    }
 }

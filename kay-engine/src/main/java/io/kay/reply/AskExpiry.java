@@ -104,6 +104,11 @@ public final class AskExpiry {
         }
     }
 
+    /** Whether no answer is awaited. */
+    public boolean isIdle() {
+        return asks.isEmpty() && replies.stream().allMatch(PendingReplies::isEmpty);
+    }
+
     private void check() {
         checkDue.set(false);
         long start = time.nanoTime();

@@ -18,7 +18,7 @@ public record GuestIncarnations(int from, int to, int first) {
     private static final int ALL = 1 << 16;
     private static final int SHARE = ALL / DOMAINS;
     /** Lies between the first ones of two domains that have the same share, one after the other. */
-    private static final int APART = 4;
+    public static final int APART = 4;
 
     /** Those of a system without a cluster. */
     public static GuestIncarnations all() {

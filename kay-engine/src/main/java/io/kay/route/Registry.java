@@ -52,6 +52,7 @@ public final class Registry {
     private final long[][] routes;
     private final OtherDomains others;
     private final KeyHomes homes;
+    private final Fronts fronts;
     /** The first lane to another domain. */
     private final int firstAway;
     private final int lanes;
@@ -81,6 +82,7 @@ public final class Registry {
         this.domain = domain;
         this.others = others;
         this.homes = new KeyHomes(domain);
+        this.fronts = new Fronts(domain);
         List<ActorTypeDefinition<?>> sorted = distinctNames(definitions);
         messages = new MessageTypes(Stream.concat(sorted.stream().flatMap(type -> type.handled().stream()),
                 guestTypes.stream().flatMap(type -> type.messages().stream())).toList(), KeySchema.entries(sorted));
@@ -194,6 +196,10 @@ public final class Registry {
     /** The other domains that this one can reach. */
     public OtherDomains others() {
         return others;
+    }
+
+    public Fronts fronts() {
+        return fronts;
     }
 
     /** Which domains have the instances with a key. */
@@ -311,6 +317,9 @@ public final class Registry {
 
     /** The lanes to all other domains that an address means. Many guests are never asked together. */
     public int[] lanesAway(long to, MessageType type) {
+        if (Id.domain(to) == Id.HERE && fronts.isSelf()) {
+            return fronts.local().stream().mapToInt(local -> laneTo(local, type)).toArray();
+        }
         if (Id.domain(to) != Id.EVERYWHERE) {
             int lane = laneAway(to, type);
             return lane == lanes ? NOWHERE : new int[] {lane};
@@ -323,6 +332,7 @@ public final class Registry {
         return IntStream.range(0, others.places())
                 .filter(place -> others.domain(place) != null && (place < others.most() ? toServers : toGuests))
                 .map(place -> laneTo(place, type.essential()))
+                .filter(lane -> toGuests || !fronts.contains(domainOf(lane)))
                 .toArray();
     }
 
@@ -362,7 +372,8 @@ public final class Registry {
 
     /** The mailboxes of all partitions of this domain that an address of many instances means. */
     public List<Mailbox> mailboxesOf(long all) {
-        return Arrays.stream(types(all)).flatMap(type -> type.mailboxes().stream()).toList();
+        return fronts.isSelf() ? List.of()
+                : Arrays.stream(types(all)).flatMap(type -> type.mailboxes().stream()).toList();
     }
 
     /** The actor type whose number an address has; null for another domain, a trait or an unknown number. */

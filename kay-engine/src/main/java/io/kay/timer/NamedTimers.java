@@ -31,20 +31,28 @@ final class NamedTimers {
 
     /** The domain that has the timer with a name; this one until it knows the others. */
     int home(String name) {
+        int placed = TimerNames.placeOf(name);
+        if (placed >= 0) {
+            return placed;
+        }
         if (TimerNames.isGenerated(name)) {
             TimerNames.Generated generated = TimerNames.Generated.parse(name);
             return generated == null || generated.domain() >= Id.HERE || OtherDomains.isGuest(generated.domain())
                     ? registry.domain()
                     : generated.domain();
         }
-        return registry.homes().isShared() ? registry.homes().first(TimerNames.hash(name)) : registry.domain();
+        return knowsHomes() ? registry.homes().first(TimerNames.hash(name)) : registry.domain();
+    }
+
+    private boolean knowsHomes() {
+        return registry.homes().isShared() || registry.fronts().isSelf();
     }
 
     /** The lane to the home of a command's name; {@link Registry#lanes} if the command is to be applied here. */
     synchronized int route(TimerCommand command) {
         int home = home(command.name());
         int lane = home == registry.domain() ? registry.lanes() : registry.userLaneAway(Id.bits(home, 0, 0, 1));
-        if (command.kind() == Envelope.CANCEL_NAMED_TIMER && !registry.isAlone() && !registry.homes().isShared()) {
+        if (command.kind() == Envelope.CANCEL_NAMED_TIMER && !registry.isAlone() && !knowsHomes()) {
             cancelledEarly.add(command.name());
         } else {
             cancelledEarly.remove(command.name());
@@ -58,7 +66,7 @@ final class NamedTimers {
 
     /** The timer with a chosen or generated name in this domain. One with a generated name may have ended. */
     synchronized @Nullable TimerHandle find(String name) {
-        if (TimerNames.isGenerated(name)) {
+        if (TimerNames.isGenerated(name) && TimerNames.placeOf(name) < 0) {
             TimerNames.Generated at = TimerNames.Generated.parse(name);
             PartitionTimers home = at == null ? null : homes.of(at.type(), at.partition());
             return at == null || home == null || at.domain() != registry.domain()
@@ -91,7 +99,7 @@ final class NamedTimers {
                 return null;
             }
             added = homes.homeOf(command.spec().to(), null).add(command.spec(), command.due(), journal);
-        } else if (former != null && journal != null && TimerNames.isGenerated(command.name())) {
+        } else if (former != null && journal != null && TimerNames.Generated.parse(command.name()) != null) {
             former.home().cancel(former, journal);
             return null;
         } else if (former != null && journal != null) {

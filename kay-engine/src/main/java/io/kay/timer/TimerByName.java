@@ -58,15 +58,16 @@ record TimerByName(TimerSetter setter, String name) implements NamedTimer {
 
     @Override
     public Optional<Pending> pending() {
-        return setter.system.lifeCycle.whileRunning(() -> Optional.ofNullable(setter.names.find(name))
+        TimerSetter keeper = setter.keeperOf(name);
+        return keeper.system.lifeCycle.whileRunning(() -> Optional.ofNullable(keeper.names.find(name))
                 .map(timer -> timer.home().read(timer))
-                .map(this::describe));
+                .map(timer -> describe(timer, keeper.system)));
     }
 
-    private Pending describe(StoredTimer timer) {
+    private static Pending describe(StoredTimer timer, TimerHost system) {
         TimerSpec spec = timer.spec();
-        SystemTime time = setter.system.ticks().time();
-        Registry registry = setter.system.registry;
+        SystemTime time = system.ticks().time();
+        Registry registry = system.registry;
         Instant due = Instant.ofEpochSecond(0, timer.due() - timer.lag())
                 .plusNanos(spec.name() != null ? 0 : time.now() - time.uptime());
         RegisteredType<?> type = registry.typeAnywhere(spec.to());

@@ -2,6 +2,7 @@ package io.kay.timer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,7 +17,20 @@ public final class TimerNames {
 
     private static final Pattern GENERATED = Pattern.compile("#(\\d{1,5})-(\\d{1,4})-(\\d{1,5})-(\\d{1,17})");
 
+    /** Of an unnamed timer that a front has placed in a domain. It travels and is kept like a named one. */
+    private static final Pattern PLACED = Pattern.compile("#(\\d{1,4})-f[0-9a-f-]{36}");
+
     private TimerNames() {}
+
+    static String placedIn(int domain) {
+        return "#" + domain + "-f" + UUID.randomUUID();
+    }
+
+    /** The domain of a placed timer; -1 for any other name. */
+    static int placeOf(String name) {
+        Matcher parts = isGenerated(name) ? PLACED.matcher(name) : null;
+        return parts != null && parts.matches() ? Integer.parseInt(parts.group(1)) : -1;
+    }
 
     /** What a generated name says: the partition that has the timer, and its number there. */
     public record Generated(int domain, int type, int partition, long number) {

@@ -40,6 +40,11 @@ public abstract class TimerSetter {
 
     abstract void cancel(String name);
 
+    /** In whose domain to look for the timer with a name. */
+    TimerSetter keeperOf(String name) {
+        return this;
+    }
+
     /** Sets a timer, with a name unless that is null. */
     public final Timer set(@Nullable String name, Repeat repeat, Duration interval, Id<?> to, Object message) {
         return set(name, repeat, interval, to.bits(), NO_KEY, message);
@@ -73,8 +78,8 @@ public abstract class TimerSetter {
                     : Id.bits(system.registry.domain(), Id.type(to), Id.slot(to), Id.version(to));
             return set(new TimerSpec(name, repeat, nanos, pinned, encoded.type().tag(), encoded.payload()));
         } catch (ActorSystemStoppedException e) {
-            if (name != null || system.ingress.gate().isOn()) { // with commits, a return acknowledges the timer
-                throw e;
+            if (name != null || system.ingress.gate().isOn() || system.registry.fronts().isSelf()) {
+                throw e; // with commits, a return acknowledges the timer
             }
             return NOT_SET; // as all timers of a stopped system, it never sends
         }

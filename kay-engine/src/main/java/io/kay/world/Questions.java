@@ -282,6 +282,11 @@ public final class Questions {
         unfinished.add(new Unfinished(asker, number));
     }
 
+    /** Whether answers to another domain have begun and not ended. */
+    public boolean hasUnfinished() {
+        return !unfinished.isEmpty();
+    }
+
     /** The answers to another domain have ended. */
     void end(int asker, long number) {
         unfinished.remove(new Unfinished(asker, number));

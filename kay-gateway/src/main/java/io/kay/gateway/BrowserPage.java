@@ -77,7 +77,7 @@ final class BrowserPage {
         this.queue = gateway.newQueue();
         this.traffic = gateway.newTraffic();
         this.asks = new OpenAsks(settings.asks());
-        this.output = new PageOutput(queue, asks, traffic, () -> end(CloseCode.SLOW));
+        this.output = new PageOutput(queue, asks, traffic, this::end);
         this.bytes = new RateLimit(settings.bytesPerSecond(), now);
         this.records = new RateLimit(settings.messagesPerSecond(), now);
     }

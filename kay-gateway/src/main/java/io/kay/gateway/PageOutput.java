@@ -20,7 +20,7 @@ final class PageOutput implements Guest.Receiver {
     private final SendQueue queue;
     private final OpenAsks asks;
     private final PageTraffic traffic;
-    private final Runnable overflow;
+    private final Consumer<CloseCode> closer;
     /** Tags of messages that the page does not know. Written by the thread that reads from it. */
     private final Set<Short> unknown = ConcurrentHashMap.newKeySet();
 
@@ -29,13 +29,13 @@ final class PageOutput implements Guest.Receiver {
      *
      * @param asks the questions of the page that wait for answers
      * @param traffic counts messages that are replaced
-     * @param overflow called when the queue is full or closed; returns at once
+     * @param closer ends the page, as when the queue is full or closed; returns at once
      */
-    PageOutput(SendQueue queue, OpenAsks asks, PageTraffic traffic, Runnable overflow) {
+    PageOutput(SendQueue queue, OpenAsks asks, PageTraffic traffic, Consumer<CloseCode> closer) {
         this.queue = queue;
         this.asks = asks;
         this.traffic = traffic;
-        this.overflow = overflow;
+        this.closer = closer;
     }
 
     /** The page does not know messages with this tag, and gets none from now on. */
@@ -68,7 +68,7 @@ final class PageOutput implements Guest.Receiver {
                 // nothing else to do
             }
             case REPLACED -> traffic.replaced();
-            case TOO_MUCH -> overflow.run();
+            case TOO_MUCH -> closer.accept(CloseCode.SLOW);
         }
     }
 
@@ -95,6 +95,11 @@ final class PageOutput implements Guest.Receiver {
             }
             default -> noAnswer(number, WireRecord.REJECTED);
         }
+    }
+
+    @Override
+    public void dismissed() {
+        closer.accept(CloseCode.GOING_AWAY);
     }
 
     /** Tells the page why its question has no answer. */
@@ -142,7 +147,7 @@ final class PageOutput implements Guest.Receiver {
             content.accept(frame);
         });
         if (!added) {
-            overflow.run();
+            closer.accept(CloseCode.SLOW);
         }
     }
 

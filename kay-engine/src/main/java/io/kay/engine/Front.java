@@ -1,0 +1,295 @@
+package io.kay.engine;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.ActorSystemStoppedException;
+import io.kay.Id;
+import io.kay.KayException;
+import io.kay.KeyAddress;
+import io.kay.KeyedSpawning;
+import io.kay.Message;
+import io.kay.NamedTimer;
+import io.kay.Panic;
+import io.kay.RefusedException;
+import io.kay.ResumeAction;
+import io.kay.Snapshot;
+import io.kay.SnapshotException;
+import io.kay.Spawning;
+import io.kay.door.Policy;
+import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.message.Envelope;
+import io.kay.timer.FrontTimers;
+import io.kay.timer.TimerSetter;
+import io.kay.timer.Timers;
+
+/**
+ * The system of an application whose cluster has a fixed number of domains. It has pages and open questions, but no
+ * instance, key or timer, so it needs no storage and stays while domains come and go. What concerns one domain in
+ * another system concerns those of its machine. Any thread.
+ *
+ * <p>Internal: applications see it as an {@link io.kay.ActorSystem}.
+ */
+@SuppressWarnings("doclint:missing")
+public final class Front extends Engine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
+
+    /** Between the numbers of the first panics of two domains. */
+    private static final long PANICS_APART = 1_000_000;
+
+    private final List<Engine> local = new CopyOnWriteArrayList<>();
+    private final List<Timers> localTimers = new CopyOnWriteArrayList<>();
+    private final FrontTimers timers;
+
+    /** Spreads births. It guards no other data. */
+    private final AtomicInteger births = new AtomicInteger();
+
+    /** Volatile: set when the machine has joined, read by any thread. */
+    private volatile @Nullable Snapshot restored;
+
+    Front(Assembly parts) {
+        super(parts);
+        timers = new FrontTimers(parts.timers, localTimers);
+        parts.registry.fronts().expect();
+        streams().expectGaps();
+        guests().ifPresent(pages -> pages.succeed(Objects.requireNonNull(parts.settings.identity()).incarnation()));
+    }
+
+    // For the cluster, one thread at a time
+
+    /** A domain belongs to this machine from now on. Call it before that gets a message. */
+    public void add(Engine domain) {
+        domain.parts().registry.fronts().expect();
+        domain.parts().panics.numberAfter(domain.domain() * PANICS_APART);
+        local.add(domain);
+        localTimers.add(domain.parts().timers);
+        parts().registry.fronts().local(local.stream().map(Engine::domain).toList());
+    }
+
+    /** A domain of this machine has stopped. */
+    public void remove(Engine domain) {
+        local.remove(domain);
+        localTimers.remove(domain.parts().timers);
+        parts().registry.fronts().local(local.stream().map(Engine::domain).toList());
+    }
+
+    /** Settles what {@link #restored} says: only a machine that has all domains can know that they are empty. */
+    public void joined(int domains) {
+        List<Snapshot> found = local.stream().flatMap(domain -> domain.restored().stream()).toList();
+        restored = found.isEmpty() && local.size() == domains ? null : sum(found);
+    }
+
+    // Sending
+
+    /** The domain whose worker calls. That must not wait for a commit, which would wait for it. */
+    private @Nullable Engine caller() {
+        for (Engine domain : local) {
+            if (domain.parts().workers.isCurrent()) {
+                return domain;
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public <A> void send(Id<A> to, Message<? super A> message) {
+        Assembly sender = Objects.requireNonNullElse(caller(), this).parts();
+        sender.ingress.submit(Policy.USER, sender.ingress.encode(Envelope.MESSAGE, to.bits(),
+                sender.registry.finder().find(message.getClass()), limits.checked(message)));
+    }
+
+    @Override
+    public <A> void send(KeyAddress<A> to, Message<? super A> message) {
+        Engine caller = caller();
+        if (caller == null) {
+            super.send(to, message);
+        } else {
+            caller.send(to, message);
+        }
+    }
+
+    @Override
+    public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
+        Engine caller = caller();
+        if (caller == null) {
+            super.send(birth, message);
+        } else {
+            caller.send(birth, message);
+        }
+    }
+
+    @Override
+    public void together(Runnable sending) {
+        Engine caller = caller();
+        if (caller == null) {
+            together(List.copyOf(local), 0, sending);
+        } else {
+            caller.together(sending);
+        }
+    }
+
+    private void together(List<Engine> domains, int next, Runnable sending) {
+        if (next == domains.size()) {
+            super.together(sending);
+        } else {
+            domains.get(next).together(() -> together(domains, next + 1, sending));
+        }
+    }
+
+    /** Only a domain of this machine gives an id without a round trip. */
+    @Override
+    public <A> Id<A> spawn(Spawning<A> spawning) {
+        Engine caller = caller();
+        if (caller != null) {
+            return caller.spawn(spawning);
+        }
+        parts().lifeCycle.requireBefore(Phase.STOPPING);
+        for (List<Engine> open = running(); !open.isEmpty(); open = running()) {
+            Engine domain = inTurn(open);
+            try {
+                return domain.spawn(spawning);
+            } catch (ActorSystemStoppedException e) {
+                if (e.mayTakeEffect() || running().contains(domain)) {
+                    throw e;
+                }
+            }
+        }
+        return spawnElsewhere(spawning);
+    }
+
+    private <A> Id<A> spawnElsewhere(Spawning<A> spawning) {
+        try {
+            return trySpawn(spawning).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RefusedException) {
+                LOG.info("The birth by {} was refused; use trySpawn to learn why", spawning.getClass().getName());
+                return Id.none();
+            }
+            throw e.getCause() instanceof KayException known ? known : e;
+        }
+    }
+
+    /** By a stream even to a domain of this machine, so that the answer survives a move. */
+    @Override
+    public <A> CompletableFuture<Id<A>> trySpawn(Spawning<A> spawning) {
+        List<Integer> domains = running().stream().map(Engine::domain).toList();
+        if (domains.isEmpty()) {
+            domains = gate().others().stream().filter(other -> !parts().registry.fronts().contains(other)).toList();
+        }
+        return parts().asks.spawnIn(inTurn(domains), limits.checked(spawning), parts().settings.askTimeout());
+    }
+
+    private <T> T inTurn(List<T> candidates) {
+        return candidates.get(Math.floorMod(births.getAndIncrement(), candidates.size()));
+    }
+
+    private List<Engine> running() {
+        return local.stream()
+                .filter(domain -> domain.parts().lifeCycle.accepting() && domain.parts().commits.end() == null)
+                .toList();
+    }
+
+    @Override
+    public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key) {
+        return parts().asks.find(parts().registry.recipient(key));
+    }
+
+    @Override
+    TimerSetter timerSetter() {
+        return timers;
+    }
+
+    // The domains of this machine
+
+    @Override
+    public List<NamedTimer> timers() {
+        return timers.list();
+    }
+
+    @Override
+    List<Assembly> shown() {
+        return local.stream().map(Engine::parts).toList();
+    }
+
+    @Override
+    public List<Panic> panics() {
+        return local.stream()
+                .flatMap(domain -> domain.panics().stream())
+                .sorted(Comparator.comparing(Panic::time))
+                .toList();
+    }
+
+    @Override
+    public CompletableFuture<Long> resume(Predicate<? super Panic> which, ResumeAction action) {
+        return running().stream()
+                .map(domain -> domain.resume(which, action))
+                .reduce(CompletableFuture.completedFuture(0L), (sum, next) -> sum.thenCombine(next, Long::sum));
+    }
+
+    @Override
+    public CompletableFuture<Void> resume(long panic, ResumeAction action) {
+        List<Engine> found =
+                local.stream().filter(one -> one.panics().stream().anyMatch(open -> open.number() == panic)).toList();
+        if (found.size() != 1) {
+            throw new IllegalArgumentException(found.isEmpty()
+                    ? "There is no unresolved panic " + panic + " on this machine; unresolved panics: "
+                            + panics().stream().map(Panic::number).toList()
+                    : "Several domains have a panic " + panic + "; choose it by a predicate, or by its domain");
+        }
+        return found.getFirst().resume(panic, action);
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> snapshot() {
+        List<CompletableFuture<Snapshot>> taken = running().stream().map(Engine::snapshot).toList();
+        if (taken.isEmpty()) {
+            return CompletableFuture.failedFuture(
+                    new SnapshotException("This machine runs no domain at present; take the snapshot on another one"));
+        }
+        return CompletableFuture.allOf(taken.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> sum(taken.stream().map(CompletableFuture::join).toList()));
+    }
+
+    @Override
+    public Optional<Snapshot> restored() {
+        return Optional.ofNullable(restored);
+    }
+
+    @Override
+    public List<String> restoreReport() {
+        return local.stream()
+                .flatMap(one -> one.restoreReport().stream().map(line -> "Domain " + one.domain() + ": " + line))
+                .toList();
+    }
+
+    /** With the name and time of the newest, and the longest pause and duration. */
+    private Snapshot sum(List<Snapshot> snapshots) {
+        return snapshots.stream()
+                .sorted(Comparator.comparing(Snapshot::time))
+                .reduce((one, next) -> new Snapshot(next.name(), next.time(), one.instances() + next.instances(),
+                        one.messages() + next.messages(), one.bytes() + next.bytes(), one.written() + next.written(),
+                        Collections.max(List.of(one.pause(), next.pause())),
+                        Collections.max(List.of(one.duration(), next.duration()))))
+                .orElseGet(() -> new Snapshot("elsewhere", parts().execution.now(), 0, 0, 0, 0, Duration.ZERO,
+                        Duration.ZERO));
+    }
+
+    @Override
+    public boolean isInHandler() {
+        return local.stream().anyMatch(Engine::isInHandler);
+    }
+}

@@ -1,0 +1,52 @@
+package io.kay.route;
+
+import java.util.List;
+
+/**
+ * What a domain knows of fronts: domains without instances, keys or timers, through which applications and pages reach
+ * the others. Only in a cluster with a fixed number of domains do their numbers mean that. Any thread.
+ */
+public final class Fronts {
+
+    /** The lowest number of a front. It has the first share of {@link GuestIncarnations}. */
+    public static final int FIRST = 8000;
+
+    private final int own;
+
+    // Volatile: set by the cluster, read by any sender.
+    private volatile boolean expected;
+    private volatile List<Integer> local = List.of();
+
+    Fronts(int own) {
+        this.own = own;
+    }
+
+    /** Whether a number is one of those for fronts. */
+    public static boolean isReserved(int domain) {
+        return domain >= FIRST && domain < FIRST + GuestIncarnations.DOMAINS;
+    }
+
+    /** The cluster has fronts. Call it before the first message. */
+    public void expect() {
+        expected = true;
+    }
+
+    /** Whether a domain is a front. */
+    public boolean contains(int domain) {
+        return isReserved(domain) && expected;
+    }
+
+    /** Whether this domain is one. */
+    public boolean isSelf() {
+        return contains(own);
+    }
+
+    /** The domains that "here" means at a front: those of its machine. */
+    public List<Integer> local() {
+        return local;
+    }
+
+    public void local(List<Integer> domains) {
+        local = List.copyOf(domains);
+    }
+}

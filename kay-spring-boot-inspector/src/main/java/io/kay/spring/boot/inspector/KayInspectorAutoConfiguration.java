@@ -12,7 +12,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-import io.kay.spring.boot.actuate.endpoint.ClusterOperations;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
 import io.kay.spring.boot.autoconfigure.actuate.endpoint.KayEndpointAutoConfiguration;
 
@@ -28,8 +27,7 @@ public final class KayInspectorAutoConfiguration {
 
     @Bean
     KayInspectorEndpoint kayInspectorEndpoint(ObjectProvider<PathMappedEndpoints> paths, EndpointAccessResolver access,
-            ObjectProvider<ClusterOperations> cluster, Environment environment) {
-        return new KayInspectorEndpoint(paths::getObject, access, cluster.getIfAvailable() != null,
-                environment.getProperty("spring.application.name"));
+            Environment environment) {
+        return new KayInspectorEndpoint(paths::getObject, access, environment.getProperty("spring.application.name"));
     }
 }

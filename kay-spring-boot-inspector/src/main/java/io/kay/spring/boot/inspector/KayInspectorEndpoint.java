@@ -24,34 +24,28 @@ public class KayInspectorEndpoint {
 
     private static final EndpointId ID = EndpointId.of("kayui");
     private static final EndpointId DATA = EndpointId.of("kay");
-    private static final EndpointId BROWSERS = EndpointId.of("kaybrowsers");
 
     /** Made from all endpoints, so after this one. */
     private final Supplier<PathMappedEndpoints> paths;
     private final EndpointAccessResolver access;
-    private final boolean clustered;
     private final @Nullable String application;
 
-    KayInspectorEndpoint(Supplier<PathMappedEndpoints> paths, EndpointAccessResolver access, boolean clustered,
+    KayInspectorEndpoint(Supplier<PathMappedEndpoints> paths, EndpointAccessResolver access,
             @Nullable String application) {
         this.paths = paths;
         this.access = access;
-        this.clustered = clustered;
         this.application = application;
     }
 
     /**
-     * What the page needs to begin. Addresses are relative to its files, so that they hold behind a proxy.
+     * What the page needs to begin.
      *
      * @param application name of the application, if it has one
-     * @param data address of the endpoint {@code kay}
-     * @param browsers address of the endpoint {@code kaybrowsers}, if that is exposed
-     * @param clustered whether the application is a machine of a cluster
-     * @param writable whether the endpoint {@code kay} accepts changes
+     * @param data address of the endpoint {@code kay}, relative to the page's files so that it holds behind a proxy
      * @param user who is signed in, if anybody
      */
-    public record SettingsDescriptor(@Nullable String application, String data, @Nullable String browsers,
-            boolean clustered, boolean writable, @Nullable String user) implements OperationResponseBody {}
+    public record SettingsDescriptor(@Nullable String application, String data, @Nullable String user)
+            implements OperationResponseBody {}
 
     /**
      * {@return the settings of the page}
@@ -61,8 +55,7 @@ public class KayInspectorEndpoint {
     @ReadOperation
     public SettingsDescriptor settings(SecurityContext securityContext) {
         Principal user = securityContext.getPrincipal();
-        return new SettingsDescriptor(application, Objects.requireNonNull(relative(DATA)), relative(BROWSERS),
-                clustered, isWritable(), user == null ? null : user.getName());
+        return new SettingsDescriptor(application, dataAddress(), user == null ? null : user.getName());
     }
 
     boolean isWritable() {
@@ -74,11 +67,10 @@ public class KayInspectorEndpoint {
         return Objects.requireNonNull(paths.get().getPath(ID));
     }
 
-    private @Nullable String relative(EndpointId other) {
-        String target = paths.get().getRootPath(other);
+    private String dataAddress() {
         String own = Objects.requireNonNull(paths.get().getRootPath(ID));
-        return target == null ? null
-                : "../".repeat(StringUtils.tokenizeToStringArray(own, "/").length)
-                        + StringUtils.trimLeadingCharacter(target, '/');
+        String data = Objects.requireNonNull(paths.get().getRootPath(DATA));
+        return "../".repeat(StringUtils.tokenizeToStringArray(own, "/").length)
+                + StringUtils.trimLeadingCharacter(data, '/');
     }
 }

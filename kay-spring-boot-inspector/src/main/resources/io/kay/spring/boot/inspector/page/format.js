@@ -1,0 +1,63 @@
+// Numbers, times and names as text.
+/** @import {Origin, Party} from "./answers.js" */
+
+const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
+const ROUGH = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
+const DATE = new Intl.DateTimeFormat("sv", { dateStyle: "short", timeStyle: "medium" }); // as ISO 8601, in local time
+export const NONE = "–";
+
+/** @param {(value: number) => string} format @returns {(value?: number) => string} */
+const optional = format => value => typeof value === "number" && !Number.isNaN(value) ? format(value) : NONE;
+
+export const count = optional(WHOLE.format);
+export const rough = optional(value => (Math.abs(value) < 100 ? ROUGH : WHOLE).format(value));
+export const percent = optional(share => `${share > 0 && share < 0.001 ? "< 0.1" : (100 * share).toFixed(1)} %`);
+
+/** @param {Record<string, number>} units from the smallest */
+function scaled(units) {
+    const entries = Object.entries(units);
+    return optional(value => {
+        const [unit, size] = entries.findLast(([, least]) => Math.abs(value) >= least * 0.9995) ?? entries[0];
+        return value === 0 ? "0" : `${rough(value / size)} ${unit}`.trim();
+    });
+}
+
+export const short = scaled({ "": 1, k: 1e3, M: 1e6, G: 1e9 });
+export const bytes = scaled({ B: 1, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30 });
+export const millis = scaled({ ns: 1e-6, µs: 1e-3, ms: 1, s: 1e3, min: 6e4, h: 36e5, d: 864e5 });
+export const nanos = optional(value => millis(value / 1e6));
+
+/** @param {string | number} instant */
+export const time = instant => Number.isNaN(+new Date(instant)) ? String(instant) : DATE.format(new Date(instant));
+
+/** @param {string} [className] */
+export const simpleName = className => className?.replace(/.*[.$]/, "") || NONE;
+
+/** @param {string} constant */
+export const words = constant => constant.toLowerCase().replaceAll("_", " ");
+
+/** @param {{perSecond: number, estimated: boolean}} sampled */
+export const rate = ({ perSecond, estimated }) => (estimated ? "≈ " : "") + short(perSecond);
+
+/** @param {Origin} where */
+export const origin = ({ machine, domain }) => `${machine ? `${machine} · ` : ""}domain ${domain}`;
+
+/** @param {Party} who */
+export const party = ({ kind, type, domain }) => kind === "DOMAIN" ? `domain ${domain}` : type ?? words(kind);
+
+/** Any value of a field or a message. @param {unknown} value @returns {string} */
+export function text(value) {
+    if (Array.isArray(value)) {
+        return `[${value.map(text).join(", ")}]`;
+    }
+    return isRecord(value)
+        ? `{${Object.entries(value).map(([name, each]) => `${name}: ${text(each)}`).join(", ")}}`
+        : String(value ?? NONE);
+}
+
+/** @param {unknown} value @returns {value is Record<string, unknown>} */
+export const isRecord = value => typeof value === "object" && value !== null && !Array.isArray(value);
+
+/** The value of a field such as position.x. @param {unknown} state @param {string} field */
+export const valueOf = (state, field) =>
+    field.split(".").reduce((value, name) => isRecord(value) ? value[name] : value, state);

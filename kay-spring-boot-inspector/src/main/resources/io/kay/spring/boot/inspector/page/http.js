@@ -1,0 +1,113 @@
+// Requests to the endpoint.
+/** @import {Column} from "./answers.js" */
+/** @typedef {Record<string, string | number | undefined>} Params */
+
+const FILES = new URL(".", import.meta.url).href;
+
+/** @type {{application?: string, data: string, user?: string}} */
+export const settings = await (await fetch(FILES.slice(0, -1), { headers: { Accept: "application/json" } })).json();
+
+/** A refusal by the server. The status is 0 if there was no answer. */
+export class Problem extends Error {
+    /** @param {number} status @param {string} detail */
+    constructor(status, detail) {
+        super(detail);
+        this.status = status;
+    }
+
+    /** @param {unknown} failure */
+    static of(failure) {
+        return failure instanceof Problem ? failure : new Problem(0, "The application does not answer.");
+    }
+}
+
+/** A path from segments of any text. Empty parameters are left out.
+ * @param {(string | number)[]} segments @param {Params} parameters */
+export function path(segments, parameters = {}) {
+    const query = Object.entries(parameters)
+        .filter(([, value]) => value !== undefined && value !== "")
+        .map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(String(value))}`);
+    return segments.map(encodeURIComponent).join("/") + (query.length ? `?${query.join("&")}` : "");
+}
+
+/** @param {string} route */
+export const url = route => new URL(settings.data + (route && `/${route}`), FILES).href;
+
+/** @param {string} route @param {RequestInit} options */
+async function request(route, options) {
+    const response = await fetch(url(route), { cache: "no-store", redirect: "manual", ...options });
+    if (response.type === "opaqueredirect" || response.status === 401) {
+        throw new Problem(401, "You are signed out. Reload the page to sign in.");
+    }
+    if (!response.ok) {
+        const body = await response.json().catch(() => ({}));
+        throw new Problem(response.status, body.detail ?? `The application answers with status ${response.status}.`);
+    }
+    return response;
+}
+
+/** A long that no JavaScript number can hold stays text. @param {string} text */
+function parse(text) {
+    /** @type {(key: string, value: unknown, context?: {source: string}) => unknown} */
+    const exact = (_, value, context) => typeof value === "number" && !Number.isSafeInteger(value)
+        && context && /^-?\d+$/.test(context.source) ? context.source : value;
+    return JSON.parse(text, exact);
+}
+
+/** @param {string} route @param {AbortSignal} [signal] */
+export async function getJson(route, signal) {
+    return parse(await (await request(route, { signal, headers: { Accept: "application/json" } })).text());
+}
+
+/** @param {string} route @param {AbortSignal} signal @returns {Promise<Column>} */
+export async function getColumn(route, signal) {
+    const buffer = await (await request(route, { signal })).arrayBuffer();
+    const length = new DataView(buffer).getUint32(0);
+    const header = JSON.parse(new TextDecoder().decode(new Uint8Array(buffer, 4, length)));
+    return { ...header, bytes: new Uint8Array(buffer, 4 + length) };
+}
+
+/** Server-sent events. An EventSource would hide why a request was refused.
+ * @param {string} route @param {AbortSignal} signal */
+export async function* getEvents(route, signal) {
+    const { body } = await request(route, { signal });
+    const reader = /** @type {ReadableStream} */ (body).pipeThrough(new TextDecoderStream()).getReader();
+    let rest = "";
+    try {
+        for (let read = await reader.read(); !read.done; read = await reader.read()) {
+            const events = (rest + read.value).split("\n\n");
+            rest = events.pop() ?? "";
+            for (const lines of events.map(event => event.split("\n"))) {
+                const [name, data] = ["event:", "data:"].map(field =>
+                    lines.filter(line => line.startsWith(field)).map(line => line.slice(field.length)).join("").trim());
+                if (data) {
+                    yield { name, data: parse(data) };
+                }
+            }
+        }
+    } finally {
+        await reader.cancel();
+    }
+}
+
+/** @param {string} route @param {object} content */
+export async function post(route, content) {
+    const [header, token] = ["header", "token"]
+        .map(name => document.querySelector(`meta[name=csrf-${name}]`)?.getAttribute("content") ?? "");
+    /** @param {string} csrf */
+    const send = csrf => request(route, {
+        method: "POST",
+        headers: { "Content-Type": "application/json", ...(header ? { [header]: csrf } : {}) },
+        body: JSON.stringify(content),
+    });
+    try {
+        await send(token);
+    } catch (failure) {
+        // Spring Security's csrf.spa() wants the cookie's value instead of the token that it gives to pages.
+        const cookie = /(?:^|; )XSRF-TOKEN=([^;]+)/.exec(document.cookie);
+        if (Problem.of(failure).status !== 403 || !cookie) {
+            throw failure;
+        }
+        await send(decodeURIComponent(cookie[1]));
+    }
+}

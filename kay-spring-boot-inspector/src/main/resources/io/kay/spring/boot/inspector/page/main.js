@@ -1,0 +1,116 @@
+// The frame of the page: header, navigation and the view that the address names.
+import { linkTo, parameter, segments } from "./address.js";
+import * as format from "./format.js";
+import { settings } from "./http.js";
+import { html, nothing } from "./lit-html.js";
+import { draw, paused, setPaused, start } from "./live.js";
+import { badge, empty, heading, loaded, select, warning } from "./parts.js";
+import { access, allSystems, counter, isCluster, panics, series, sum, systems, typeNames } from "./system.js";
+import { deadLettersView } from "./views/dead-letters.js";
+import { flowView } from "./views/flow.js";
+import { handlersView } from "./views/handlers.js";
+import { inboxesView } from "./views/inboxes.js";
+import { machinesView } from "./views/machines.js";
+import { overview } from "./views/overview.js";
+import { panicAlert, panicsView } from "./views/panics.js";
+import { storageView } from "./views/storage.js";
+import { timersView } from "./views/timers.js";
+import { typeView } from "./views/type.js";
+
+const THEME = "kay-inspector-theme";
+const ICON = new URL("icon.svg", import.meta.url).href;
+
+/** @type {{name: string, title: string, view: () => unknown, count?: () => number}[]} */
+const VIEWS = [
+    { name: "overview", title: "Overview", view: overview },
+    { name: "flow", title: "Flow", view: flowView },
+    { name: "handlers", title: "Handlers", view: handlersView },
+    { name: "inboxes", title: "Inboxes", view: inboxesView, count: () => counter("inboxMessages") },
+    { name: "timers", title: "Timers", view: timersView },
+    { name: "dead-letters", title: "Dead letters", view: deadLettersView, count: () => counter("dead") },
+    { name: "panics", title: "Panics", view: panicsView, count: () => panics().length },
+    { name: "storage", title: "Storage", view: storageView },
+    { name: "machines", title: "Machines", view: machinesView },
+];
+
+const systemIsDark = matchMedia("(prefers-color-scheme: dark)");
+const theme = () => localStorage.getItem(THEME) ?? (systemIsDark.matches ? "dark" : "light");
+const otherTheme = () => theme() === "dark" ? "light" : "dark";
+
+function switchTheme() {
+    localStorage.setItem(THEME, otherTheme());
+    draw();
+}
+
+function stateBadge() {
+    const { data = [], problem, unanswered = [] } = allSystems();
+    const unusual = data.find(system => system.state !== "RUNNING")?.state;
+    if (problem || unusual) {
+        return badge(problem ? "no answer" : String(unusual), "bad");
+    }
+    return unanswered.length ? badge("incomplete", "warn") : badge("running", "good");
+}
+
+function header() {
+    const domains = (allSystems().data ?? []).map(each => [String(each.domain), format.origin(each)]);
+    const memory = sum(systems().data ?? [], system => system.allocatedBytes);
+    return html`<header>
+        <button class="skip" @click=${() => document.querySelector("main")?.focus()}>Skip to the view</button>
+        <a class="brand" href="#/"><img src=${ICON} alt="" width="17" height="17"><b>kay</b> ${settings.application}</a>
+        ${stateBadge()}
+        <span><b>${format.count(counter("instances"))}</b> instances</span>
+        <span><b>${format.short(series("handled").at(-1))}</b> messages/s</span>
+        <span><b>${format.bytes(memory)}</b> off heap</span>
+        <div class="tools">
+            ${isCluster() ? select("show", "domain", parameter("domain"), [["", "all machines"], ...domains]) : nothing}
+            ${settings.user}
+            ${access().data?.values ? nothing : badge("values masked")}
+            ${access().data?.write ? nothing : badge("read-only")}
+            <button class=${paused ? "primary" : ""} @click=${() => setPaused(!paused)}
+                title="A paused page asks for nothing. The actors go on.">${paused ? "Resume" : "Pause"} page</button>
+            <button @click=${switchTheme} aria-label="Switch to the ${otherTheme()} theme">◐</button>
+        </div>
+    </header>`;
+}
+
+/** @param {string[]} view @param {string} title @param {number} [count] */
+const entry = (view, title, count) => html`
+    <a href=${linkTo(view)} aria-current=${view.every((name, at) => segments()[at] === name) ? "page" : nothing}>
+        <span>${title}</span> <small>${count ? format.short(count) : nothing}</small></a>`;
+
+const navigation = () => html`<nav aria-label="Views">
+    <p>System</p>${VIEWS.map(({ name, title, count }) => entry([name], title, count?.()))}
+    <p>Types</p>${typeNames().map(type => entry(["types", type], type, counter("instances", type)))}
+</nav>`;
+
+function page() {
+    document.documentElement.dataset.theme = theme();
+    const first = access().data ? systems() : access();
+    if (!first.data) {
+        return html`<main>${heading("kay inspector", "")}${loaded({ problem: first.problem }, () => nothing)}</main>`;
+    }
+    if (segments().length === 0) {
+        const [largest] = typeNames().sort((a, b) => counter("instances", b) - counter("instances", a));
+        history.replaceState(null, "", linkTo(largest ? ["types", largest] : ["overview"]));
+    }
+    const [name, type] = segments();
+    const shown = name === "types" && type ? { title: type, view: () => typeView(type) }
+        : VIEWS.find(each => each.name === name);
+    document.title = [panics().length && "Panic", shown?.title, settings.application, "kay"].filter(Boolean).join(" · ");
+    return html`${header()}${navigation()}
+        <main tabindex="-1">
+            ${warning(first.problem && `${first.problem.message} What you see is out of date.`)}
+            ${name === "panics" ? nothing : panicAlert()}
+            ${shown ? shown.view() : [heading("No such view", ""), empty("Choose one from the list.")]}
+        </main>`;
+}
+
+addEventListener("keydown", event => {
+    const where = document.getElementById("where");
+    if (event.key === "/" && where && !(event.target instanceof HTMLInputElement)) {
+        event.preventDefault();
+        where.focus();
+    }
+});
+systemIsDark.addEventListener("change", draw);
+start(page);

@@ -1,0 +1,100 @@
+// Places instances on a grid. An instance is known by its index in the column that gives the colours.
+import { MATCH } from "./scale.js";
+import { aligned } from "./slots.js";
+/** @import {Column, Origin} from "../answers.js" */
+/** @import {Scale} from "./scale.js" */
+/** @typedef {{width: number, height: number, cells: Int32Array, bands: (Origin & {row: number})[]}} Grid */
+
+export const EMPTY = -1;
+/** Few instances do not grow to fill the picture. */
+const LEAST_CELLS = 400;
+
+/** @param {number} width @param {number} height @returns {Grid} */
+const emptyGrid = (width, height) => ({ width, height, cells: new Int32Array(width * height).fill(EMPTY), bands: [] });
+
+/** In coarse steps, so that a few births do not move every instance. @param {number} cells @param {number} aspect */
+function widthFor(cells, aspect) {
+    const exact = Math.sqrt(Math.max(cells, LEAST_CELLS) * aspect);
+    const step = 2 ** Math.max(0, Math.floor(Math.log2(exact)) - 5);
+    return Math.ceil(exact / step) * step;
+}
+
+/** @param {Column} column */
+export const instancesOf = column => column.domains.reduce((sum, domain) => sum + domain.instances, 0);
+
+/** Row by row, with a band for each domain. Free slots are gaps, unless most slots are free.
+ * @param {Column} column @param {number} aspect */
+export function bySlot(column, aspect) {
+    const { bytes } = column;
+    const used = column.domains.filter(domain => domain.instances > 0).map(domain => {
+        const end = bytes.subarray(domain.offset, domain.offset + domain.slots).findLastIndex(Boolean) + 1;
+        const packed = domain.instances < 0.75 * end;
+        return { ...domain, end, packed, cells: packed ? domain.instances : end };
+    });
+    const width = widthFor(used.reduce((sum, domain) => sum + domain.cells, 0), aspect);
+    const gap = column.domains.length > 1 ? Math.ceil(width / 50) : 0;
+    const height = used.reduce((sum, domain) => sum + gap + Math.ceil(domain.cells / width), 0);
+    const grid = emptyGrid(width, Math.max(height, Math.floor(0.94 * width / aspect), 1));
+    let row = 0;
+    for (const { domain, machine, offset, end, packed, cells } of used) {
+        row += gap;
+        if (gap) {
+            grid.bands.push({ domain, machine, row });
+        }
+        for (let index = offset, cell = row * width; index < offset + end; index++) {
+            if (bytes[index]) {
+                grid.cells[cell++] = index;
+            } else if (!packed) {
+                cell++;
+            }
+        }
+        row += Math.ceil(cells / width);
+    }
+    return grid;
+}
+
+/** From left to right by a field: a counting sort. @param {Column} column @param {Scale} by @param {number} aspect */
+export function sorted(column, by, aspect) {
+    const keys = aligned(by.column, column);
+    const next = new Int32Array(257);
+    for (let index = 0; index < keys.length; index++) {
+        next[keys[index] + 1] += column.bytes[index] ? 1 : 0;
+    }
+    for (let key = 1; key < next.length; key++) {
+        next[key] += next[key - 1];
+    }
+    const width = widthFor(next[256], aspect);
+    const height = Math.ceil(Math.max(next[256], LEAST_CELLS) / width);
+    const grid = emptyGrid(width, height);
+    for (let index = 0; index < keys.length; index++) {
+        if (column.bytes[index]) {
+            const rank = next[keys[index]]++;
+            grid.cells[rank % height * width + Math.floor(rank / height)] = index;
+        }
+    }
+    return grid;
+}
+
+/** At two fields. Instances with the same bytes are scattered over the area that these stand for, so a crowd looks
+ * dense. Where two meet, a match lies on top.
+ * @param {Column} column @param {Scale} x @param {Scale} y @param {number} aspect @param {Uint8Array} [matches] */
+export function plotted(column, x, y, aspect, matches) {
+    const width = Math.max(128, Math.min(1280, widthFor(8 * instancesOf(column), aspect)));
+    const height = Math.ceil(width / aspect);
+    const grid = emptyGrid(width, height);
+    const [xs, ys] = [aligned(x.column, column), aligned(y.column, column)];
+    const [across, up] = [x.spread(), y.spread()];
+    for (let index = 0; index < xs.length; index++) {
+        if (column.bytes[index] && xs[index] && ys[index]) {
+            const mixed = Math.imul(index + 1, 0x9E3779B1);
+            const hash = Math.imul(mixed ^ mixed >>> 15, 0x85EBCA6B);
+            const left = Math.floor(width * (across.starts[xs[index]] + (hash >>> 16) / 65536 / across.steps));
+            const above = Math.floor(height * (up.starts[ys[index]] + (hash & 65535) / 65536 / up.steps));
+            const cell = (height - 1 - above) * width + left;
+            if (grid.cells[cell] === EMPTY || matches?.[index] === MATCH) {
+                grid.cells[cell] = index;
+            }
+        }
+    }
+    return grid;
+}

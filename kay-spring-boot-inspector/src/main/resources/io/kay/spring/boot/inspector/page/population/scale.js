@@ -1,0 +1,71 @@
+// What the bytes of a column mean, and their colours. Both palettes stay apart with colour blindness.
+import * as format from "../format.js";
+/** @import {Column, Field} from "../answers.js" */
+
+/** In the column of a condition. */
+export const MATCH = 2;
+export const MATCH_COLOUR = [255, 122, 51];
+
+/** Viridis, without the end that is as dark as an empty slot. */
+const RAMP = [[72, 40, 130], [62, 74, 147], [49, 104, 152], [38, 130, 146], [31, 158, 137], [53, 183, 121],
+    [110, 206, 88], [181, 222, 43], [253, 231, 37]];
+/** By Okabe and Ito. */
+const CATEGORIES = [[0, 114, 178], [240, 228, 66], [213, 94, 0], [0, 158, 115], [204, 121, 167], [86, 180, 233],
+    [230, 159, 0], [220, 220, 220]];
+
+/** @param {number[]} colour */
+export const css = colour => `rgb(${colour.join(" ")})`;
+
+export const GRADIENT = `linear-gradient(to right, ${RAMP.map(css).join(", ")})`;
+
+export class Scale {
+    /** @param {Field | undefined} field @param {Column} column */
+    constructor(field, column) {
+        this.field = field;
+        this.column = column;
+        /** The names of the bytes from 1 on, unless they are a range. */
+        this.categories = !field ? ["alive"] : field.kind === "BOOLEAN" ? ["false", "true"]
+            : field.constants?.length ? field.constants.slice(0, 255) : undefined;
+        this.isWhole = /^(BYTE|SHORT|CHAR|INT|LONG)$/.test(field?.kind ?? "");
+        this.isTime = /INSTANT|ALARM|DATE/.test(field?.kind ?? "");
+    }
+
+    /** @param {number} byte */
+    value(byte) {
+        const value = this.column.from + (this.column.to - this.column.from) * (byte - 1) / 254;
+        return this.isWhole ? Math.round(value) : value;
+    }
+
+    /** @param {number} byte */
+    label(byte) {
+        if (this.categories) {
+            return this.categories[byte - 1] ?? format.NONE;
+        }
+        const value = this.value(byte);
+        if (this.isTime || this.field?.kind === "DURATION") {
+            return (this.isTime ? format.time : format.millis)(1000 * value);
+        }
+        // as many digits as tell neighbouring bytes apart
+        const digits = Math.ceil(-Math.log10((this.column.to - this.column.from) / 254 || 0.001));
+        return value.toLocaleString("en", { maximumFractionDigits: Math.max(0, Math.min(12, digits)) });
+    }
+
+    /** Where a byte begins on an axis from 0 to 1, and how wide it is. */
+    spread() {
+        const span = this.column.to - this.column.from;
+        const steps = this.categories?.length ?? (span === 0 || this.isWhole && span < 254 ? span + 1 : 255);
+        const starts = Float64Array.from({ length: 256 }, (_, byte) =>
+            (this.categories ? byte - 1 : Math.round((byte - 1) * (steps - 1) / 254)) / steps);
+        return { steps, starts };
+    }
+
+    /** @param {number} byte */
+    colour(byte) {
+        if (this.categories && this.categories.length <= CATEGORIES.length) {
+            return CATEGORIES[(byte - 1) % CATEGORIES.length];
+        }
+        const at = Math.min(1, (byte - 1) / ((this.categories?.length ?? 255) - 1)) * (RAMP.length - 1);
+        const below = Math.min(Math.floor(at), RAMP.length - 2);
+        return RAMP[below].map((low, channel) => Math.round(low + (RAMP[below + 1][channel] - low) * (at - below)));
+    }
+}

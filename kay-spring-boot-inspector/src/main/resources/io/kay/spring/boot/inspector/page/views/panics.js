@@ -1,0 +1,94 @@
+// Handlers that threw: the evidence, and the three ways to go on.
+import { linkTo, linkWith, parameter } from "../address.js";
+import { confirm } from "../confirm.js";
+import * as format from "../format.js";
+import { getJson, path, post, Problem } from "../http.js";
+import { html, nothing } from "../lit-html.js";
+import { poll } from "../live.js";
+import { card, empty, heading, loaded, missing, originColumn, table, value } from "../parts.js";
+import { access, allSystems, counter, isCluster, panics, within } from "../system.js";
+/** @import {Evidence, Origin, Panic} from "../answers.js" */
+/** @import {Live} from "../live.js" */
+
+const MOST_ROWS = 100;
+const ACTIONS = [
+    { action: "skip-message", title: "Skip the message", style: "primary",
+        effect: "The message is not handled again. The state stays as the handler left it." },
+    { action: "retry-message", title: "Retry the message", style: "",
+        effect: "The state is rolled back, and the message is handled again. What the handler has sent stays sent." },
+    { action: "kill-instance", title: "Kill the instance", style: "danger",
+        effect: "The instance dies with its state. Messages that wait for it become dead letters." },
+];
+
+/** @param {Panic & Origin} panic */
+const nameOf = ({ domain, number }) => `${domain}.${number}`;
+
+/** @param {Panic & Origin} panic */
+const routeOf = ({ domain, number }) => path([...within(domain), "panics", number]);
+
+/** @param {Panic & Origin} panic */
+const consequence = ({ scope, type, domain }) => `${{ INSTANCE: "The instance", TYPE: `The type ${type}` }[scope]
+    ?? (isCluster() ? `Domain ${domain}` : "The whole system")} stands still.`;
+
+export function panicAlert() {
+    const [first] = panics();
+    return first ? html`<p class="alert" role="alert">
+        <span><b>Panic.</b> ${first.type} ${first.id} threw ${format.simpleName(first.exception)}.
+            ${consequence(first)}</span>
+        <a class="button" href=${linkTo(["panics"])}>See the evidence</a></p>` : nothing;
+}
+
+export function panicsView() {
+    const all = panics();
+    const chosen = all.find(panic => nameOf(panic) === parameter("panic")) ?? all.at(0);
+    return [
+        heading("Panics", "handlers that threw"), missing(allSystems().unanswered),
+        chosen ? evidence(chosen) : card("Unresolved", "", empty("No panic. If a handler throws, its evidence is here.")),
+        all.length < 2 ? nothing : card("Unresolved", format.count(all.length), table("Panics", all.slice(0, MOST_ROWS), [
+            ["panic", panic => html`<a href=${linkWith({ panic: nameOf(panic) })}>Panic ${panic.number}</a>`],
+            ["time", panic => format.time(panic.time)], ...originColumn(),
+            ["instance", panic => [panic.type, " ", value(panic.id)]],
+            ["exception", panic => format.simpleName(panic.exception)],
+        ])),
+    ];
+}
+
+/** @param {Panic & Origin} panic */
+function evidence(panic) {
+    /** @type {Live<Evidence>} */
+    const live = poll(routeOf(panic));
+    const when = `${format.time(panic.time)} · ${format.origin(panic)} · ${panic.worker} · turn ${panic.turn}`;
+    return [
+        card(`Panic ${panic.number}`, when, html`
+            <p>${panic.type} ${value(panic.id)} threw on ${value(panic.message)}</p>
+            <p class="alert" role="alert"><span><b>${panic.exception}</b> ${value(panic.exceptionMessage ?? "")}</span></p>
+            <p>${consequence(panic)} <a href=${linkTo(["inboxes"], { type: panic.type })}>Queued for ${panic.type}:
+                ${format.count(counter("inboxMessages", panic.type))}</a></p>
+            ${access().data?.write ? html`<div class="actions">${ACTIONS.map(action => button(panic, action))}</div>`
+            : html`<p class="hint">To resolve it from here, set
+                <code>management.endpoint.kay.access=unrestricted</code>.</p>`}`),
+        loaded(live, ({ before, after, stackTrace }) => html`<div class="pair">
+            ${card("State", "around the handler", table("State", Object.keys({ ...before, ...after }), [
+            ["field", name => name], ["before", name => value(before[name]), "number"],
+            ["after", name => format.text(before[name]) === format.text(after[name]) ? value(after[name])
+                : html`<ins>→ ${value(after[name])}</ins>`, "number"],
+        ], "There was no instance."))}
+            ${card("Stack trace", "", html`<pre class="scroll" tabindex="0">${stackTrace.join("\n")}</pre>`)}</div>`),
+    ];
+}
+
+/** @param {Panic & Origin} panic @param {typeof ACTIONS[0]} choice */
+function button(panic, { action, title, style, effect }) {
+    const route = routeOf(panic);
+    const resolve = async () => {
+        // Numbers begin anew when a domain restarts, and the question may have been open for long.
+        if ((await getJson(route)).panic.id !== panic.id) {
+            throw new Problem(409, "This number now belongs to another panic. Cancel, and look at that first.");
+        }
+        await post(route, { action });
+    };
+    const ask = () => confirm(title,
+        html`<p>Panic ${panic.number}: ${panic.type} ${panic.id} on ${value(panic.message)}</p><p>${effect}</p>`,
+        resolve, style === "danger" ? String(panic.number) : undefined);
+    return html`<div><button class=${style} @click=${ask}>${title}…</button><p class="hint">${effect}</p></div>`;
+}

@@ -1,0 +1,90 @@
+// One actor type: its population, and the search for instances in it.
+import { choose, linkToInstance } from "../address.js";
+import * as format from "../format.js";
+import { getJson, path } from "../http.js";
+import { html, nothing } from "../lit-html.js";
+import { poll, refresh } from "../live.js";
+import { card, empty, heading, loaded, missing, onSubmit, select } from "../parts.js";
+import { population } from "../population/columns.js";
+import { instancesOf } from "../population/layout.js";
+import "../population/picture.js";
+import { css, GRADIENT, MATCH_COLOUR } from "../population/scale.js";
+import { counter, typeOf, within } from "../system.js";
+import { watched } from "../watch.js";
+import { distributionCard, groupsCard } from "./distribution.js";
+import { findForm, matchesCard } from "./find.js";
+import { instancePanel } from "./instance.js";
+/** @import {Type} from "../answers.js" */
+/** @import {Live} from "../live.js" */
+/** @import {Population} from "../population/columns.js" */
+/** @import {Scale} from "../population/scale.js" */
+
+/** @param {string} name */
+export function typeView(name) {
+    /** @type {Live<Type>} */
+    const live = poll(path(["types", name]), 32);
+    const size = `${format.count(counter("instances", name))} instances · ${format.bytes(counter("storeBytes", name))}`;
+    return html`${heading(name, size, live.data && openForm(live.data))}${loaded(live, type => {
+        const all = population(type);
+        const watch = watched(type);
+        return html`<div class="beside">
+            <div class="stack">
+                ${findForm(type)}${populationCard(type, all, watch?.data?.id)}
+                <div class="pair">${distributionCard(all)}${groupsCard(type)}</div>
+                ${matchesCard(type)}
+            </div>
+            ${watch ? instancePanel(type, watch) : nothing}
+        </div>`;
+    })}`;
+}
+
+/** @param {Type} type */
+function openForm({ name, key }) {
+    const label = key ? `${key} or id` : "id";
+    const open = onSubmit(text => {
+        location.hash = key && typeOf(text) !== name ? linkToInstance(name, { key: text })
+            : linkToInstance(typeOf(text) ?? name, { id: text });
+    });
+    return html`<form class="tools" @submit=${open}>
+        <input name="instance" aria-label="Open an instance by ${label}" placeholder=${label} autocomplete="off">
+        <button>Open</button></form>`;
+}
+
+/** @param {Type} type @param {Population} all @param {string} [selected] */
+function populationCard({ name }, { fields, shown, colour, x, y, matches, problem, seconds, cost }, selected) {
+    const names = fields.map(field => field.name);
+    const tools = names.length === 0 ? nothing : html`
+        ${select("colour", "colour", shown[0]?.name ?? "-", [["-", "none"], ...names])}
+        ${select("across", "x", shown[1]?.name ?? "", [["", "by slot"], ...names])}
+        ${shown[1] ? select("up", "y", shown[2]?.name ?? "", [["", "none"], ...names]) : nothing}`;
+    /** An instance may have died since the picture. @param {CustomEvent<{domain: number, slot: number}>} event */
+    const pick = ({ detail }) => getJson(path([...within(detail.domain), "types", name, "slots", detail.slot]))
+        .then(({ id }) => choose({ id, key: "", follow: "" }), refresh);
+
+    return card("Population", "a pixel for each instance", html`<div class="population">
+        ${loaded({ data: colour, problem }, scale => html`
+            ${missing(scale.column.unanswered)}
+            ${instancesOf(scale.column) === 0 ? empty(`There is no ${name} now.`) : html`
+                <div class="plot">
+                    ${axis(y, "up")}
+                    <kay-picture .scene=${{ type: name, colour: scale, x, y, matches, selected }} @pick=${pick}>
+                    </kay-picture>
+                    ${axis(x, "across")}
+                </div>
+                <div class="legend">
+                    ${legend(scale)}${matches ? swatch(MATCH_COLOUR, "match") : nothing}
+                    <span class="tools">click to open · wheel to zoom · every ${seconds} s, for
+                        ${format.percent(cost)} of a worker</span>
+                </div>`}`)}</div>`, tools);
+}
+
+/** @param {Scale | undefined} scale @param {string} direction */
+const axis = (scale, direction) => scale && html`<div class="axis ${direction}"><span>${scale.label(1)}</span>
+    <b>${scale.field?.name}</b><span>${scale.label(scale.categories?.length ?? 255)}</span></div>`;
+
+/** @param {number[]} colour @param {string} label */
+const swatch = (colour, label) => html`<span><i .style=${`background: ${css(colour)}`}></i> ${label}</span>`;
+
+/** @param {Scale} scale */
+const legend = scale => scale.categories?.map((name, at) => swatch(scale.colour(at + 1), name)) ?? html`
+    <span>${scale.label(1)} <i class="ramp" .style=${`background: ${GRADIENT}`}></i> ${scale.label(255)}</span>`;

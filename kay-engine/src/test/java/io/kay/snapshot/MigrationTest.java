@@ -235,7 +235,7 @@ class MigrationTest {
                 .hasMessageContaining("was taken by domain 0")
                 .hasMessageContaining("this is domain 7");
 
-        Tampering.manifest(directory, "kay-snapshot 3", "kay-snapshot 5");
+        Tampering.manifest(directory, "kay-snapshot 4", "kay-snapshot 5");
         assertThatThrownBy(() -> builder(OldCar.class, Other.class).start()).isInstanceOf(SnapshotException.class)
                 .hasMessageContaining("it has snapshot format 5, but this version reads up to format 4");
     }

@@ -48,7 +48,7 @@ abstract class Purse implements Actor<Purse> {
     void add(Add add) {
         balance(balance().add(add.amount()));
         scales().add(add.amount().scale());
-        if (BROKEN.get()) {
+        if (BROKEN.get() && add.amount().scale() < 0) {
             throw new IllegalStateException("broken");
         }
     }

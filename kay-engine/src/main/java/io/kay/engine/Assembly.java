@@ -63,6 +63,7 @@ import io.kay.reply.HeldResults;
 import io.kay.reply.PendingAsks;
 import io.kay.reply.PendingReplies;
 import io.kay.reply.Results;
+import io.kay.route.DeadLetterSamples;
 import io.kay.route.DeadLetters;
 import io.kay.route.GuestIncarnations;
 import io.kay.route.GuestType;
@@ -73,6 +74,7 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.TypeNumbers;
+import io.kay.sample.Sampling;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
@@ -172,8 +174,11 @@ final class Assembly {
                 List.copyOf(types.keySet()), settings.partitions(),
                 type -> settings.panicScopes().getOrDefault(type, settings.panicScope()), workers, execution);
         callbacks = new Callbacks(execution.callbacks(name));
-        deadLetters = new DeadLetters(execution.deadLetters(settings.deadLetters()));
-        routing = new Routing(registry, blocks, operations, new MisdirectedMessages(registry, deadLetters, execution));
+        Sampling sampling = new Sampling();
+        deadLetters = new DeadLetters(execution.deadLetters(settings.deadLetters()),
+                new DeadLetterSamples(sampling, execution));
+        routing = new Routing(registry, blocks, operations, new MisdirectedMessages(registry, deadLetters, execution),
+                sampling);
         panics = new Panics(registry, execution, settings.panicListeners());
         Diagnosis.Source diagnoses = this::diagnosis;
         InboxRoom room = new InboxRoom(registry, settings.inboxLimit(), settings.inboxTotal());

@@ -114,7 +114,7 @@ public final class Sampler {
 
     private Second sum(Duration last) {
         if (Objects.requireNonNull(last, "last").compareTo(SECOND) < 0 || last.compareTo(MINUTE) > 0) {
-            throw new IllegalArgumentException("last must be from 1 to 60 seconds, but is " + last);
+            throw new IllegalArgumentException("last is " + last + "; use 1 to 60 seconds");
         }
         List<Second> window;
         synchronized (this) {

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.lifecycle.TimeSource;
 import io.kay.sample.Sampling;
 
 /** Counts dead letters by actor type and message class, and keeps the last few of each. Any thread. */
@@ -20,7 +21,8 @@ public final class DeadLetterSamples {
     /** People look after the fact, so some are taken while nobody looks; a flood then costs nothing. */
     private static final int UNWATCHED = 1000;
 
-    final Sampling sampling;
+    private final Sampling sampling;
+    private final TimeSource time;
     private final Map<List<String>, Ring> rings = new ConcurrentHashMap<>();
     /** Orders nothing: a race only takes a few more or fewer. */
     private final AtomicInteger unwatched = new AtomicInteger();
@@ -31,8 +33,9 @@ public final class DeadLetterSamples {
     /** The dead letters of one class to one type; the newest is first. */
     public record Group(String type, String message, long count, List<Letter> last) {}
 
-    public DeadLetterSamples(Sampling sampling) {
+    public DeadLetterSamples(Sampling sampling, TimeSource time) {
         this.sampling = sampling;
+        this.time = time;
     }
 
     /** Whether the next dead letter is to be added. */
@@ -42,7 +45,7 @@ public final class DeadLetterSamples {
 
     void add(String type, long recipient, @Nullable String key, MessageSample message) {
         rings.computeIfAbsent(List.of(type, message.type()), _ -> new Ring())
-                .add(new Letter(Instant.now(), recipient, key, message));
+                .add(new Letter(time.now(), recipient, key, message));
     }
 
     /** All groups, for somebody who looks. */

@@ -15,7 +15,6 @@ import io.kay.guard.UserCode;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
-import io.kay.sample.Sampling;
 
 /** Passes dead letters to their listeners. Any worker. */
 public final class DeadLetters {
@@ -29,9 +28,9 @@ public final class DeadLetters {
     private final LongAdder toNobody = new LongAdder();
     private final DeadLetterSamples samples;
 
-    public DeadLetters(List<Consumer<? super DeadLetter>> observers) {
+    public DeadLetters(List<Consumer<? super DeadLetter>> observers, DeadLetterSamples samples) {
         this.observers = List.copyOf(observers);
-        this.samples = new DeadLetterSamples(new Sampling());
+        this.samples = samples;
     }
 
     public DeadLetterSamples samples() {

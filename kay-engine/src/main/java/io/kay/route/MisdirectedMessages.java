@@ -17,7 +17,6 @@ import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.MessageType;
-import io.kay.sample.Sampling;
 
 /**
  * Handles messages and questions with an impossible address: no instance has it, or its type has no handler for them.
@@ -56,10 +55,6 @@ public final class MisdirectedMessages {
         for (Reason reason : Reason.values()) {
             warnings.put(reason, new Warnings());
         }
-    }
-
-    Sampling sampling() {
-        return deadLetters.samples().sampling;
     }
 
     /** Limits the warnings for one reason. */

@@ -10,11 +10,7 @@ import io.kay.sample.Sampling;
  * @param blocks lends the blocks that carry messages
  * @param operations keeps the operations under way
  * @param unrouted gets the messages that no partition of this system can take
+ * @param sampling gets samples while somebody looks
  */
-public record Routing(Registry registry, BlockPool blocks, Operations operations, MisdirectedMessages unrouted) {
-
-    /** Gets samples while somebody looks. */
-    public Sampling sampling() {
-        return unrouted.sampling();
-    }
-}
+public record Routing(Registry registry, BlockPool blocks, Operations operations, MisdirectedMessages unrouted,
+        Sampling sampling) {}

@@ -59,6 +59,8 @@ class DurationParametersTest {
             Set.of("io.kay", "io.kay.engine", "io.kay.inspect", "io.kay.reactive", "io.kay.test");
     private static final Set<String> RESULTS = Set.of("io.kay.SlowCall", "io.kay.Snapshot", "io.kay.JournalStatistics",
             "io.kay.NamedTimer$Pending", "io.kay.CommitStatistics", "io.kay.GateStatistics",
+            "io.kay.inspect.FlowView", "io.kay.inspect.HandlersView", "io.kay.inspect.HandlersView$Handler",
+            "io.kay.inspect.DueView$Group", "io.kay.inspect.RatePoint$Rates",
             "io.kay.inspect.QueueView", "io.kay.inspect.WatchedMessage", "io.kay.inspect.TypeView$Counters");
 
     private static final Clerk.Office OFFICE = new Clerk.Office();
@@ -123,6 +125,8 @@ class DurationParametersTest {
                 .top("Clerk", "count", 1, Order.HIGHEST, time)
                 .handle((_, _) -> 0)
                 .join());
+        CALLS.put("io.kay.inspect.Sampler.flow", time -> SYSTEM.inspector().sampler().flow(time));
+        CALLS.put("io.kay.inspect.Sampler.handlers", time -> SYSTEM.inspector().sampler().handlers(time));
         CALLS.put("io.kay.inspect.Inspector.watch",
                 time -> SYSTEM.inspector().watch(clerk, time, 1, () -> {}).join().close());
         CALLS.put("io.kay.reactive.ReactiveActorSystem.ask", time -> {

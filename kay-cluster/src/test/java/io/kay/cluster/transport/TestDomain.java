@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.link.Arrival;
 import io.kay.link.Channel;
+import io.kay.link.DomainCalls;
 import io.kay.link.DomainEndpoint;
 import io.kay.link.PeerMessages;
 import io.kay.link.StreamId;
@@ -30,6 +31,7 @@ final class TestDomain implements DomainEndpoint {
     private static final long RELEASED = -1;
 
     private final int number;
+    private final DomainCalls calls = new DomainCalls();
     private final Map<StreamId, Deque<Block>> waiting = new HashMap<>();
     private final Map<StreamId, List<Long>> sent = new HashMap<>();
     private final Map<StreamId, List<Long>> received = new HashMap<>();
@@ -101,6 +103,11 @@ final class TestDomain implements DomainEndpoint {
     }
 
     // What links do
+
+    @Override
+    public DomainCalls calls() {
+        return calls;
+    }
 
     @Override
     public int domain() {

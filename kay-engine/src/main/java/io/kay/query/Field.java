@@ -1,0 +1,133 @@
+package io.kay.query;
+
+import java.util.Collection;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A field of an actor type. For {@code Car} the processor writes one constant for each into {@code Car__Fields}.
+ * Immutable.
+ *
+ * @param <A> the actor type
+ * @param <V> the class of its values
+ */
+public class Field<A, V> {
+
+    private final String name;
+    private final Class<? super V> type;
+
+    /**
+     * For generated code.
+     *
+     * @param name such as {@code position.x}
+     * @param type the class of its values
+     */
+    public Field(String name, Class<? super V> type) {
+        this.name = name;
+        this.type = type;
+    }
+
+    /** {@return its name in texts and errors} */
+    public final String name() {
+        return name;
+    }
+
+    /**
+     * {@return the condition that it has a value}
+     *
+     * @param value not null
+     */
+    public final Condition<A> is(V value) {
+        return Condition.of(name, Operator.IN, value);
+    }
+
+    /**
+     * {@return the condition that it does not have a value}
+     *
+     * @param value not null
+     */
+    public final Condition<A> isNot(V value) {
+        return is(value).not();
+    }
+
+    /**
+     * {@return the condition that it has one of some values}
+     *
+     * @param values possibly none
+     */
+    public final Condition<A> in(Collection<? extends V> values) {
+        return Condition.of(name, Operator.IN, values.toArray());
+    }
+
+    /**
+     * {@return the condition that it is below a value}
+     *
+     * @param value excluded
+     */
+    public final Condition<A> lessThan(V value) {
+        return Condition.of(name, Operator.LESS, value);
+    }
+
+    /**
+     * {@return the condition that it is not above a value}
+     *
+     * @param value included
+     */
+    public final Condition<A> atMost(V value) {
+        return Condition.of(name, Operator.AT_MOST, value);
+    }
+
+    /**
+     * {@return the condition that it is above a value}
+     *
+     * @param value excluded
+     */
+    public final Condition<A> greaterThan(V value) {
+        return Condition.of(name, Operator.GREATER, value);
+    }
+
+    /**
+     * {@return the condition that it is not below a value}
+     *
+     * @param value included
+     */
+    public final Condition<A> atLeast(V value) {
+        return Condition.of(name, Operator.AT_LEAST, value);
+    }
+
+    /**
+     * {@return the condition that it lies in a range}
+     *
+     * @param lowest included
+     * @param highest included
+     */
+    public final Condition<A> between(V lowest, V highest) {
+        return atLeast(lowest).and(atMost(highest));
+    }
+
+    /** {@return the condition that an alarm is not set, or an id is that of nobody} Other state is never null. */
+    public final Condition<A> isNull() {
+        return Condition.of(name, Operator.NULL);
+    }
+
+    /** {@return the order with the least value first} */
+    public final Ordering<A> ascending() {
+        return new Ordering<>(name, false);
+    }
+
+    /** {@return the order with the greatest value first} */
+    public final Ordering<A> descending() {
+        return new Ordering<>(name, true);
+    }
+
+    /** Results have enum constants as their names. */
+    @SuppressWarnings({"unchecked", "rawtypes", "NullAway"}) // null only for an alarm, or where nothing matched
+    final V typed(@Nullable Object value) {
+        return (V) (type.isEnum() && value instanceof String constant ? Enum.valueOf((Class) type, constant) : value);
+    }
+
+    @Override
+    public final String toString() {
+        return name;
+    }
+}

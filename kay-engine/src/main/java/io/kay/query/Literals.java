@@ -1,0 +1,84 @@
+package io.kay.query;
+
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.KeyAddress;
+
+/** Converts what a field is compared with. Whole numbers become decimals, so that any number compares exactly. */
+final class Literals {
+
+    /** Far beyond it, as in 1E999999999, arithmetic takes minutes. */
+    private static final int MAX_DIGITS = 1000;
+
+    private Literals() {}
+
+    static Object convert(FieldPath field, Object value) {
+        try {
+            Object plain = value instanceof KeyAddress<?> address ? address.key() : value;
+            Object converted = converted(field, plain instanceof String text ? parsed(field, text) : plain);
+            if (converted != null) {
+                return converted;
+            }
+        } catch (IllegalArgumentException | DateTimeException _) { // its message would show the value
+            throw mismatch(field);
+        }
+        throw mismatch(field);
+    }
+
+    private static Object parsed(FieldPath field, String text) {
+        return switch (field.kind()) {
+            case BOOLEAN -> text.matches("(?i)true|false") ? Boolean.valueOf(text) : text;
+            case BYTE, SHORT, INT, LONG, DECIMAL -> new BigDecimal(text);
+            case FLOAT -> Float.valueOf(text);
+            case DOUBLE -> Double.valueOf(text);
+            case CHAR -> text.length() == 1 ? Character.valueOf(text.charAt(0)) : text;
+            case ID -> Id.parse(text);
+            case INSTANT, ALARM -> Instant.parse(text.contains("T") ? text : text + "T00:00:00Z");
+            case DURATION -> Duration.parse(text);
+            case LOCAL_DATE -> LocalDate.parse(text);
+            case UUID -> UUID.fromString(text);
+            default -> text;
+        };
+    }
+
+    private static @Nullable Object converted(FieldPath field, Object value) {
+        return switch (field.kind()) {
+            case BYTE, SHORT, INT, LONG, DECIMAL -> value instanceof Number number ? decimal(number) : null;
+            case FLOAT -> value instanceof Number number ? Float.valueOf(number.floatValue()) : null;
+            case DOUBLE -> value instanceof Number number ? Double.valueOf(number.doubleValue()) : null;
+            case ENUM -> {
+                Object name = value instanceof Enum<?> constant ? constant.name() : value;
+                yield field.value().constants().contains(name) ? name : null;
+            }
+            default -> field.type().isInstance(value) ? value : null;
+        };
+    }
+
+    private static @Nullable BigDecimal decimal(Number number) {
+        BigDecimal exact = new BigDecimal(number.toString());
+        return exact.precision() <= MAX_DIGITS && Math.abs((long) exact.scale()) <= MAX_DIGITS ? exact : null;
+    }
+
+    private static InvalidQueryException mismatch(FieldPath field) {
+        return new InvalidQueryException(field.name() + " is compared with a wrong value; use " + switch (field.kind()) {
+            case BOOLEAN -> "true or false";
+            case CHAR -> "one character, such as 'a'";
+            case ENUM -> "one of " + String.join(", ", field.value().constants());
+            case ID -> "an id, such as 0.1.17.1";
+            case INSTANT, ALARM -> "an instant, such as 2030-01-31T12:00:00Z";
+            case DURATION -> "a duration, such as PT90S";
+            case LOCAL_DATE -> "a date, such as 2030-01-31";
+            case UUID -> "a UUID, such as 123e4567-e89b-12d3-a456-426614174000";
+            case TEXT, STRING -> "a text, such as 'pear'";
+            default -> "a number of up to " + MAX_DIGITS + " digits, such as 3 or 19.99";
+        }, field.name());
+    }
+}

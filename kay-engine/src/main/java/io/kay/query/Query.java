@@ -1,0 +1,333 @@
+package io.kay.query;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.kay.Actors;
+import io.kay.Id;
+import io.kay.query.QuerySource.Scope;
+
+/**
+ * A query over the instances of one actor type, on all machines. Immutable; any thread may run it, any number of times.
+ *
+ * {@snippet :
+ * Query.from(products).where(STOCK.greaterThan(0)).orderBy(PRICE.descending()).limit(20).list(Offer.class)
+ * }
+ *
+ * <p>It reads each instance between two of its messages, but not all at the same moment. A wrong name or value throws
+ * an {@link InvalidQueryException} at once. A result is whole, or fails: with a {@link io.kay.PanickedException} if
+ * instances are paused, and with an {@link io.kay.InspectionException} if the time is over or a domain does not answer.
+ *
+ * @param <A> the actor type
+ */
+public final class Query<A> {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** The most rows of one pass. Each worker keeps that many. */
+    private static final int LIST_WINDOW = 100_000;
+    private static final int CURSOR_WINDOW = 20_000;
+
+    private final QuerySource source;
+    private final Scope scope;
+    private final List<String> selected;
+    private final List<Ordering<?>> order;
+    private final long skip;
+    private final long limit;
+
+    private Query(QuerySource source, Scope scope, List<String> selected, List<Ordering<?>> order, long skip,
+            long limit) {
+        this.source = source;
+        this.scope = scope;
+        this.selected = selected;
+        this.order = order;
+        this.skip = skip;
+        this.limit = limit;
+    }
+
+    /**
+     * {@return the query for all fields of all instances}
+     *
+     * @param <A> the actor type
+     * @param actors of a system or a test kit
+     */
+    public static <A> Query<A> from(Actors<A> actors) {
+        if (!(actors instanceof QuerySource source)) {
+            throw new IllegalArgumentException(actors.getClass().getName()
+                    + " has no rows to query; use the Actors of an ActorSystem or of the test kit");
+        }
+        return of(source);
+    }
+
+    /**
+     * {@return as {@link #from}, for kay}
+     *
+     * @param <A> the actor type
+     * @param source runs it
+     */
+    public static <A> Query<A> of(QuerySource source) {
+        return new Query<>(source, new Scope(Condition.always(), Id.EVERYWHERE, false, TIMEOUT),
+                source.schema().stored(), List.of(), 0, Long.MAX_VALUE);
+    }
+
+    /** {@return the names that it may use} */
+    public QuerySchema schema() {
+        return source.schema();
+    }
+
+    /** {@return the names of the fields in its rows} */
+    public List<String> selected() {
+        return selected;
+    }
+
+    /** {@return what its conditions and its order read} A result reveals these, even if they are not selected. */
+    public List<FieldPath> compared() {
+        return Stream.concat(scope.where().fields(), order.stream().map(Ordering::field))
+                .distinct()
+                .map(schema()::path)
+                .toList();
+    }
+
+    /** {@return all its conditions as one} */
+    @SuppressWarnings("unchecked") // only conditions of this type get in
+    public Condition<A> condition() {
+        return (Condition<A>) scope.where();
+    }
+
+    /**
+     * {@return this query with one more condition}
+     *
+     * @param condition must hold too
+     */
+    public Query<A> where(Condition<A> condition) {
+        return with(new Scope(condition().and(schema().checked(condition)), scope.domain(), scope.inspecting(),
+                scope.timeout()));
+    }
+
+    /**
+     * {@return this query with more keys of its order} Ties are in the order of their ids.
+     *
+     * @param keys the most important first
+     */
+    @SafeVarargs
+    public final Query<A> orderBy(Ordering<A>... keys) {
+        List<Ordering<?>> longer = new ArrayList<>(order);
+        for (Ordering<A> key : keys) {
+            String field = schema().single(key.field()).name();
+            if (longer.stream().noneMatch(earlier -> earlier.field().equals(field))) {
+                longer.add(key);
+            }
+        }
+        return new Query<>(source, scope, selected, List.copyOf(longer), skip, limit);
+    }
+
+    /**
+     * {@return this query with only some fields in its rows}
+     *
+     * @param fields their names; that of a record stands for its components
+     */
+    public Query<A> select(List<String> fields) {
+        return new Query<>(source, scope,
+                fields.stream().flatMap(name -> schema().selected(name).stream()).distinct().toList(), order, skip,
+                limit);
+    }
+
+    /**
+     * {@return this query without its first rows} Counts and groups ignore it.
+     *
+     * @param rows 0 or more
+     */
+    public Query<A> skip(long rows) {
+        return new Query<>(source, scope, selected, order, notNegative("skip", rows), limit);
+    }
+
+    /**
+     * {@return this query with at most some rows} Counts and groups ignore it.
+     *
+     * @param rows 0 or more
+     */
+    public Query<A> limit(long rows) {
+        return new Query<>(source, scope, selected, order, skip, notNegative("limit", rows));
+    }
+
+    private static long notNegative(String what, long rows) {
+        if (rows < 0) {
+            throw new InvalidQueryException(what + " is " + rows + "; use 0 or more", null);
+        }
+        return rows;
+    }
+
+    /**
+     * {@return this query for one domain only}
+     *
+     * @param domain its number, or {@link Id#HERE}
+     */
+    public Query<A> in(int domain) {
+        return with(new Scope(scope.where(), domain, scope.inspecting(), scope.timeout()));
+    }
+
+    /**
+     * {@return this query as an inspection} It overtakes queued messages, reads paused instances as their handlers left
+     * them, and waits for no commit.
+     */
+    public Query<A> inspecting() {
+        return with(new Scope(scope.where(), scope.domain(), true, scope.timeout()));
+    }
+
+    /**
+     * {@return this query with another timeout than 30 seconds}
+     *
+     * @param timeout positive; for each pass over the instances, or each page of a cursor
+     */
+    public Query<A> within(Duration timeout) {
+        if (!timeout.isPositive()) {
+            throw new InvalidQueryException("The timeout is " + timeout + "; use a positive one", null);
+        }
+        return with(new Scope(scope.where(), scope.domain(), scope.inspecting(), timeout));
+    }
+
+    private Query<A> with(Scope other) {
+        return new Query<>(source, other, selected, order, skip, limit);
+    }
+
+    /** {@return the number of matches} */
+    public CompletableFuture<Long> count() {
+        return groups(List.of(), List.of()).thenApply(all -> all.getFirst().count());
+    }
+
+    /** {@return the rows, and the number of all matches} */
+    public CompletableFuture<Matches<A>> page() {
+        return cursor(LIST_WINDOW).rest(new ArrayList<>());
+    }
+
+    /** {@return the rows} All of them are on the heap; for very many, use {@link #cursor()}. */
+    public CompletableFuture<List<Row<A>>> list() {
+        return page().thenApply(Matches::rows);
+    }
+
+    /**
+     * {@return the rows as records} It reads only the fields that these need.
+     *
+     * @param <R> the record
+     * @param record see {@link Projection}
+     */
+    public <R extends Record> CompletableFuture<List<R>> list(Class<R> record) {
+        Projection<R> projection = Projection.of(schema(), record);
+        return select(projection.fields()).list().thenApply(rows -> rows.stream().map(projection::read).toList());
+    }
+
+    /** {@return the ids of the rows} */
+    public CompletableFuture<List<Id<A>>> ids() {
+        return select(List.of()).list().thenApply(rows -> rows.stream().map(Row::id).toList());
+    }
+
+    /**
+     * {@return the rows page by page} Without an order they come as they are stored. With one, each 20,000 rows take a
+     * pass over all instances, and an instance whose place in the order changes meanwhile may repeat or be missed.
+     */
+    public QueryCursor<A> cursor() {
+        return cursor(order.isEmpty() ? 0 : CURSOR_WINDOW);
+    }
+
+    private QueryCursor<A> cursor(int window) {
+        return new QueryCursor<>(source, scope, selected, order, window, skip, limit);
+    }
+
+    /** {@return the rows of a {@link #cursor()}} The stream blocks for each page, so it is not for handlers. */
+    public Stream<Row<A>> stream() {
+        QueryCursor<A> cursor = cursor();
+        return Stream.iterate(cursor, QueryCursor::hasNext, UnaryOperator.identity())
+                .flatMap(pages -> pages.next().join().stream());
+    }
+
+    /**
+     * {@return the groups of the matches, in the order of their keys} Fails beyond 100,000 groups.
+     *
+     * @param by the names of the fields to group by; without any, there is exactly one group
+     * @param of the names of the fields to summarise
+     */
+    public CompletableFuture<List<Group>> groups(List<String> by, List<String> of) {
+        by.forEach(schema()::single);
+        of.forEach(schema()::single);
+        return source.groups(scope, List.copyOf(by), List.copyOf(of));
+    }
+
+    /**
+     * {@return the number of matches for each value of a field, in the order of the values}
+     *
+     * @param <K> the class of the values
+     * @param by the field
+     */
+    public <K> CompletableFuture<SequencedMap<K, Long>> countBy(Field<A, K> by) {
+        return byKey(by, List.of(), Group::count);
+    }
+
+    /**
+     * {@return sum, mean, minimum and maximum of a field}
+     *
+     * @param <V> the class of its values
+     * @param <S> the class of their sum
+     * @param of the field
+     */
+    public <V, S> CompletableFuture<Summary<V, S>> summary(NumberField<A, V, S> of) {
+        return groups(List.of(), List.of(of.name())).thenApply(all -> typed(of, all.getFirst()));
+    }
+
+    /**
+     * {@return minimum and maximum of a field}
+     *
+     * @param <V> the class of its values
+     * @param of the field
+     */
+    public <V> CompletableFuture<Summary<V, Object>> summary(Field<A, V> of) {
+        return groups(List.of(), List.of(of.name())).thenApply(all -> typed(of, all.getFirst()));
+    }
+
+    /**
+     * {@return sum, mean, minimum and maximum of a field for each value of another, in the order of those}
+     *
+     * @param <K> the class of the keys
+     * @param <V> the class of the values
+     * @param <S> the class of their sum
+     * @param by the field to group by
+     * @param of the field to summarise
+     */
+    public <K, V, S> CompletableFuture<SequencedMap<K, Summary<V, S>>> summaryBy(Field<A, K> by,
+            NumberField<A, V, S> of) {
+        return byKey(by, List.of(of.name()), group -> typed(of, group));
+    }
+
+    /**
+     * {@return minimum and maximum of a field for each value of another, in the order of those}
+     *
+     * @param <K> the class of the keys
+     * @param <V> the class of the values
+     * @param by the field to group by
+     * @param of the field to summarise
+     */
+    public <K, V> CompletableFuture<SequencedMap<K, Summary<V, Object>>> summaryBy(Field<A, K> by, Field<A, V> of) {
+        return byKey(by, List.of(of.name()), group -> typed(of, group));
+    }
+
+    private <K, R> CompletableFuture<SequencedMap<K, R>> byKey(Field<A, K> by, List<String> of,
+            Function<Group, R> value) {
+        return groups(List.of(by.name()), of).thenApply(groups -> groups.stream()
+                .collect(Collectors.toMap(group -> by.typed(group.key().getFirst()), value, (first, _) -> first,
+                        LinkedHashMap::new)));
+    }
+
+    @SuppressWarnings("unchecked") // the processor chose S by the field's kind
+    private static <V, S> Summary<V, S> typed(Field<?, V> field, Group group) {
+        Summary<Object, Object> summary = group.summaries().getFirst();
+        return new Summary<>(summary.count(), (S) summary.sum(), (S) summary.mean(), field.typed(summary.min()),
+                field.typed(summary.max()));
+    }
+}

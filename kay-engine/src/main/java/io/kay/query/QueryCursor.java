@@ -1,0 +1,87 @@
+package io.kay.query;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.query.QuerySource.Page;
+import io.kay.query.QuerySource.Scope;
+
+/**
+ * Reads the matches of a query page by page. It holds nothing in the system, so it needs no closing. One thread at a
+ * time, and one page at a time.
+ *
+ * @param <A> the actor type
+ */
+public final class QueryCursor<A> {
+
+    private final QuerySource source;
+    private final Scope scope;
+    private final List<String> fields;
+    private final List<Ordering<?>> order;
+    /** The most rows of a pass in order; 0 to read them as they are stored. */
+    private final int window;
+    private final Deque<Integer> domains;
+
+    private List<@Nullable Object> after = List.of();
+    private long skip;
+    private long left;
+    private long total;
+
+    QueryCursor(QuerySource source, Scope scope, List<String> fields, List<Ordering<?>> order, int window, long skip,
+            long limit) {
+        this.source = source;
+        this.scope = scope;
+        this.fields = fields;
+        this.order = order;
+        this.window = window;
+        this.skip = skip;
+        this.left = limit;
+        this.domains = new ArrayDeque<>(
+                window == 0 && scope.domain() == Id.EVERYWHERE ? source.domains() : List.of(scope.domain()));
+    }
+
+    /** {@return whether there is another page} */
+    public boolean hasNext() {
+        return !domains.isEmpty();
+    }
+
+    /** {@return the next page, which may be empty even if more follow} After a failure it can be asked for again. */
+    public CompletableFuture<List<Row<A>>> next() {
+        if (!hasNext()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        if (window == 0) {
+            Scope one = new Scope(scope.where(), domains.getFirst(), scope.inspecting(), scope.timeout());
+            return source.walk(one, fields, after).thenApply(this::advance);
+        }
+        int rows = (int) Math.min(window, Math.min(skip, window) + Math.min(left, window));
+        return source.top(scope, skip >= rows ? List.of() : fields, order, after, rows).thenApply(this::advance);
+    }
+
+    @SuppressWarnings("unchecked") // the source is that of this type
+    private List<Row<A>> advance(Page page) {
+        List<Row<A>> rows = page.rows().stream().skip(skip).limit(left).map(row -> (Row<A>) row).toList();
+        skip = Math.max(0, skip - page.rows().size());
+        left -= rows.size();
+        total = page.total();
+        after = page.next();
+        if (left == 0 || (window > 0 && skip >= total)) {
+            domains.clear();
+        } else if (after.isEmpty()) {
+            domains.removeFirst();
+        }
+        return rows;
+    }
+
+    CompletableFuture<Matches<A>> rest(List<Row<A>> rows) {
+        return next().thenCompose(page -> {
+            rows.addAll(page);
+            return hasNext() ? rest(rows) : CompletableFuture.completedFuture(new Matches<>(List.copyOf(rows), total));
+        });
+    }
+}

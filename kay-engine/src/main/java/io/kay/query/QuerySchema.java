@@ -1,0 +1,237 @@
+package io.kay.query;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.query.Condition.AllOf;
+import io.kay.query.Condition.AnyOf;
+import io.kay.query.Condition.Comparison;
+import io.kay.query.Condition.Not;
+import io.kay.query.FieldPath.Part;
+import io.kay.state.FieldKind;
+import io.kay.state.StateField;
+import io.kay.state.StateLayout;
+
+/** The names that queries of one actor type may use. Immutable. */
+public final class QuerySchema {
+
+    /** The id of the instance. A field of the same name hides it. */
+    public static final FieldPath ID = scalar(StateField.of("id", FieldKind.ID, StateLayout.ID_OFFSET));
+
+    private static final int MAX_DEPTH = 100;
+    private static final int MAX_SHOWN = 64;
+
+    private final String type;
+    private final Map<String, FieldPath> paths = new LinkedHashMap<>();
+    private final List<String> stored = new ArrayList<>();
+
+    /**
+     * The names of a type.
+     *
+     * @param definition its generated definition
+     */
+    public QuerySchema(ActorTypeDefinition<?> definition) {
+        type = definition.name();
+        add(ID);
+        for (StateField field : definition.layout().fields()) {
+            if (!field.isHidden()) {
+                stored.add(field.name());
+                describe(field);
+            }
+        }
+    }
+
+    private static FieldPath scalar(StateField field) {
+        return new FieldPath(field.name(), Part.SCALAR, field, field);
+    }
+
+    private void describe(StateField field) {
+        switch (field.kind()) {
+            case BYTES, ANSWER, EXTERNAL -> add(new FieldPath(field.name(), Part.OPAQUE, field, field));
+            case INT_LIST -> collection(field, null, List.of(plain(FieldKind.INT)));
+            case LONG_LIST -> collection(field, null, List.of(plain(FieldKind.LONG)));
+            case DOUBLE_LIST -> collection(field, null, List.of(plain(FieldKind.DOUBLE)));
+            case ID_LIST -> collection(field, null, List.of(plain(FieldKind.ID)));
+            case RECORD_LIST, TEXT_LIST -> collection(field, null, field.element());
+            case LONG_MAP, LONG_TEXT_MAP -> collection(field, FieldKind.LONG, field.element());
+            case ID_MAP, ID_TEXT_MAP -> collection(field, FieldKind.ID, field.element());
+            case TEXT_MAP -> collection(field, FieldKind.STRING, field.element());
+            default -> add(scalar(field));
+        }
+    }
+
+    private static StateField plain(FieldKind kind) {
+        return StateField.of(StateField.PLAIN, kind, 0);
+    }
+
+    private void collection(StateField field, @Nullable FieldKind key, List<StateField> values) {
+        String name = field.name();
+        add(new FieldPath(name, Part.COLLECTION, field, field));
+        add(new FieldPath(FieldPath.sizeOf(name), Part.SIZE, field, plain(FieldKind.INT)));
+        if (key != null) {
+            add(new FieldPath(name + ".key", Part.KEYS, field, plain(key)));
+        }
+        for (StateField value : values) {
+            String rest = value.name().equals(StateField.PLAIN) ? ".value"
+                    : (key == null ? "." : ".value.") + value.name();
+            if (value.kind() != FieldKind.ANSWER) {
+                add(new FieldPath(name + rest, Part.VALUES, field, value));
+            }
+        }
+    }
+
+    private void add(FieldPath path) {
+        paths.put(path.name(), path);
+    }
+
+    /** {@return the name of the actor type} */
+    public String type() {
+        return type;
+    }
+
+    /** {@return all that a query may name} */
+    public List<FieldPath> paths() {
+        return List.copyOf(paths.values());
+    }
+
+    /** {@return the names of the stored fields, with records taken apart} */
+    public List<String> stored() {
+        return List.copyOf(stored);
+    }
+
+    /**
+     * {@return whether a name leads to something}
+     *
+     * @param name any text
+     */
+    public boolean has(String name) {
+        return paths.containsKey(name);
+    }
+
+    /**
+     * {@return what a name leads to}
+     *
+     * @param name any text
+     * @throws InvalidQueryException if it leads to nothing
+     */
+    public FieldPath path(String name) {
+        FieldPath path = paths.get(name);
+        if (path == null) {
+            String shown = name.substring(0, Math.min(name.length(), MAX_SHOWN)).replaceAll("\\p{Cntrl}", "?");
+            throw new InvalidQueryException(
+                    type + " has no field '" + shown + "'; use one of " + String.join(", ", paths.keySet()), shown);
+        }
+        return path;
+    }
+
+    /**
+     * {@return a field that can order, group and be summarised}
+     *
+     * @param name any text
+     * @throws InvalidQueryException if it is not such a field
+     */
+    public FieldPath single(String name) {
+        FieldPath path = path(name);
+        if (!path.isSingle()) {
+            throw new InvalidQueryException(name + " is not one comparable value, so it cannot order, group or be"
+                    + " summed; use one of " + names(FieldPath::isSingle), name);
+        }
+        return path;
+    }
+
+    /**
+     * {@return the elements of a list, or the keys of a map}
+     *
+     * @param collection the list or map
+     * @throws InvalidQueryException for a list of records
+     */
+    public FieldPath members(FieldPath collection) {
+        Predicate<FieldPath> inside = path -> path.isOfElements() && path.stored().equals(collection.stored());
+        return paths.values()
+                .stream()
+                .filter(inside.and(path -> path.value().name().equals(StateField.PLAIN)))
+                .findFirst()
+                .orElseThrow(() -> new InvalidQueryException(
+                        collection.name() + " holds records; compare one of " + names(inside), collection.name()));
+    }
+
+    /** The name of a record stands for its components. */
+    List<String> selected(String name) {
+        List<String> components = stored.stream().filter(field -> field.startsWith(name + ".")).toList();
+        if (components.isEmpty() && path(name).isOfElements()) {
+            throw new InvalidQueryException(name + " cannot be selected; select " + path(name).stored().name(), name);
+        }
+        return components.isEmpty() ? List.of(name) : components;
+    }
+
+    private String names(Predicate<FieldPath> which) {
+        return paths.values().stream().filter(which).map(FieldPath::name).collect(Collectors.joining(", "));
+    }
+
+    /**
+     * {@return an equivalent condition with converted values, and without {@code CONTAINS} and {@code EMPTY}}
+     *
+     * @param <A> the actor type
+     * @param condition as a user made it
+     * @throws InvalidQueryException if a field, an operator or a value is wrong
+     */
+    public <A> Condition<A> checked(Condition<A> condition) {
+        return checked(condition, 0);
+    }
+
+    private <A> Condition<A> checked(Condition<A> condition, int depth) {
+        if (depth > MAX_DEPTH) {
+            throw new InvalidQueryException("The condition has more than " + MAX_DEPTH + " levels; nest it less", null);
+        }
+        return switch (condition) {
+            case AllOf<A> all -> new AllOf<>(all.parts().stream().map(part -> checked(part, depth + 1)).toList());
+            case AnyOf<A> any -> new AnyOf<>(any.parts().stream().map(part -> checked(part, depth + 1)).toList());
+            case Not<A> not -> checked(not.part(), depth + 1).not();
+            case Comparison<A>(String field, Operator operator, List<Object> values) ->
+                comparison(path(field), operator, values);
+        };
+    }
+
+    private <A> Condition<A> comparison(FieldPath field, Operator operator, List<Object> values) {
+        String name = field.name();
+        int needed = operator == Operator.EMPTY || operator == Operator.NULL ? 0 : 1;
+        if (operator != Operator.IN && values.size() != needed) {
+            throw new InvalidQueryException(
+                    name + " is compared with " + values.size() + " values; " + operator + " takes " + needed, name);
+        }
+        if (field.part() == Part.OPAQUE) {
+            throw new InvalidQueryException(name + " is of kind " + field.kind() + ", which cannot be compared; use one"
+                    + " of " + names(path -> path.part() != Part.OPAQUE), name);
+        }
+        if (field.part() == Part.COLLECTION) {
+            return switch (operator) {
+                case CONTAINS -> comparison(members(field), Operator.IN, values);
+                case EMPTY -> Condition.of(FieldPath.sizeOf(name), Operator.IN, BigDecimal.ZERO);
+                default -> throw new InvalidQueryException(name + " is a list or map; use contains or is empty, or"
+                        + " compare " + names(path -> path.stored().equals(field.stored()) && !path.equals(field)),
+                        name);
+            };
+        }
+        if (!field.isText() && Set.of(Operator.CONTAINS, Operator.EMPTY, Operator.LIKE, Operator.LIKE_IGNORING_CASE)
+                .contains(operator)) {
+            throw new InvalidQueryException(
+                    name + " is of kind " + field.kind() + ", not a text; use =, !=, <, <=, >, >=, between or in", name);
+        }
+        List<Object> converted = values.stream().map(value -> Literals.convert(field, value)).toList();
+        return switch (operator) {
+            case CONTAINS ->
+                Condition.of(name, Operator.LIKE, "%" + Operator.escape((String) converted.getFirst()) + "%");
+            case EMPTY -> Condition.of(name, Operator.IN, "");
+            default -> new Comparison<>(name, operator, converted);
+        };
+    }
+}

@@ -1,0 +1,68 @@
+package io.kay.query;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+
+/** For kay: runs the queries of one actor type. The engine's {@code Actors} implement it. Any thread. */
+public interface QuerySource {
+
+    /** {@return the names that queries may use} */
+    QuerySchema schema();
+
+    /** {@return the numbers of all domains that may have instances, ascending} */
+    List<Integer> domains();
+
+    /**
+     * {@return the first matches in an order, with ties in the order of their ids}
+     *
+     * @param scope which instances
+     * @param fields what is read of them
+     * @param order possibly empty
+     * @param after the {@link Page#next} of the page before; empty for the first
+     * @param limit the most rows
+     */
+    CompletableFuture<Page> top(Scope scope, List<String> fields, List<Ordering<?>> order,
+            List<@Nullable Object> after, int limit);
+
+    /**
+     * {@return the next matches of one domain as they are stored, possibly none}
+     *
+     * @param scope which instances; names the domain
+     * @param fields what is read of them
+     * @param after the {@link Page#next} of the page before; empty for the first
+     */
+    CompletableFuture<Page> walk(Scope scope, List<String> fields, List<@Nullable Object> after);
+
+    /**
+     * {@return the groups in the order of their keys}
+     *
+     * @param scope which instances
+     * @param by the fields of the key
+     * @param of the fields to summarise
+     */
+    CompletableFuture<List<Group>> groups(Scope scope, List<String> by, List<String> of);
+
+    /**
+     * Which instances a query reads, and how.
+     *
+     * @param where a checked condition
+     * @param domain a number, {@link Id#HERE} or {@link Id#EVERYWHERE}
+     * @param inspecting whether it ignores inboxes, panics and commits
+     * @param timeout for one pass or page
+     */
+    record Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout) {}
+
+    /**
+     * Some matches.
+     *
+     * @param rows in their order
+     * @param total the number of matches among all instances that were read
+     * @param next where to go on; empty at the end
+     */
+    record Page(List<Row<?>> rows, long total, List<@Nullable Object> next) {}
+}

@@ -1,0 +1,210 @@
+package io.kay.text;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.expression.ParseException;
+import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.OpAnd;
+import org.springframework.expression.spel.ast.OpEQ;
+import org.springframework.expression.spel.ast.OpOr;
+import org.springframework.expression.spel.ast.OperatorNot;
+import org.springframework.expression.spel.ast.PropertyOrFieldReference;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
+
+import io.kay.query.Condition;
+import io.kay.query.FieldPath;
+import io.kay.query.InvalidQueryException;
+import io.kay.query.Operator;
+import io.kay.query.Ordering;
+import io.kay.query.Query;
+import io.kay.query.QuerySchema;
+import io.kay.state.FieldKind;
+import io.kay.text.Tokens.Token;
+
+/**
+ * Reads conditions such as {@code speed < 3 and flow = JAMMED}, and orders such as {@code speed desc, plate}. Spring's
+ * expression parser builds the tree of a condition; nothing is evaluated. Any thread.
+ */
+public final class QueryText {
+
+    /** The most characters of a text. */
+    public static final int MAX_LENGTH = 2000;
+
+    /** The most parentheses inside each other. */
+    public static final int MAX_DEPTH = 20;
+
+    private static final SpelExpressionParser PARSER = new SpelExpressionParser();
+    private static final Pattern KEY = Pattern.compile("\\s*+(" + Tokens.WORD + ")(?:[\\s,]++((?i)asc|desc)\\b)?\\s*+");
+
+    private final QuerySchema schema;
+    private final Tokens tokens;
+
+    private QueryText(QuerySchema schema, Tokens tokens) {
+        this.schema = schema;
+        this.tokens = tokens;
+    }
+
+    /**
+     * {@return a query with one more condition}
+     *
+     * @param <A> the actor type
+     * @param query any
+     * @param text the condition; null or blank for none
+     * @throws InvalidQueryException with the position, if the text is wrong
+     */
+    public static <A> Query<A> where(Query<A> query, @Nullable String text) {
+        if (text == null || text.isBlank()) {
+            return query;
+        }
+        requireShort(text);
+        Tokens tokens = new Tokens(text, MAX_DEPTH);
+        try {
+            SpelNode tree = PARSER.parseRaw(tokens.skeleton()).getAST();
+            return query.where(new QueryText(query.schema(), tokens).condition(tree));
+        } catch (ParseException e) {
+            throw notAComparison(tokens.at(e.getPosition()));
+        }
+    }
+
+    /**
+     * {@return a query with more keys of its order}
+     *
+     * @param <A> the actor type
+     * @param query any
+     * @param text fields between commas, each with an optional {@code asc} or {@code desc}; null or blank for none
+     * @throws InvalidQueryException with the position, if the text is wrong
+     */
+    public static <A> Query<A> orderBy(Query<A> query, @Nullable String text) {
+        if (text == null || text.isBlank()) {
+            return query;
+        }
+        requireShort(text);
+        Query<A> ordered = query;
+        Matcher key = KEY.matcher(text);
+        for (int at = 0; at <= text.length(); at = key.end() + 1) {
+            if (!key.region(at, text.length()).lookingAt()) {
+                throw new InvalidQueryException("Expected the name of a field to order by", null).at(at + 1);
+            }
+            String field = key.group(1);
+            try {
+                ordered = ordered.orderBy(new Ordering<>(field, "desc".equalsIgnoreCase(key.group(2))));
+            } catch (InvalidQueryException e) {
+                throw e.at(key.start(1) + 1);
+            }
+            if (key.end() < text.length() && text.charAt(key.end()) != ',') {
+                throw new InvalidQueryException("Expected asc, desc or a comma after " + field, field).at(key.end() + 1);
+            }
+        }
+        return ordered;
+    }
+
+    private static void requireShort(String text) {
+        if (text.length() > MAX_LENGTH) {
+            throw new InvalidQueryException("The text has " + text.length() + " characters; use at most " + MAX_LENGTH,
+                    null).at(MAX_LENGTH + 1);
+        }
+    }
+
+    private <A> Condition<A> condition(SpelNode node) {
+        return switch (node) {
+            case OpAnd _ -> this.<A>condition(node.getChild(0)).and(condition(node.getChild(1)));
+            case OpOr _ -> this.<A>condition(node.getChild(0)).or(condition(node.getChild(1)));
+            case OperatorNot _ -> this.<A>condition(node.getChild(0)).not();
+            case OpEQ _ -> comparison(node.getChild(0), token(node), node.getChild(1));
+            default -> {
+                FieldPath field = field(node);
+                if (field.kind() != FieldKind.BOOLEAN) {
+                    throw token(node).wrong(field.name() + " is not a boolean; compare it by " + Tokens.OPERATORS,
+                            field.name());
+                }
+                yield Condition.of(field.name(), Operator.IN, true);
+            }
+        };
+    }
+
+    private <A> Condition<A> comparison(SpelNode left, Token operator, SpelNode right) {
+        if (left instanceof OperatorNot) { // as in SQL, "not" covers the whole comparison
+            return this.<A>comparison(left.getChild(0), operator, right).not();
+        }
+        FieldPath field = field(left);
+        String word = operator.keyword();
+        Token value = token(right);
+        Condition<A> condition = switch (word.replace("not", "")) {
+            case "<" -> compare(field, Operator.LESS, value);
+            case "<=" -> compare(field, Operator.AT_MOST, value);
+            case ">" -> compare(field, Operator.GREATER, value);
+            case ">=" -> compare(field, Operator.AT_LEAST, value);
+            case "contains" -> compare(field, Operator.CONTAINS, value);
+            case "like" -> compare(field, Operator.LIKE, value);
+            case "ilike" -> compare(field, Operator.LIKE_IGNORING_CASE, value);
+            case "startswith" -> checked(field, Operator.LIKE, value, Operator.escape(literal(field, value)) + "%");
+            case "endswith" -> checked(field, Operator.LIKE, value, "%" + Operator.escape(literal(field, value)));
+            case "between" -> this.<A>compare(field, Operator.AT_LEAST, token(right.getChild(0)))
+                    .and(compare(field, Operator.AT_MOST, token(right.getChild(1))));
+            case "in" -> in(field, right);
+            default -> equality(field, word, value);
+        };
+        return word.contains("not") || word.equals("!=") || word.equals("<>") ? condition.not() : condition;
+    }
+
+    private <A> Condition<A> in(FieldPath field, SpelNode list) {
+        List<Token> values = IntStream.range(0, list.getChildCount()).mapToObj(i -> token(list.getChild(i))).toList();
+        values.forEach(value -> compare(field, Operator.IN, value)); // for the position of a wrong one
+        return checked(field, Operator.IN, token(list), values.stream().map(Token::value).toArray());
+    }
+
+    private <A> Condition<A> equality(FieldPath field, String word, Token value) {
+        if (!field.value().constants().contains(value.text())) {
+            if (value.keyword().equals("null")) {
+                return checked(field, Operator.NULL, value);
+            } else if (value.keyword().equals("empty") && word.startsWith("is")) {
+                return checked(field, Operator.EMPTY, value);
+            }
+        }
+        return compare(field, Operator.IN, value);
+    }
+
+    private <A> Condition<A> compare(FieldPath field, Operator operator, Token value) {
+        return checked(field, operator, value, literal(field, value));
+    }
+
+    /** A bare word could be meant as another field, or as a number, and would silently match nothing. */
+    private static String literal(FieldPath field, Token value) {
+        if (field.isText() && !value.isQuoted()) {
+            throw value.wrong(field.name() + " is a text; put its value in quotes, such as 'pear'", field.name());
+        }
+        return value.value();
+    }
+
+    private <A> Condition<A> checked(FieldPath field, Operator operator, Token place, Object... values) {
+        try {
+            return schema.checked(Condition.of(field.name(), operator, values));
+        } catch (InvalidQueryException e) {
+            throw e.at(place.position());
+        }
+    }
+
+    private FieldPath field(SpelNode node) {
+        Token name = token(node);
+        if (!(node instanceof PropertyOrFieldReference) || name.isQuoted()) {
+            throw notAComparison(name);
+        }
+        try {
+            return schema.path(name.text().replaceFirst("(?i)^size\\(", "size("));
+        } catch (InvalidQueryException e) {
+            throw e.at(name.position());
+        }
+    }
+
+    private Token token(SpelNode node) {
+        return tokens.at(node.getStartPosition());
+    }
+
+    private static InvalidQueryException notAComparison(Token token) {
+        return token.wrong("Expected a field, a comparison and a value, as in speed < 3", null);
+    }
+}

@@ -43,10 +43,14 @@ import io.kay.cluster.OperatorEntry.Assign;
 import io.kay.cluster.OperatorEntry.ChangeVoters;
 import io.kay.cluster.OperatorEntry.Drain;
 import io.kay.cluster.OperatorEntry.GiveUp;
+import io.kay.cluster.PodEntry.DeadLinks;
+import io.kay.cluster.PodEntry.Enter;
 import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFacts.Knowledge;
 import io.kay.cluster.table.DomainFacts.Transfer;
 import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.FrontLease;
+import io.kay.cluster.table.PodFacts;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
@@ -87,7 +91,7 @@ public final class ClusterCodec {
 
     /** Throws {@link IllegalArgumentException} if the bytes are no table, or one of a newer version. */
     public static ClusterTable table(byte[] bytes) {
-        return read(bytes, in -> bytes[0] == OLDEST ? readTable(in) : readTable(in).with(readFacts(in)));
+        return read(bytes, in -> bytes[0] == OLDEST ? readTable(in) : readPods(readTable(in).with(readFacts(in)), in));
     }
 
     /** Throws {@link ClusterException} if a table or an entry that is stored in this file has a newer version. */
@@ -129,6 +133,11 @@ public final class ClusterCodec {
     private static void writeEntry(ClusterEntry entry, DataOutputStream out) throws IOException {
         switch (entry) {
             case Join join -> writeJoin(join, out);
+            case Enter enter -> writeEnter(enter, out);
+            case DeadLinks dead -> {
+                ofMachine(26, dead.machine(), dead.incarnation(), out);
+                writeNames(dead.peers(), out);
+            }
             case Up up -> ofMachine(1, up.machine(), up.incarnation(), out);
             case Leave leave -> ofMachine(2, leave.machine(), leave.incarnation(), out);
             case Remove remove -> {
@@ -215,6 +224,9 @@ public final class ClusterCodec {
             case 22 -> new ChangeVoters(readNames(in), readNames(in));
             case 23 -> new Drain(in.readUTF());
             case 24 -> new GiveUp(in.readInt(), in.readInt());
+            case 25 -> new Enter(in.readUTF(), in.readLong(), in.readUTF(), in.readInt(), readNumbers(in),
+                    readMap(in, from -> Map.entry(from.readInt(), from.readInt())), in.readInt(), in.readBoolean());
+            case 26 -> new DeadLinks(in.readUTF(), in.readLong(), readNames(in));
             default -> throw new IllegalArgumentException("No entry has the kind " + kind);
         };
     }
@@ -272,6 +284,9 @@ public final class ClusterCodec {
         writeNumbers(table.numbers(), out);
         writeSnapshots(table.snapshots(), out);
         writeFacts(table.facts(), out);
+        if (table.hasFronts()) {
+            writePods(table.pods(), out);
+        }
     }
 
     private static ClusterTable readTable(DataInputStream in) throws IOException {
@@ -515,5 +530,46 @@ public final class ClusterCodec {
 
     private static List<String> readNames(DataInputStream in) throws IOException {
         return readAll(in, from -> from.readUTF());
+    }
+
+    // Only in clusters with fronts, so in no Raft log
+
+    private static void writeEnter(Enter enter, DataOutputStream out) throws IOException {
+        ofMachine(25, enter.machine(), enter.incarnation(), out);
+        out.writeUTF(enter.host());
+        out.writeInt(enter.port());
+        writeNumbers(enter.names(), out);
+        writeAll(enter.domains().entrySet(), out, (domain, to) -> {
+            to.writeInt(domain.getKey());
+            to.writeInt(domain.getValue());
+        });
+        out.writeInt(enter.incarnationFloor());
+        out.writeBoolean(enter.again());
+    }
+
+    private static void writePods(PodFacts pods, DataOutputStream out) throws IOException {
+        writeAll(pods.fronts().values(), out, (front, to) -> {
+            to.writeInt(front.number());
+            to.writeUTF(front.machine());
+            to.writeLong(front.start());
+            to.writeInt(front.epoch());
+            to.writeInt(front.incarnation());
+            to.writeLong(front.endedAt());
+        });
+        writeAll(pods.deadLinks().entrySet(), out, (machine, to) -> {
+            to.writeUTF(machine.getKey());
+            writeNames(machine.getValue(), to);
+        });
+    }
+
+    private static ClusterTable readPods(ClusterTable table, DataInputStream in) throws IOException {
+        if (!table.hasFronts()) {
+            return table;
+        }
+        SortedMap<Integer, FrontLease> fronts = new TreeMap<>();
+        readAll(in, from -> new FrontLease(from.readInt(), from.readUTF(), from.readLong(), from.readInt(),
+                from.readInt(), from.readLong())).forEach(front -> fronts.put(front.number(), front));
+        return table.with(table.facts()
+                .with(new PodFacts(fronts, readMap(in, from -> Map.entry(from.readUTF(), readNames(from))))));
     }
 }

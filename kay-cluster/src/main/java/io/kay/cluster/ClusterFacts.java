@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import io.kay.cluster.HostEntry.Arrive;
 import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFacts.Transfer;
+import io.kay.cluster.table.PodFacts;
 import io.kay.cluster.table.StoredDomain;
 
 /**
@@ -22,7 +23,7 @@ import io.kay.cluster.table.StoredDomain;
  * @param drained the machines that take no domains and give theirs away
  */
 record ClusterFacts(long id, boolean rebuilt, SortedMap<String, Arrive> founders,
-        SortedMap<Integer, DomainFacts> domains, Set<String> drained, VoterSettings voterSettings) {
+        SortedMap<Integer, DomainFacts> domains, Set<String> drained, VoterSettings voterSettings, PodFacts pods) {
 
     static final ClusterFacts NONE = new ClusterFacts(StoredDomain.NO_ID, false, new TreeMap<>(), new TreeMap<>(),
             Set.of(), VoterSettings.NONE);
@@ -33,6 +34,15 @@ record ClusterFacts(long id, boolean rebuilt, SortedMap<String, Arrive> founders
         drained = Collections.unmodifiableSet(new TreeSet<>(drained));
     }
 
+    ClusterFacts(long id, boolean rebuilt, SortedMap<String, Arrive> founders, SortedMap<Integer, DomainFacts> domains,
+            Set<String> drained, VoterSettings voterSettings) {
+        this(id, rebuilt, founders, domains, drained, voterSettings, PodFacts.NONE);
+    }
+
+    ClusterFacts with(PodFacts next) {
+        return new ClusterFacts(id, rebuilt, founders, domains, drained, voterSettings, next);
+    }
+
     DomainFacts of(int domain) {
         return domains.getOrDefault(domain, DomainFacts.UNRECORDED);
     }
@@ -41,11 +51,11 @@ record ClusterFacts(long id, boolean rebuilt, SortedMap<String, Arrive> founders
         SortedMap<Integer, DomainFacts> next = new TreeMap<>(domains);
         next.put(domain, facts);
         next.remove(domain, DomainFacts.UNRECORDED);
-        return new ClusterFacts(id, rebuilt, founders, next, drained, voterSettings);
+        return new ClusterFacts(id, rebuilt, founders, next, drained, voterSettings, pods);
     }
 
     ClusterFacts with(VoterSettings next) {
-        return new ClusterFacts(id, rebuilt, founders, domains, drained, next);
+        return new ClusterFacts(id, rebuilt, founders, domains, drained, next, pods);
     }
 
     /** Drops what a change of a domain makes untrue. */
@@ -65,12 +75,12 @@ record ClusterFacts(long id, boolean rebuilt, SortedMap<String, Arrive> founders
     ClusterFacts withFounder(Arrive founder) {
         SortedMap<String, Arrive> next = new TreeMap<>(founders);
         next.put(founder.machine(), founder);
-        return new ClusterFacts(id, rebuilt, next, domains, drained, voterSettings);
+        return new ClusterFacts(id, rebuilt, next, domains, drained, voterSettings, pods);
     }
 
     ClusterFacts founded(long cluster, boolean onState, List<String> voters) {
         return new ClusterFacts(cluster, onState, new TreeMap<>(), domains, drained,
-                new VoterSettings(voters, new TreeMap<>()));
+                new VoterSettings(voters, new TreeMap<>()), pods);
     }
 
     ClusterFacts withDrained(String machine, boolean drains) {
@@ -80,6 +90,6 @@ record ClusterFacts(long id, boolean rebuilt, SortedMap<String, Arrive> founders
         } else {
             next.remove(machine);
         }
-        return new ClusterFacts(id, rebuilt, founders, domains, next, voterSettings);
+        return new ClusterFacts(id, rebuilt, founders, domains, next, voterSettings, pods);
     }
 }

@@ -122,6 +122,14 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     /** Internal: as {@link #join(Luggage)}, with a new entry for each attempt. It passes on what the supplier throws. */
     @SuppressWarnings("doclint:missing")
     public ClusterDomain join(Supplier<? extends ClusterEntry> entries) {
+        enter(entries);
+        return table().ownDomain(self.name())
+                .orElseThrow(() -> new ClusterException(self.name() + " has no domain; start it again"));
+    }
+
+    /** Internal: the same for a machine that needs no domain of its own. */
+    @SuppressWarnings("doclint:missing")
+    public void enter(Supplier<? extends ClusterEntry> entries) {
         long since = System.nanoTime();
         consensus.start(membership.replica());
         CompletableFuture<Void> admitted = membership.join(entries, since);
@@ -134,8 +142,6 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
-        return table().ownDomain(self.name())
-                .orElseThrow(() -> new ClusterException(self.name() + " has no domain; start it again"));
     }
 
     /**

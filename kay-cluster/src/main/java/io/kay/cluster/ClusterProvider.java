@@ -55,4 +55,7 @@ public interface ClusterProvider {
     Host join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
             Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory,
             String acceptLoss);
+
+    Host join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
+            Collection<GuestType> guestTypes, Duration drainTimeout, FixedDomains domains);
 }

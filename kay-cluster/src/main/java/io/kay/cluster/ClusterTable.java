@@ -41,6 +41,7 @@ import io.kay.cluster.OperatorEntry.Drain;
 import io.kay.cluster.OperatorEntry.GiveUp;
 import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFolder;
+import io.kay.cluster.table.PodFacts;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
@@ -111,7 +112,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
      * @return the table after it, or the reason for a refusal
      */
     public Outcome apply(ClusterEntry entry) {
-        Outcome outcome = draft(entry);
+        Outcome outcome = hasFronts() ? new PodRules(this).special(entry).orElseGet(() -> draft(entry)) : draft(entry);
         if (!outcome.accepted() || outcome.table.equals(this)) {
             return new Outcome(this, outcome.refusal);
         }
@@ -127,6 +128,8 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         SnapshotRules rules = new SnapshotRules(this);
         return switch (entry) {
             case Arrive arrive -> Arrival.outcome(this, arrive);
+            case PodEntry.Enter enter -> new PodRules(this).enter(enter);
+            case PodEntry.DeadLinks dead -> new PodRules(this).deadLinks(dead);
             case Join join -> new Admission(this, join).outcome();
             case Up up -> ofMachine(up.machine(), up.incarnation(), this::up);
             case Leave leave -> ofMachine(leave.machine(), leave.incarnation(),
@@ -170,6 +173,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
     public Topology topology() {
         Map<Integer, Location> locations = new HashMap<>();
         living().forEach(domain -> locations.put(domain.number(), domain.location()));
+        pods().fronts().forEach((number, front) -> locations.put(number, front.location()));
         return new Topology(version, machines.values().stream().map(ClusterMachine::machine).toList(), locations);
     }
 
@@ -190,7 +194,8 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         }
         return Optional.ofNullable(domain)
                 .filter(ClusterDomain::isVacant)
-                .map(vacant -> "No machine runs domain " + number + ". Start " + vacant.home() + " with its volume, or"
+                .map(vacant -> hasFronts() ? "Domain " + number + " waits for a machine that can take it"
+                        : "No machine runs domain " + number + ". Start " + vacant.home() + " with its volume, or"
                         + " move the domain to a machine that has the folder " + DomainFolder.name(number) + " of "
                         + vacant.owner() + ", shared or copied. If its state is gone for good, give the domain up");
     }
@@ -291,6 +296,39 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 .reduce((one, later) -> facts.of(later.number()).origin().equals(machine) ? later : one);
     }
 
+    /** {@return whether the cluster has {@link FixedDomains}, which no machine calls its own} */
+    public boolean hasFronts() {
+        return voters.isEmpty() && facts.id() != StoredDomain.NO_ID;
+    }
+
+    /** Internal: the fronts and links of such a cluster. */
+    @SuppressWarnings("doclint:missing")
+    public PodFacts pods() {
+        return facts.pods();
+    }
+
+    /** Internal: whether others need a link to a pod. */
+    @SuppressWarnings("doclint:missing")
+    public boolean isActive(ClusterMachine pod) {
+        return pod.state() == ClusterMachine.State.UP
+                || living().stream().anyMatch(domain -> domain.isRunning() && domain.owner().equals(pod.name()));
+    }
+
+    /** Internal: whether all fixed domains run on pods that are up, and none is about to move. */
+    @SuppressWarnings("doclint:missing")
+    public boolean isSpread() {
+        return living().stream().allMatch(one -> one.state() == ClusterDomain.State.RUNNING && canTake(one.owner()))
+                && new PodPlacement(this, _ -> true).changes().isEmpty();
+    }
+
+    /** Internal: the refusal of another number of fixed domains. */
+    @SuppressWarnings("doclint:missing")
+    public String whyNotOfSize(int count) {
+        return "kay.cluster.domains is " + count + ", but the cluster began with " + domains.size() + ", and ids and"
+                + " keys depend on that number. Nothing was changed. Set it to " + domains.size()
+                + ", or begin anew in another kay.store.jdbc.schema";
+    }
+
     /** The voters that must still arrive before the table admits anybody. */
     List<String> awaitedVoters() {
         return facts.founders()
@@ -329,8 +367,9 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 && !facts.drained().contains(name);
     }
 
-    /** Whether a machine can take domains, and has not failed with this one. */
-    boolean isFit(String name, ClusterDomain domain) {
+    /** Internal: whether a machine can take domains, and has not failed with this one. */
+    @SuppressWarnings("doclint:missing")
+    public boolean isFit(String name, ClusterDomain domain) {
         ClusterMachine machine = machines.get(name);
         return machine != null && canTake(name) && !machine.unfit().contains(domain.number());
     }
@@ -364,7 +403,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return new ClusterTable(version, voters, remaining, domains, numbers, snapshots, facts).withDomains(changed);
     }
 
-    private Outcome ofMachine(String name, long incarnation, Function<ClusterMachine, Outcome> change) {
+    Outcome ofMachine(String name, long incarnation, Function<ClusterMachine, Outcome> change) {
         return machine(name, incarnation).map(change)
                 .orElseGet(() -> refused("This start of " + name + " does not belong to the cluster; start it again"));
     }

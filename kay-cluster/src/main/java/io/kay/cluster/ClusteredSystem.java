@@ -72,6 +72,24 @@ public final class ClusteredSystem implements AutoCloseable {
     }
 
     /**
+     * Joins a cluster whose domains lie in a store. The {@link #system() system} is then a front: it has no instances,
+     * and stays while domains come and go. It accepts messages when this returns.
+     *
+     * @param settings its voters, discovery, directory, failover and snapshots are not used
+     * @param types those of the builders
+     * @param guestTypes the types whose instances live in pages
+     * @param drainTimeout how long a machine that leaves waits for others to take its domains
+     * @param domains their number, store and builders
+     * @return this machine
+     * @throws ClusterException if the cluster refuses the machine or cannot be reached
+     */
+    public static ClusteredSystem join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
+            Collection<GuestType> guestTypes, Duration drainTimeout, FixedDomains domains) {
+        return new ClusteredSystem(settings.machine(),
+                ClusterProvider.load().join(settings, types, guestTypes, drainTimeout, domains));
+    }
+
+    /**
      * Starts the system and lets the others reach it. Does nothing if it was started before. If it fails, this machine
      * has left the cluster, as by {@link #close}.
      *
@@ -110,7 +128,7 @@ public final class ClusteredSystem implements AutoCloseable {
         return host.network();
     }
 
-    /** {@return the system of this machine's own domain} */
+    /** {@return the system of this machine's own domain, or its front} */
     public Engine system() {
         return host.system();
     }

@@ -74,10 +74,11 @@ record Handovers(ClusterTable table) {
     }
 
     private Outcome give(String name, ClusterDomain given) {
-        if (table.canTake(name)) {
+        ClusterMachine machine = table.machines().get(name);
+        boolean startingPod = table.hasFronts() && machine != null && machine.state() == ClusterMachine.State.JOINING;
+        if (table.canTake(name) || (startingPod && given.isRestoring())) {
             return table.with(given).accepted();
         }
-        ClusterMachine machine = table.machines().get(name);
         return table.refused(name + " cannot take a domain: it " + (machine == null ? "does not belong to the cluster"
                 : !machine.keepsState() ? "keeps no state"
                         : machine.state() == ClusterMachine.State.UP ? "is drained. Start it again first"
@@ -96,7 +97,7 @@ record Handovers(ClusterTable table) {
         if (known != null && known.epoch() == epoch + 1 && known.isRunning() && known.owner().equals(by)) {
             return table.accepted();
         }
-        boolean settles = table.facts().of(number).transfer().settles();
+        boolean settles = table.hasFronts() || table.facts().of(number).transfer().settles();
         return ofTarget(number, epoch, by, domain -> table.with((settles ? domain.home(by) : domain).runBy(by)));
     }
 

@@ -28,6 +28,10 @@ final class LeaderDuties {
     /** Since then, in nanoseconds, this leader has seen no snapshot under way. */
     private long lastSnapshot;
 
+    /** What pods have reported, and since when in nanoseconds. */
+    private Map<String, List<String>> deadLinks = Map.of();
+    private long deadSince;
+
     LeaderDuties(ClusterSettings settings) {
         this.settings = settings;
     }
@@ -37,9 +41,13 @@ final class LeaderDuties {
         leading = false;
         missed.clear();
         awaited.clear();
+        deadLinks = Map.of();
     }
 
     List<ClusterEntry> due(ClusterTable table, Set<Peer> reachable, long now) {
+        if (table.hasFronts()) {
+            return dueForPods(table, reachable, now);
+        }
         if (!leading) {
             leading = true;
             lastSnapshot = now;
@@ -83,6 +91,23 @@ final class LeaderDuties {
                         && table.ownDomain(domain.home()).equals(Optional.of(domain)))
                 .map(domain -> new Move(domain.number(), domain.epoch(), domain.home(), false))
                 .toList();
+    }
+
+    private List<ClusterEntry> dueForPods(ClusterTable table, Set<Peer> reachable, long now) {
+        List<ClusterEntry> removals = removals(table, reachable, now);
+        if (!removals.isEmpty()) {
+            return removals;
+        }
+        if (!deadLinks.equals(table.pods().deadLinks())) {
+            deadLinks = table.pods().deadLinks();
+            deadSince = now;
+        }
+        PodPlacement placement = new PodPlacement(table, pod -> reachable.contains(peer(pod)));
+        // The first report does not tell which of its two ends is cut off, so the others get time for theirs.
+        return placement.mostCutOff()
+                .filter(_ -> now - deadSince >= settings.decisionNanos() / 2)
+                .map(pod -> List.<ClusterEntry>of(new ClusterEntry.Remove(pod.name(), pod.incarnation(), false)))
+                .orElseGet(placement::changes);
     }
 
     private Optional<ClusterEntry> snapshot(ClusterTable table, long now) {

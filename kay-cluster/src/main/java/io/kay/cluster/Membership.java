@@ -41,7 +41,7 @@ final class Membership {
         OUTSIDE,
         /** It asks to join. Tables may be old ones, which the log replays, so nobody is told of them. */
         JOINING,
-        /** It is in the table. */
+        /** It is in the table, or is a pod that may return there. */
         MEMBER,
         /** It has asked for its own removal. */
         LEAVING,
@@ -131,7 +131,7 @@ final class Membership {
     List<String> voters() {
         List<String> voting = consensus.voters();
         List<String> wanted = table().voters();
-        return !voting.isEmpty() ? voting : !wanted.isEmpty() ? wanted : settings.voters();
+        return !voting.isEmpty() ? voting : !wanted.isEmpty() || table().hasFronts() ? wanted : settings.voters();
     }
 
     /** As {@link Cluster#obstacle}. */
@@ -181,6 +181,8 @@ final class Membership {
             if (!admit(table) && state() != State.OUTSIDE) {
                 listener.changed(table);
             }
+        } else if (state() == State.MEMBER && table.pods().frontOf(self.name(), self.incarnation()).isPresent()) {
+            listener.changed(table); // a pod enters again, unless another one has had its front
         } else if (state.compareAndSet(State.MEMBER, State.REMOVED)) {
             listener.changed(table);
             String why = table.snapshots().rollingBack().isEmpty() ? "" : ", which rolls back";
@@ -196,7 +198,7 @@ final class Membership {
         if (joining == null || !state.compareAndSet(State.JOINING, State.MEMBER)) {
             return false;
         }
-        if (!Set.copyOf(settings.voters()).equals(Set.copyOf(table.voters()))) {
+        if (!table.hasFronts() && !Set.copyOf(settings.voters()).equals(Set.copyOf(table.voters()))) {
             LOG.warn(
                     "kay.cluster.voters of {} is {}, but the voters of the cluster are {}. A new value takes effect when"
                             + " all machines were started with it",

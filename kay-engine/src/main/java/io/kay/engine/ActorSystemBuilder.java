@@ -487,6 +487,15 @@ public final class ActorSystemBuilder {
         return Interrupts.setAside(() -> buildWhole(false));
     }
 
+    /** Internal: builds the front of a machine whose domains have these settings. Use the builder no further. */
+    @SuppressWarnings("doclint:missing")
+    public Front buildFront() {
+        requireUsableDomain();
+        requireUsableCommits();
+        workers(1).partitions(1).commits(false); // no handler runs there
+        return new Front(new Assembly(settings(false), execution, types, null));
+    }
+
     /** Pages and other domains tell an id of a page by its number alone. */
     private void requireUsableDomain() {
         if (identity != null && identity.number() != domain && domain >= OtherDomains.FIRST_GUEST) {

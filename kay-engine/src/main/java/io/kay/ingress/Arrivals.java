@@ -245,6 +245,9 @@ final class Arrivals {
         long to = Envelope.recipient(block, offset);
         if (Id.domain(to) == Id.EVERYWHERE) { // its sender has written to every domain
             passToGuests(block, offset, tag, to);
+            if (registry.fronts().isSelf() && tag != PeerMessages.UNKNOWN) {
+                return; // "here" would lead to the domains of this machine a second time
+            }
             to = Id.here(to);
             Envelope.adopt(block, offset, tag, to);
         }

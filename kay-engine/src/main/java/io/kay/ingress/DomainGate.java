@@ -30,6 +30,7 @@ import io.kay.message.Block;
 import io.kay.message.MessageTypes;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.PendingAsks;
+import io.kay.route.Mailbox;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
 import io.kay.timer.Timers;
@@ -297,5 +298,10 @@ public final class DomainGate implements DomainEndpoint {
     /** Whether a handler waits for an answer, or another domain for those of many instances. A stop would fail them. */
     public boolean hasOpenQuestions() {
         return !expiry.isIdle() || questions.hasUnfinished();
+    }
+
+    /** Whether no partition has work at this moment. */
+    public boolean isIdle() {
+        return registry.mailboxes().stream().allMatch(Mailbox::isIdle);
     }
 }

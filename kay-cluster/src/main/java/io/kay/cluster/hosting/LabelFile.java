@@ -5,6 +5,8 @@ import static io.kay.cluster.table.StoredDomain.FILE;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Reader;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -65,8 +67,17 @@ public final class LabelFile {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
+        try {
+            return Optional.of(read(Files.readString(file), file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The same for the content of a file, which errors name. */
+    static StoredDomain read(String text, Path file) {
         Properties properties = new Properties();
-        try (Reader in = Files.newBufferedReader(file)) {
+        try (Reader in = new StringReader(text)) {
             properties.load(in);
             int version = Integer.parseInt(properties.getProperty(FORMAT_KEY, "1"));
             if (FORMAT.isNewer(version)) {
@@ -75,7 +86,7 @@ public final class LabelFile {
             if (!FORMAT.reads(version)) {
                 throw new IllegalArgumentException("there is no format " + version);
             }
-            return Optional.of(parse(properties, version));
+            return parse(properties, version);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (IllegalArgumentException e) {
@@ -144,20 +155,7 @@ public final class LabelFile {
     }
 
     private static void write(StoredDomain label, Path directory, boolean creates) {
-        Properties properties = new Properties();
-        properties.setProperty(FORMAT_KEY, Integer.toString(VERSION));
-        properties.setProperty(NUMBER, Integer.toString(label.number()));
-        properties.setProperty(HOME, label.home());
-        properties.setProperty(INCARNATION, Integer.toString(label.incarnation()));
-        label.types().forEach((name, type) -> properties.setProperty(TYPE + name, type.toString()));
-        label.traits().forEach((name, trait) -> properties.setProperty(TRAIT + name, trait.toString()));
-        properties.setProperty(CLUSTER, Long.toHexString(label.cluster()));
-        properties.setProperty(ORIGIN, label.origin());
-        properties.setProperty(EPOCH, Integer.toString(label.mark().epoch()));
-        properties.setProperty(SNAPSHOT, Long.toString(label.mark().snapshot()));
-        properties.setProperty(JOURNAL, Boolean.toString(label.mark().journal()));
-        properties.setProperty(KEYS, Integer.toString(label.sharesKeysSince()));
-        label.others().forEach(other -> properties.setProperty(OTHER + other.number(), line(other)));
+        Properties properties = properties(label);
         Path next = directory.resolve(FILE + ".next");
         try {
             if (creates && !Files.isDirectory(directory)) {
@@ -178,6 +176,35 @@ public final class LabelFile {
             throw new UncheckedIOException(directory.resolve(FILE) + " cannot be written: " + e
                     + ". Make room, or make the directory writable", e);
         }
+    }
+
+    /** The content of the file, for a store. */
+    static String text(StoredDomain label) {
+        StringWriter text = new StringWriter();
+        try {
+            properties(label).store(text, null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
+    }
+
+    private static Properties properties(StoredDomain label) {
+        Properties properties = new Properties();
+        properties.setProperty(FORMAT_KEY, Integer.toString(VERSION));
+        properties.setProperty(NUMBER, Integer.toString(label.number()));
+        properties.setProperty(HOME, label.home());
+        properties.setProperty(INCARNATION, Integer.toString(label.incarnation()));
+        label.types().forEach((name, type) -> properties.setProperty(TYPE + name, type.toString()));
+        label.traits().forEach((name, trait) -> properties.setProperty(TRAIT + name, trait.toString()));
+        properties.setProperty(CLUSTER, Long.toHexString(label.cluster()));
+        properties.setProperty(ORIGIN, label.origin());
+        properties.setProperty(EPOCH, Integer.toString(label.mark().epoch()));
+        properties.setProperty(SNAPSHOT, Long.toString(label.mark().snapshot()));
+        properties.setProperty(JOURNAL, Boolean.toString(label.mark().journal()));
+        properties.setProperty(KEYS, Integer.toString(label.sharesKeysSince()));
+        label.others().forEach(other -> properties.setProperty(OTHER + other.number(), line(other)));
+        return properties;
     }
 
     private static String line(Other other) {

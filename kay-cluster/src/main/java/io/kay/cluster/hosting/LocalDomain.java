@@ -440,7 +440,7 @@ final class LocalDomain {
     }
 
     /** The health of all machines shows it, and a message of the application may quote its data. */
-    private static String describe(Throwable cause) {
+    static String describe(Throwable cause) {
         return cause instanceof KayException || cause instanceof ClusterException
                 || cause instanceof UncheckedIOException ? String.valueOf(cause.getMessage())
                         : cause.getClass().getName() + ". The log of that machine tells more";

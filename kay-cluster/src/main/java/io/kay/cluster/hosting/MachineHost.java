@@ -98,12 +98,12 @@ final class MachineHost implements ClusterProvider.Host {
     }
 
     /** Those of the systems: their tags travel. */
-    private static MessageTypes messages(Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes) {
+    static MessageTypes messages(Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes) {
         return new MessageTypes(Stream.concat(types.stream().flatMap(type -> type.handled().stream()),
                 guestTypes.stream().flatMap(type -> type.messages().stream())).toList(), KeySchema.entries(types));
     }
 
-    private static Links links(ClusterSettings settings, MessageTypes messages, long incarnation,
+    static Links links(ClusterSettings settings, MessageTypes messages, long incarnation,
             ChunkStorage memory) {
         InetSocketAddress address = new InetSocketAddress(settings.host(), settings.port());
         try {
@@ -116,7 +116,7 @@ final class MachineHost implements ClusterProvider.Host {
         }
     }
 
-    private static AgreedNumbers names(Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes) {
+    static AgreedNumbers names(Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes) {
         Map<String, Integer> typeNumbers = new TreeMap<>();
         Map<String, Integer> traitNumbers = new TreeMap<>();
         types.forEach(type -> {
@@ -131,7 +131,7 @@ final class MachineHost implements ClusterProvider.Host {
      * Higher than any incarnation since it last began here: if the cluster has forgotten the domain, nobody else knows how
      * often it has crashed.
      */
-    private static int secondsSinceBeginning() {
+    static int secondsSinceBeginning() {
         return Math.toIntExact(Instant.now().getEpochSecond() - BEGINNING.getEpochSecond());
     }
 

@@ -9,6 +9,7 @@ import io.kay.cluster.ClusterProvider;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
 import io.kay.cluster.DomainFactory;
+import io.kay.cluster.FixedDomains;
 import io.kay.cluster.consensus.NetworkConsensus;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.route.GuestType;
@@ -26,5 +27,11 @@ public final class NetworkProvider implements ClusterProvider {
             Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory,
             String acceptLoss) {
         return new MachineHost(settings, types, guestTypes, directory, drainTimeout, factory, acceptLoss);
+    }
+
+    @Override
+    public Host join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
+            Collection<GuestType> guestTypes, Duration drainTimeout, FixedDomains domains) {
+        return new PodHost(settings, types, guestTypes, drainTimeout, domains);
     }
 }

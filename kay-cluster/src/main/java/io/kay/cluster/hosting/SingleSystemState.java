@@ -177,7 +177,7 @@ public record SingleSystemState(Path root, AgreedNumbers names, Disk disk) {
     }
 
     /** Adds the stored numbers that are not known yet. A retired one gets a name that no class can have. */
-    private AgreedNumbers added(AgreedNumbers to, StoredNumbers stored, AgreedNumbers known) {
+    AgreedNumbers added(AgreedNumbers to, StoredNumbers stored, AgreedNumbers known) {
         Map<String, Integer> types = new TreeMap<>(to.types());
         Map<String, Integer> traits = new TreeMap<>(to.traits());
         stored.numbers().forEach((name, number) -> {

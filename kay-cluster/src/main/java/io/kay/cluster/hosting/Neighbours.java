@@ -1,0 +1,67 @@
+package io.kay.cluster.hosting;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.kay.cluster.ClusterTable;
+import io.kay.cluster.table.FrontLease;
+import io.kay.engine.Engine;
+import io.kay.engine.Front;
+import io.kay.guest.GuestGate;
+import io.kay.ingress.DomainGate;
+
+/** Tells one system of a pod which domains and fronts there are, and which have failed. One thread at a time. */
+final class Neighbours {
+
+    private final Engine system;
+    private final DomainGate gate;
+
+    /** Tables may be skipped, so a failure shows in a number: a domain's next incarnation, or a front's epoch. */
+    private final Map<Integer, Integer> runs = new HashMap<>();
+    private long version = -1;
+
+    Neighbours(Engine system) {
+        this.system = system;
+        this.gate = system.gate();
+    }
+
+    /** Call it before the links get the table, so that the system can answer all that arrives. */
+    void follow(ClusterTable table) {
+        if (table.version() <= version) {
+            return;
+        }
+        version = table.version();
+        Map<Integer, Integer> present = new TreeMap<>();
+        table.domains().forEach((number, domain) -> present.put(number, domain.runBy(domain.owner()).incarnation()));
+        table.pods()
+                .fronts()
+                .values()
+                .stream()
+                .filter(FrontLease::isHeld)
+                .forEach(front -> present.put(front.number(), front.epoch()));
+        for (int other : gate.others()) {
+            if (!present.containsKey(other)) {
+                gate.remove(other);
+                system.streams().abandon(other);
+                runs.remove(other);
+            }
+        }
+        present.forEach(this::meet);
+        gate.shareKeys(table.keyShares());
+    }
+
+    private void meet(int number, int run) {
+        Integer before = runs.put(number, run);
+        boolean failed = before != null && before != run;
+        if (number != system.domain()) {
+            gate.add(number);
+            if (failed) {
+                gate.interrupted(number);
+            }
+        } else if (failed && system instanceof Front) { // the others have dropped its answers, and forgotten its pages
+            gate.others().forEach(gate::interrupted);
+            system.guests().ifPresent(GuestGate::dismissAll);
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package io.kay.cluster.hosting;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import io.kay.cluster.ClusterDomain;
+import io.kay.cluster.ClusterTable;
+import io.kay.cluster.FixedDomains;
+import io.kay.cluster.table.FrontLease;
+import io.kay.cluster.transport.Links;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.engine.Front;
+import io.kay.ingress.DomainGate;
+import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.link.DomainIdentity;
+import io.kay.persistence.Snapshots;
+import io.kay.remote.ClaimedDomain;
+
+/** The real front and domains of a pod. One thread at a time; what takes long has a thread of its own. */
+final class StoreRuntime implements PodRuntime {
+
+    /** For each wait in the pause of a move. Together they stay below the default timeout of asks. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+    private static final long POLL_NANOS = 1_000_000;
+
+    private final FixedDomains domains;
+    private final Links links;
+    private final Duration drainTimeout;
+    private final Runnable wake;
+    private final Front front;
+    private final Neighbours frontsNeighbours;
+    private final RunningSystems running = new RunningSystems();
+
+    /** Those that the table has confirmed, until they have stopped. */
+    private final List<Hosted> owned = new ArrayList<>();
+
+    /** Volatile: written by the steps, read by threads that stop a domain. */
+    private volatile ClusterTable followed = ClusterTable.EMPTY;
+
+    StoreRuntime(FixedDomains domains, Links links, Duration drainTimeout, Runnable wake, FrontLease lease,
+            ClusterTable table) {
+        this.domains = domains;
+        this.links = links;
+        this.drainTimeout = drainTimeout;
+        this.wake = wake;
+        front = builder(lease.number(), lease.incarnation(), table).buildFront();
+        frontsNeighbours = new Neighbours(front);
+        front.gate().onStop(() -> {
+            await(() -> !front.gate().hasOpenQuestions() && front.streams().isDrained(table.domains().keySet()));
+            links.remove(front.domain());
+        });
+        follow(table);
+        links.add(front.streams());
+    }
+
+    /** Any thread. */
+    Front front() {
+        return front;
+    }
+
+    /** Any thread. */
+    RunningSystems running() {
+        return running;
+    }
+
+    /** Lets go of the systems that have stopped, and tells the others and the links of a table. */
+    void follow(ClusterTable table) {
+        for (Hosted hosted : List.copyOf(owned)) {
+            if (hosted.system.phase() == Phase.STOPPED) {
+                owned.remove(hosted);
+                front.remove(hosted.system);
+            }
+        }
+        running.removeStopped();
+        if (table.version() != followed.version()) {
+            frontsNeighbours.follow(table);
+            owned.forEach(hosted -> hosted.neighbours.follow(table));
+            links.update(table.topology());
+            followed = table;
+        }
+    }
+
+    private ActorSystemBuilder builder(int number, int incarnation, ClusterTable table) {
+        Map<String, Integer> numbers = new TreeMap<>(table.numbers().types());
+        numbers.putAll(table.numbers().traits());
+        return domains.builders()
+                .apply(number)
+                .store(domains.store())
+                .domain(new DomainIdentity(number, incarnation, ThreadLocalRandom.current().nextLong(), numbers));
+    }
+
+    @Override
+    public CompletableFuture<?> check(ClusterDomain domain, ClusterTable table) {
+        return beside(domain.number(), () -> builder(domain.number(), domain.incarnation(), table).dryRun());
+    }
+
+    /** A later owner has seen a later table, so a pod that froze before this claim cannot depose it. */
+    @Override
+    public CompletableFuture<Claimed> claim(ClusterDomain domain, ClusterTable table) {
+        return beside(domain.number(), () -> {
+            ActorSystemBuilder builder = builder(domain.number(), domain.incarnation(), table);
+            ClaimedDomain claim = domains.store().claim(domain.number(), table.version());
+            return new Hosted(builder.claimed(claim).build(), claim, StoredLayout.label(domain, table));
+        });
+    }
+
+    private <T> CompletableFuture<T> beside(int domain, Supplier<T> work) {
+        return waking(
+                CompletableFuture.supplyAsync(work, Thread.ofPlatform().daemon().name("kay-domain-" + domain)::start));
+    }
+
+    private <T> CompletableFuture<T> waking(CompletableFuture<T> result) {
+        var _ = result.whenComplete((_, _) -> wake.run());
+        return result;
+    }
+
+    private static void await(BooleanSupplier condition) {
+        long since = System.nanoTime();
+        while (!condition.getAsBoolean() && System.nanoTime() - since < GRACE.toNanos()) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+    }
+
+    private final class Hosted implements Claimed {
+
+        private final Engine system;
+        private final Snapshots snapshots;
+        private final ClaimedDomain claim;
+        private final String label;
+        private final Neighbours neighbours;
+
+        /** Whether it was connected, or may no longer be. Guarded by this. */
+        private boolean linked;
+
+        /** Volatile: set before the stop begins, read by the thread of that stop. */
+        private volatile boolean orderly;
+
+        Hosted(Engine system, ClaimedDomain claim, String label) {
+            this.system = system;
+            this.snapshots = system.snapshots().orElseThrow();
+            this.claim = claim;
+            this.label = label;
+            this.neighbours = new Neighbours(system);
+            system.gate().onStop(this::disconnect);
+            var _ = waking(claim.lost());
+        }
+
+        private void own(ClusterTable table) {
+            if (!owned.contains(this)) {
+                claim.saveLabel(label);
+                neighbours.follow(table);
+                owned.add(this);
+                front.add(system);
+            }
+        }
+
+        @Override
+        public synchronized void connect(ClusterTable table) {
+            if (!linked) {
+                linked = true;
+                own(table);
+                links.add(system.streams());
+            }
+        }
+
+        @Override
+        public CompletableFuture<?> start(ClusterTable table) {
+            own(table);
+            return beside(system.domain(), () -> {
+                system.start();
+                running.add(system);
+                return system;
+            });
+        }
+
+        @Override
+        public CompletableFuture<?> prepareMove() {
+            return waking(snapshots.prepareLast());
+        }
+
+        @Override
+        public boolean hasEnded() {
+            return claim.lost().isDone() || system.phase().compareTo(Phase.STOPPING) >= 0;
+        }
+
+        @Override
+        public CompletableFuture<Boolean> stop(Ending ending) {
+            orderly = ending != Ending.ABORT && system.phase() == Phase.RUNNING;
+            return waking(beside(system.domain(), () -> {
+                if (ending == Ending.ABORT) {
+                    claim.close();
+                } else if (ending == Ending.MOVE) {
+                    snapshots.requireLast();
+                }
+                if (orderly) {
+                    await(this::quiesce);
+                    system.streams().gate().refuse(system.gate().others());
+                }
+                return system.stop(!orderly ? Duration.ZERO : ending == Ending.MOVE ? GRACE : drainTimeout);
+            }).handle((_, _) -> snapshots.closed().getNow(false))); // the system logs a failure
+        }
+
+        /**
+         * Leaves new work to the next owner, and tells whether the old is done. Replies and collects would not survive
+         * the stop, so other domains are heard while one is open.
+         */
+        private boolean quiesce() {
+            DomainGate gate = system.gate();
+            boolean asks = gate.hasOpenQuestions();
+            system.streams().gate().refuse(asks ? followed.pods().fronts().keySet() : gate.others());
+            return !asks && gate.isIdle() && !gate.hasOpenQuestions();
+        }
+
+        /** The last snapshot has all unconfirmed frames, but callers get their answers sooner from here. */
+        private void disconnect() {
+            synchronized (this) {
+                linked = true;
+            }
+            await(() -> !orderly || system.streams().isDrained(servingFronts()));
+            links.remove(system.domain());
+        }
+
+        private Set<Integer> servingFronts() {
+            ClusterTable table = followed;
+            return table.pods()
+                    .fronts()
+                    .values()
+                    .stream()
+                    .filter(lease -> lease.isHeld() && table.canTake(lease.machine()))
+                    .map(FrontLease::number)
+                    .collect(Collectors.toSet());
+        }
+    }
+}

@@ -121,6 +121,23 @@ class ThreeMachinesIT {
 
     @Test
     @FromTier(Tier.SOAK)
+    void theInspectorFollowsACarByItsPlateToAnotherMachine(@TempDir Path profile) {
+        CityProcess city = cities.getFirst();
+        seenBy(city).awaitStates("home", "there", "there");
+        int plate = city.client().get("/actuator/kay/types/Car/instances?limit=1").get("$.instances[0].state.plate");
+        ChromeDriver browser = Chromium.start(profile);
+        try {
+            Chromium.open(browser, city.client().base() + "/actuator/kayui#/types/Car?follow=plate%3D" + plate);
+            city.await(() -> browser.findElement(By.tagName("body"))
+                    .getText()
+                    .matches("(?s).* on (city-\\d).*was .* on (?!\\1)city-\\d.*"));
+        } finally {
+            browser.quit();
+        }
+    }
+
+    @Test
+    @FromTier(Tier.SOAK)
     void aCarIsFollowedAcrossABorder() throws IOException {
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");

@@ -35,7 +35,7 @@ public abstract class Bus extends Vehicle<Bus> {
     public record Start(int road, float position, List<Integer> stops) implements Spawning<Bus> {}
 
     /** A bus arrives from another district. */
-    record Arrive(int road, float position, int destination, int trips, Traveller.Line line)
+    record Arrive(int plate, int road, float position, int destination, int trips, Traveller.Line line)
             implements Spawning<Bus> {}
 
     @Spawn
@@ -49,7 +49,7 @@ public abstract class Bus extends Vehicle<Bus> {
         arrive.line().stops().forEach(stops()::add);
         next(arrive.line().next());
         waiting(arrive.line().waiting());
-        goOn(arrive.road(), arrive.position(), arrive.destination(), arrive.trips(), world);
+        goOn(arrive.plate(), arrive.road(), arrive.position(), arrive.destination(), arrive.trips(), world);
     }
 
     @Override

@@ -20,7 +20,7 @@ public abstract class Car extends Vehicle<Car> {
     public record Start(int road, float position, int destination) implements Spawning<Car> {}
 
     /** A car arrives from another district. */
-    record Arrive(int road, float position, int destination, int trips) implements Spawning<Car> {}
+    record Arrive(int plate, int road, float position, int destination, int trips) implements Spawning<Car> {}
 
     @Spawn
     void start(Start start, World world) {
@@ -29,7 +29,7 @@ public abstract class Car extends Vehicle<Car> {
 
     @Spawn
     void arrive(Arrive arrive, World world) {
-        goOn(arrive.road(), arrive.position(), arrive.destination(), arrive.trips(), world);
+        goOn(arrive.plate(), arrive.road(), arrive.position(), arrive.destination(), arrive.trips(), world);
     }
 
     @Override

@@ -78,7 +78,7 @@ public abstract class District implements Actor<District> {
      * @param followers how many of the followers are its own
      */
     record Waiting(long session, long counted, long to, RoadUser.Kind kind, int road, float position, int destination,
-            int trips, int next, float standing, int stops, int followers) {}
+            int trips, int next, float standing, int stops, int followers, int plate) {}
 
     /** Opens the district of a machine. */
     public record Open(long session) implements Spawning<District> {}
@@ -167,7 +167,7 @@ public abstract class District implements Actor<District> {
         Traveller.Line line = traveller.line();
         waiting().add(new Waiting(immigrate.session(), immigrate.counted(), immigrate.to(), traveller.kind(),
                 traveller.road(), traveller.position(), traveller.destination(), traveller.trips(), line.next(),
-                line.waiting(), line.stops().size(), traveller.followers().size()));
+                line.waiting(), line.stops().size(), traveller.followers().size(), traveller.plate()));
         line.stops().forEach(stops()::add);
         traveller.followers().forEach(followers()::add);
     }
@@ -206,9 +206,10 @@ public abstract class District implements Actor<District> {
 
     private static Id<RoadUser> letIn(Waiting next, List<Integer> stops, World world) {
         Id<?> born = switch (next.kind()) {
-            case CAR -> world.spawn(new Car.Arrive(next.road(), next.position(), next.destination(), next.trips()));
-            case BUS -> world.spawn(new Bus.Arrive(next.road(), next.position(), next.destination(), next.trips(),
-                    new Traveller.Line(stops, next.next(), next.standing())));
+            case CAR -> world.spawn(
+                    new Car.Arrive(next.plate(), next.road(), next.position(), next.destination(), next.trips()));
+            case BUS -> world.spawn(new Bus.Arrive(next.plate(), next.road(), next.position(), next.destination(),
+                    next.trips(), new Traveller.Line(stops, next.next(), next.standing())));
         };
         return new Id<>(born.bits());
     }

@@ -14,7 +14,7 @@ import io.kay.Id;
  * @param line its stops, if it is a bus
  * @param followers who follow it for a page
  */
-record Traveller(RoadUser.Kind kind, int road, float position, int destination, int trips, Line line,
+record Traveller(RoadUser.Kind kind, int plate, int road, float position, int destination, int trips, Line line,
         List<Id<Follower>> followers) {
 
     /**

@@ -1,5 +1,7 @@
 package io.kay.demo.city;
 
+import java.util.SplittableRandom;
+
 import io.kay.Actor;
 import io.kay.Fate;
 import io.kay.Id;
@@ -22,6 +24,11 @@ public abstract class Vehicle<A extends Vehicle<A>> implements Actor<A>, RoadUse
         this.borders = borders;
         this.kind = kind;
     }
+
+    /** Unlike its id, this stays the same in another district. */
+    protected abstract int plate();
+
+    protected abstract void plate(int number);
 
     protected abstract int road();
 
@@ -69,11 +76,14 @@ public abstract class Vehicle<A extends Vehicle<A>> implements Actor<A>, RoadUse
     /** Begins to drive, anywhere on a road. */
     final void start(int road, float position, int destination, World world) {
         world.send(borders.gate(), new District.Register(1));
-        goOn(road, position, destination, 0, world);
+        // a hash needs no agreement of the machines; of a million vehicles, one in 2,000 shares its plate
+        int plate = new SplittableRandom(id().bits()).nextInt(Integer.MAX_VALUE);
+        goOn(plate, road, position, destination, 0, world);
     }
 
     /** Drives on where another district has ended. */
-    final void goOn(int road, float position, int destination, int trips, World world) {
+    final void goOn(int plate, int road, float position, int destination, int trips, World world) {
+        plate(plate);
         destination(destination);
         trips(trips);
         enter(road, position, world);
@@ -116,7 +126,7 @@ public abstract class Vehicle<A extends Vehicle<A>> implements Actor<A>, RoadUse
     private Fate emigrate(int road, float rest, Report owner, World world) {
         exit(world);
         Traveller traveller =
-                new Traveller(kind, road, rest, destination(), trips(), line(), borders.leave(id()));
+                new Traveller(kind, plate(), road, rest, destination(), trips(), line(), borders.leave(id()));
         world.send(borders.gate(), new District.Emigrate(traveller, owner.gate(), owner.session()));
         return Fate.DIE;
     }

@@ -35,7 +35,7 @@ management:
   endpoints:
     web:
       exposure:
-        include: health,info,kay,metrics
+        include: health,info,kay,kayui,metrics
   endpoint:
     kay:
       # the page resolves panics: every visitor may crash cars and resume the city

@@ -5,7 +5,7 @@ kay:
     enabled: true
 
 management:
-  endpoints.web.exposure.include: health, metrics, kay
+  endpoints.web.exposure.include: health, metrics, kay, kayui
   endpoint.kay.show-values: always
 
 shop:

@@ -9,7 +9,7 @@ kay:
     enabled: true
 
 management:
-  endpoints.web.exposure.include: health, metrics, prometheus, kay
+  endpoints.web.exposure.include: health, metrics, prometheus, kay, kayui
   endpoint.kay.show-values: always
 
 telemetry:

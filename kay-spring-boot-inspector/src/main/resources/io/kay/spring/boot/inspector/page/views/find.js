@@ -3,7 +3,7 @@ import { choose, linkWith, parameter } from "../address.js";
 import * as format from "../format.js";
 import { path, url } from "../http.js";
 import { html, nothing } from "../lit-html.js";
-import { poll } from "../live.js";
+import { poll, refresh } from "../live.js";
 import { card, empty, loaded, onSubmit, table, value, warning } from "../parts.js";
 import { access, isCluster, machineOf, within } from "../system.js";
 /** @import {Field, Found, Instance, Type} from "../answers.js" */
@@ -46,7 +46,8 @@ export function findForm(type) {
         return html`<p class="hint">Values are masked, so nothing can be coloured or found by them.
             <code>management.endpoint.kay.show-values</code> decides who sees them.</p>`;
     }
-    return html`<form class="find" role="search" @submit=${onSubmit(text => choose({ where: text, offset: "" }))}>
+    const find = onSubmit(text => text === where ? refresh() : choose({ where: text, offset: "" }));
+    return html`<form class="find" role="search" @submit=${find}>
         <label for="where">where</label>
         <input id="where" .value=${where} placeholder=${example(type.fields.filter(field => !field.masked))}
             autocomplete="off" spellcheck="false" aria-keyshortcuts="/" aria-invalid=${problem?.status === 400}>

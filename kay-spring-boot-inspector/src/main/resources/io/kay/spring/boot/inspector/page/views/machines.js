@@ -10,7 +10,7 @@ import { isCluster, systems } from "../system.js";
 
 export const machinesView = () => [
     heading("Machines", "and connected pages"),
-    isCluster() ? loaded(poll("cluster"), cluster) : loaded(systems(), ([system]) =>
+    isCluster() ? loaded(/** @type {Live<Cluster>} */ (poll("cluster")), cluster) : loaded(systems(), ([system]) =>
         card("This machine", "not part of a cluster", figures([
             ["domain", system.domain], ["instances", format.count(system.instances)],
             ["workers", system.workers.length], ["off heap", format.bytes(system.allocatedBytes)],

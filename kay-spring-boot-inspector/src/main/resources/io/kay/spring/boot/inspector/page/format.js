@@ -10,6 +10,7 @@ export const NONE = "–";
 const optional = format => value => typeof value === "number" && !Number.isNaN(value) ? format(value) : NONE;
 
 export const count = optional(WHOLE.format);
+export const instances = optional(number => `${count(number)} ${number === 1 ? "instance" : "instances"}`);
 export const rough = optional(value => (Math.abs(value) < 100 ? ROUGH : WHOLE).format(value));
 export const percent = optional(share => `${share > 0 && share < 0.001 ? "< 0.1" : (100 * share).toFixed(1)} %`);
 

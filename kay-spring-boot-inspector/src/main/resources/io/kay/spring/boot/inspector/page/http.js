@@ -5,7 +5,7 @@
 const FILES = new URL(".", import.meta.url).href;
 
 /** @type {{application?: string, data: string, user?: string}} */
-export const settings = await (await fetch(FILES.slice(0, -1), { headers: { Accept: "application/json" } })).json();
+export const settings = { data: "" };
 
 /** A refusal by the server. The status is 0 if there was no answer. */
 export class Problem extends Error {
@@ -35,7 +35,16 @@ export const url = route => new URL(settings.data + (route && `/${route}`), FILE
 
 /** @param {string} route @param {RequestInit} options */
 async function request(route, options) {
-    const response = await fetch(url(route), { cache: "no-store", redirect: "manual", ...options });
+    if (!settings.data) {
+        const response = await exchange(FILES.slice(0, -1), { headers: { Accept: "application/json" } });
+        Object.assign(settings, await response.json());
+    }
+    return exchange(url(route), options);
+}
+
+/** @param {string} address @param {RequestInit} options */
+async function exchange(address, options) {
+    const response = await fetch(address, { cache: "no-store", redirect: "manual", ...options });
     if (response.type === "opaqueredirect" || response.status === 401) {
         throw new Problem(401, "You are signed out. Reload the page to sign in.");
     }

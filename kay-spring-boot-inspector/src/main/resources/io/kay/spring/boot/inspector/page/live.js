@@ -7,7 +7,7 @@ import { render } from "./lit-html.js";
 /** @typedef {{live: Live<any>, used: boolean, running?: AbortController}} Source */
 
 const CALM_SECONDS = 5;
-const DRAW_MILLIS = 150;
+const DRAW_MILLIS = 100;
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** @type {Map<string, Source>} */

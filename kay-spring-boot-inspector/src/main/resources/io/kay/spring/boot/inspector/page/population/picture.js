@@ -88,7 +88,7 @@ class Picture extends HTMLElement {
         this.#selected = index === undefined ? EMPTY : this.#grid.cells.indexOf(index);
         this.#colour(colour, matches);
         this.#paint();
-        this.#canvas.ariaLabel = `${format.count(instancesOf(column))} instances of ${type}. Arrows move the cursor,`
+        this.#canvas.ariaLabel = `${format.instances(instancesOf(column))} of ${type}. Arrows move the cursor,`
             + " Enter opens an instance, plus and minus zoom, 0 shows all.";
         if (performance.getEntriesByName("first-picture").length === 0) {
             performance.mark("first-picture");

@@ -119,7 +119,7 @@ export function groupsCard(type) {
     }
     /** @type {Live<Groups>} */
     const live = poll(path([...within(), "types", type.name, "groups", ...by ? [by.name] : []],
-        { sum: of, where: parameter("where") }), QUERY_SECONDS);
+        { sum: of, where: parameter("where"), shared: "true" }), QUERY_SECONDS);
     /** @type {TableColumn<Groups["groups"][0]>[]} */
     const sums = /** @type {const} */ (["sum", "mean", "min", "max"]).map(name => [name, ({ [name]: figure }) =>
         html`<span title=${figure}>${typeof figure === "number" ? format.rough(figure) : figure}</span>`, "number"]);

@@ -18,8 +18,8 @@ const offset = () => Math.max(0, Number(parameter("offset")) || 0);
 const query = () => ({ where: parameter("where"), order: parameter("order") });
 
 /** @param {Type} type @returns {Live<Found>} */
-const found = ({ name }) =>
-    poll(path([...within(), "types", name, "find"], { ...query(), limit: ROWS, offset: offset() }), QUERY_SECONDS);
+const found = ({ name }) => poll(path([...within(), "types", name, "find"],
+    { ...query(), limit: ROWS, offset: offset(), shared: "true" }), QUERY_SECONDS);
 
 /** @param {string} where */
 export const linkToMatches = where => linkWith({ where, offset: "" });

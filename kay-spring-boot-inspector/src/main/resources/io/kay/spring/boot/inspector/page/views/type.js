@@ -23,7 +23,7 @@ import { instancePanel } from "./instance.js";
 export function typeView(name) {
     /** @type {Live<Type>} */
     const live = poll(path(["types", name]), 32);
-    const size = `${format.count(counter("instances", name))} instances · ${format.bytes(counter("storeBytes", name))}`;
+    const size = `${format.instances(counter("instances", name))} · ${format.bytes(counter("storeBytes", name))}`;
     return html`${heading(name, size, live.data && openForm(live.data))}${loaded(live, type => {
         const all = population(type);
         const watch = watched(type);

@@ -69,6 +69,10 @@
         </dependency>
         <dependency>
             <groupId>io.kay</groupId>
+            <artifactId>kay-jdbc</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.kay</groupId>
             <artifactId>kay-spring-boot-starter</artifactId>
         </dependency>
         <dependency>

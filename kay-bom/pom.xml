@@ -55,6 +55,11 @@
             </dependency>
             <dependency>
                 <groupId>io.kay</groupId>
+                <artifactId>kay-jdbc</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.kay</groupId>
                 <artifactId>kay-cluster</artifactId>
                 <version>${project.version}</version>
             </dependency>

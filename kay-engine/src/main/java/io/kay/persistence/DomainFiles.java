@@ -31,6 +31,17 @@ public final class DomainFiles {
 
     private DomainFiles() {}
 
+    /**
+     * The files of a snapshot.
+     *
+     * @throws SnapshotException if one is missing, as while the cache is being wiped
+     */
+    public static List<Path> ofSnapshot(Path snapshot) throws IOException {
+        List<Path> files = Disk.REAL.list(snapshot);
+        var _ = SnapshotReader.open(snapshot); // after the listing, which was whole if this finds all files
+        return files;
+    }
+
     /** Begins the log after an uploaded snapshot, beside it. Null if no commit can follow that snapshot. */
     public static @Nullable CommitLogCopy logAfter(Disk disk, Path snapshot) throws IOException {
         CommitLog.Start start = SnapshotCommit.start(SnapshotReader.open(snapshot));

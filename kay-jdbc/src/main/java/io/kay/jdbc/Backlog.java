@@ -1,0 +1,147 @@
+package io.kay.jdbc;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.SnapshotException;
+
+/** What the owner of one domain has yet to write, and what it knows to be durable. Any thread. */
+final class Backlog {
+
+    final Ownership ownership;
+    final CompletableFuture<SnapshotException> lost = new CompletableFuture<>();
+
+    private final Queue<byte[]> commits = new ArrayDeque<>();
+    private final Map<String, byte[]> files = new HashMap<>();
+    /** The last durable row of the log, and the number of the last uploaded snapshot. */
+    private long head;
+    private long snapshot;
+    /** Each pair counts what was asked for, and how much of it is done. */
+    private long revision;
+    private long savedRevision;
+    private long checks;
+    private long passedChecks;
+    private boolean closed;
+
+    /**
+     * A domain's part in one round of the {@link LogWriter}.
+     *
+     * @param commit the body of the row after the head; null if the claim is only checked
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Step(Backlog backlog, long head, long snapshot, byte @Nullable [] commit, Map<String, byte[]> files,
+            long revision, long checks) {
+
+        Ownership ownership() {
+            return backlog.ownership;
+        }
+    }
+
+    Backlog(Ownership ownership) {
+        this.ownership = ownership;
+        this.head = ownership.seq();
+    }
+
+    // For the owner
+
+    synchronized void append(byte[] body) {
+        commits.add(body);
+    }
+
+    synchronized void save(String name, byte[] body) {
+        files.put(name, body);
+        revision++;
+    }
+
+    synchronized void uploaded(long number) {
+        snapshot = number;
+    }
+
+    synchronized long position() {
+        return head + commits.size();
+    }
+
+    /** Returns the number to {@link #await}. Only a round that begins later passes it. */
+    synchronized long requestCheck() {
+        return ++checks;
+    }
+
+    /**
+     * Waits for a row and a check, even if the thread is interrupted.
+     *
+     * @throws SnapshotException if the claim has ended, or the writer has failed for too long
+     */
+    synchronized void await(long position, long check, Supplier<Optional<SnapshotException>> outage) {
+        boolean interrupted = false;
+        try {
+            while (head < position || passedChecks < check) {
+                if (lost.isDone()) {
+                    throw lost.join();
+                }
+                if (closed) {
+                    throw new SnapshotException("The store of domain " + ownership.domain() + " is closed. Close it"
+                            + " only after the system");
+                }
+                SnapshotException failure = outage.get().orElse(null);
+                if (failure != null) {
+                    throw failure;
+                }
+                try {
+                    wait(Session.RETRY_INTERVAL.toMillis());
+                } catch (InterruptedException _) {
+                    interrupted = true;
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+
+    // For the writer
+
+    synchronized boolean isClosed() {
+        return closed;
+    }
+
+    synchronized boolean hasWork() {
+        return !commits.isEmpty() || hasUnsavedFiles() || passedChecks < checks;
+    }
+
+    synchronized boolean hasUnsavedFiles() {
+        return savedRevision < revision;
+    }
+
+    synchronized Step next() {
+        return new Step(this, head, snapshot, commits.peek(), hasUnsavedFiles() ? Map.copyOf(files) : Map.of(), revision,
+                checks);
+    }
+
+    synchronized void done(Step step) {
+        if (step.commit != null) {
+            commits.remove();
+            head++;
+        }
+        savedRevision = step.revision;
+        passedChecks = step.checks;
+        notifyAll();
+    }
+
+    /** The next connection may lead to a standby that has the whole log, but not the files written after it. */
+    synchronized void distrustFiles() {
+        savedRevision = 0;
+    }
+}

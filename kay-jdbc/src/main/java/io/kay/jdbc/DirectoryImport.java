@@ -1,0 +1,93 @@
+package io.kay.jdbc;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+import io.kay.SnapshotException;
+import io.kay.SnapshotSettings;
+import io.kay.file.Disk;
+import io.kay.file.SnapshotDirectory;
+import io.kay.persistence.DomainFiles;
+import io.kay.persistence.Persistence;
+import io.kay.persistence.StateLocation;
+
+/** Copies a snapshot directory into an empty store, file by file. The first start then reads them as it would there. */
+final class DirectoryImport {
+
+    private final Sql sql;
+    private final Schema schema;
+    private final Path root;
+
+    DirectoryImport(Sql sql, JdbcStoreSettings settings, Path root) {
+        this.sql = sql;
+        this.schema = new Schema(sql, settings);
+        this.root = root.toAbsolutePath();
+    }
+
+    /** Call it in a transaction. Returns false if an earlier call has done it. */
+    boolean run() throws SQLException, IOException {
+        schema.occupy();
+        List<Path> directories = DomainFiles.directories(root);
+        String fingerprint = fingerprint(directories);
+        String imported = sql.text("select coalesce(imported, '') from kay_store");
+        if (!imported.isEmpty() && (directories.isEmpty() || imported.equals(fingerprint))) {
+            return false;
+        }
+        if (directories.isEmpty()) {
+            throw new SnapshotException(root + " has neither a snapshot nor a journal to import. Check"
+                    + " kay.store.import-from, and whether it is mounted");
+        }
+        if (sql.exists("select from kay_domain union all select from kay_entry limit 1")) {
+            throw new SnapshotException("The schema " + sql.schema() + " is in use, and " + root + " has another state."
+                    + " Remove kay.store.import-from, or import into a new kay.store.jdbc.schema");
+        }
+        List<Persistence> locked = new ArrayList<>();
+        try {
+            sql.update("set local idle_in_transaction_session_timeout = '1h'"); // opening verifies all checksums
+            for (Path directory : directories) {
+                locked.add(Persistence.open(SnapshotSettings.in(directory), null, SnapshotDirectory::open, Set.of()));
+                locked.getLast().log().close();
+            }
+            for (Persistence found : locked) {
+                copy(found);
+            }
+        } finally {
+            locked.forEach(Persistence::close);
+        }
+        schema.requireDomains();
+        sql.update("update kay_store set imported = ?", fingerprint);
+        return true;
+    }
+
+    /** Each run that stores anything creates a snapshot or journal file with a new name. */
+    private String fingerprint(List<Path> directories) throws IOException {
+        SortedSet<String> names = new TreeSet<>();
+        for (Path directory : directories) {
+            Disk.REAL.list(directory)
+                    .stream()
+                    .filter(StateLocation::isState)
+                    .forEach(entry -> names.add(root.relativize(entry).toString()));
+        }
+        return FileList.hash(StandardCharsets.UTF_8.encode(String.join("\n", names)));
+    }
+
+    private void copy(Persistence found) throws SQLException, IOException {
+        Path directory = found.directory().path();
+        Ownership own = Ownership.take(sql, DomainFiles.domain(found), 0);
+        Upload upload = new Upload(sql, own.domain(), own.owner());
+        upload.publish(new FileList("", upload.send(directory, DomainFiles.files(found), LocalCopy.NONE)),
+                found.directory().newestNumber(), own.seq());
+        if (StateLocation.isLabelled(directory)) {
+            sql.update("insert into kay_file values (?, ?, ?, 0, ?)", own.domain(), DomainFiles.LABEL, own.epoch(),
+                    Body.of(Files.readAllBytes(directory.resolve(DomainFiles.LABEL))));
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.kay.jdbc;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.SnapshotException;
+import io.kay.file.Disk;
+import io.kay.file.IdFile;
+import io.kay.journal.CommitLogCopy;
+import io.kay.persistence.DomainFiles;
+
+/** Writes the stored state of a domain as a snapshot directory. Use it within {@link Sql#consistently}. */
+final class Download {
+
+    private static final int PAGE_ROWS = 4096;
+    private static final long PAGE_BYTES = 4 << 20;
+
+    private final Sql sql;
+    private final int domain;
+    private final Disk disk;
+    private final Path directory;
+
+    /** Gives a file its content without the database, if it can. */
+    @FunctionalInterface
+    interface Shortcut {
+        boolean provide(FileList.File file, Path target) throws IOException, SQLException;
+    }
+
+    Download(Sql sql, int domain, Disk disk, Path directory) {
+        this.sql = sql;
+        this.domain = domain;
+        this.disk = disk;
+        this.directory = directory;
+    }
+
+    /** @throws SnapshotException if a row is damaged or missing */
+    FileList run(Shortcut shortcut) throws SQLException, IOException {
+        var rows = sql.query("select seq, files from kay_snapshot where domain = ?",
+                row -> Map.entry(row.getLong(1), row.getBytes(2)), domain);
+        FileList list = rows.isEmpty() ? FileList.EMPTY
+                : FileList.decode(rows.getFirst().getValue(), "The row of domain " + domain + " in kay_snapshot");
+        disk.createDirectories(directory);
+        for (FileList.File file : list.files()) {
+            Path target = directory.resolve(file.path());
+            disk.createDirectories(Objects.requireNonNull(target.getParent()));
+            if (!shortcut.provide(file, target)) {
+                fetch(file, target);
+            }
+        }
+        try (CommitLogCopy log =
+                list.snapshot().isEmpty() ? null : DomainFiles.logAfter(disk, directory.resolve(list.snapshot()))) {
+            copyLog(rows.isEmpty() ? 0 : rows.getFirst().getKey(), log);
+        }
+        write(IdFile.NAME, smallFile(sql, domain, IdFile.NAME).map(IdFile::withRecord));
+        write(DomainFiles.LABEL, smallFile(sql, domain, DomainFiles.LABEL));
+        return list;
+    }
+
+    private void fetch(FileList.File file, Path target) throws SQLException, IOException {
+        try (FileChannel channel = disk.create(target)) {
+            long at = 0;
+            for (String hash : file.pieces()) {
+                String what = "The piece " + hash + " of domain " + domain + " in kay_piece";
+                List<byte[]> body = sql.query("select body from kay_piece where domain = ? and hash = decode(?, 'hex')",
+                        row -> row.getBytes(1), domain, hash);
+                if (body.isEmpty()) {
+                    throw Body.damaged(what + " is missing");
+                }
+                disk.write(channel, Body.open(body.getFirst(), what), at);
+                at += FileList.PIECE_BYTES;
+            }
+            if (channel.size() < file.size()) {
+                disk.write(channel, ByteBuffer.allocate(1), file.size() - 1);
+            }
+            disk.force(channel);
+        }
+    }
+
+    /** In pages of bounded size, as a log has a million small commits, or a few that would fill the heap together. */
+    private void copyLog(long after, @Nullable CommitLogCopy log) throws SQLException, IOException {
+        long last = sql.number("select max(seq) from kay_log where domain = ?", domain);
+        if (last < after) {
+            throw Body.damaged(logRow(after) + " is missing");
+        }
+        long seq = after;
+        while (seq < last) {
+            var page = sql.query("""
+                    select body, seq from (
+                      select body, seq, sum(octet_length(body)) over (order by seq) - octet_length(body) as before
+                      from kay_log where domain = ? and seq > ? order by seq limit ?) page
+                    where before < ? order by seq""", row -> Map.entry(row.getLong(2), row.getBytes(1)),
+                    domain, seq, PAGE_ROWS, PAGE_BYTES);
+            for (var row : page) {
+                seq++;
+                if (row.getKey() != seq) {
+                    throw Body.damaged(logRow(seq) + " is missing");
+                }
+                ByteBuffer commit = Body.open(row.getValue(), logRow(seq));
+                if (commit.hasRemaining()) {
+                    if (log == null) {
+                        throw Body.damaged(logRow(seq) + " continues a snapshot that is missing");
+                    }
+                    log.append(commit);
+                }
+            }
+        }
+    }
+
+    private String logRow(long seq) {
+        return "Row " + seq + " of domain " + domain + " in kay_log";
+    }
+
+    static Optional<byte[]> smallFile(Sql sql, int domain, String name) throws SQLException {
+        return sql.query("select body from kay_file where domain = ? and name = ?",
+                row -> Body.content(row.getBytes(1), "The row " + name + " of domain " + domain + " in kay_file"),
+                domain, name).stream().findFirst();
+    }
+
+    private void write(String name, Optional<byte[]> content) throws IOException {
+        if (content.isPresent()) {
+            disk.deleteIfExists(directory.resolve(name)); // an import has brought an older one
+            try (FileChannel channel = disk.create(directory.resolve(name))) {
+                disk.write(channel, ByteBuffer.wrap(content.get()));
+                disk.force(channel);
+            }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.kay.jdbc;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.SnapshotException;
+import io.kay.file.IdFile;
+import io.kay.file.SnapshotDirectory;
+import io.kay.persistence.DomainFiles;
+import io.kay.remote.ClaimedDomain;
+
+/** A domain that this process has claimed. Its commits go to the {@link LogWriter}, its snapshots past it. */
+final class JdbcClaim implements ClaimedDomain {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
+
+    private final Backlog backlog;
+    private final LogWriter writer;
+    private final Session transfers;
+    private final Cache cache;
+    private final Cache.Copy copy;
+    /** Guarded by the session for transfers. */
+    private LocalCopy known;
+
+    JdbcClaim(Ownership ownership, LogWriter writer, Session transfers, Cache cache, Cache.Copy copy) {
+        this.backlog = new Backlog(ownership);
+        this.writer = writer;
+        this.transfers = transfers;
+        this.cache = cache;
+        this.copy = copy;
+        this.known = copy.files();
+        writer.add(backlog);
+    }
+
+    @Override
+    public Path directory() {
+        return copy.directory();
+    }
+
+    @Override
+    public void requireCached() {
+        if (!copy.entries().stream().allMatch(Files::exists)) {
+            throw new SnapshotException("The cache " + directory() + " was wiped during the start. Start again");
+        }
+    }
+
+    @Override
+    public CompletableFuture<SnapshotException> lost() {
+        return backlog.lost;
+    }
+
+    @Override
+    public void append(ByteBuffer commit) {
+        backlog.append(Body.of(commit));
+        writer.wake();
+    }
+
+    @Override
+    public void flush() {
+        backlog.await(position(), 0, writer::outage);
+    }
+
+    @Override
+    public void confirm() {
+        check(writer::outage);
+    }
+
+    private void check(Supplier<Optional<SnapshotException>> obstacle) {
+        long check = backlog.requestCheck();
+        writer.wake();
+        backlog.await(position(), check, obstacle);
+    }
+
+    @Override
+    public long position() {
+        return backlog.position();
+    }
+
+    @Override
+    public void upload(Path snapshot, long position) {
+        confirm(); // the ids in the snapshot and its row of the log come first
+        Ownership own = backlog.ownership;
+        long number = SnapshotDirectory.number(snapshot);
+        transfers.call("Snapshot " + number + " of domain " + own.domain() + " cannot be uploaded", sql -> {
+            Upload upload = new Upload(sql, own.domain(), own.owner());
+            FileList list = new FileList(snapshot.getFileName().toString(),
+                    upload.send(directory(), DomainFiles.ofSnapshot(snapshot), known));
+            LocalCopy sent = LocalCopy.of(directory(), list);
+            known = sql.transaction(_ -> {
+                upload.publish(list, number, position);
+                return sent;
+            });
+            return true;
+        });
+        backlog.uploaded(number);
+    }
+
+    @Override
+    public void saveIds(byte[] record) {
+        backlog.save(IdFile.NAME, Body.of(record));
+        awaitFiles();
+    }
+
+    private void awaitFiles() {
+        try {
+            check(writer::failure);
+        } catch (SnapshotException e) {
+            LOG.debug("The files of a domain are not saved yet; no commit overtakes them", e);
+        }
+    }
+
+    @Override
+    public void saveLabel(String label) {
+        backlog.save(DomainFiles.LABEL, Body.of(label.getBytes(StandardCharsets.UTF_8)));
+        writer.wake();
+    }
+
+    @Override
+    public void close() {
+        if (backlog.hasUnsavedFiles()) {
+            awaitFiles();
+        }
+        backlog.close();
+        cache.release(directory());
+    }
+}

@@ -1,0 +1,166 @@
+package io.kay.jdbc;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.JournalException;
+import io.kay.SnapshotException;
+import io.kay.guard.Interrupts;
+import io.kay.persistence.DomainFiles;
+import io.kay.persistence.StateLocation;
+import io.kay.remote.ClaimedDomain;
+import io.kay.remote.DomainStore;
+
+/**
+ * Keeps the state of a system, or of a cluster's domains, in PostgreSQL. It holds up to three connections until it is
+ * closed: for commits, for snapshots, and for claims. Any thread.
+ *
+ * <pre>{@code
+ * try (JdbcStore store = JdbcStore.open(dataSource, JdbcStoreSettings.of("shop"));
+ *         ActorSystem system = new ActorSystemBuilder().actorType(Cart.class).commits(true).store(store).start()) {
+ *     system.spawn(new Open());
+ * }
+ * }</pre>
+ */
+public final class JdbcStore implements DomainStore, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
+
+    private final DataSource source;
+    private final JdbcStoreSettings settings;
+    private final Cache cache;
+    private final Session claims;
+    private final Session transfers;
+    private final LogWriter writer;
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    private JdbcStore(DataSource source, JdbcStoreSettings settings) {
+        this.source = source;
+        this.settings = settings;
+        this.cache = new Cache(settings.cache());
+        this.claims = session("claims");
+        try {
+            claims.call("kay's tables cannot be opened", sql -> {
+                new Schema(sql, settings).open();
+                return true;
+            });
+        } catch (RuntimeException | Error e) {
+            claims.close();
+            cache.close();
+            throw e;
+        }
+        this.transfers = session("snapshots");
+        this.writer = new LogWriter(session("commits"), settings.timeout());
+    }
+
+    /**
+     * Checks the database, and creates the tables if they are missing and that is wanted. Disturbs no running system.
+     *
+     * @param source gives connections to the primary
+     * @param settings where and for whom state is kept
+     * @return the store; close it after its systems
+     * @throws SnapshotException if the database cannot be reached or would lose commits, a right is missing, or the
+     *     tables have another version, application or number of domains. Nothing is changed then
+     */
+    public static JdbcStore open(DataSource source, JdbcStoreSettings settings) {
+        return Interrupts.setAside(() -> new JdbcStore(source, settings));
+    }
+
+    /** A further connection, which the caller closes. */
+    Session session(String purpose) {
+        return new Session(source, settings, purpose);
+    }
+
+    /** {@return the settings with which it was opened} */
+    public JdbcStoreSettings settings() {
+        return settings;
+    }
+
+    /** {@return why the database failed at the last attempt, empty if it answered} It is asked at least once a second. */
+    public Optional<SnapshotException> failure() {
+        return writer.failure();
+    }
+
+    @Override
+    public SortedSet<Integer> domains() {
+        return claims.call("The stored domains cannot be listed", Schema::domains);
+    }
+
+    @Override
+    public Optional<String> label(int domain) {
+        return claims.call("The label of domain " + domain + " cannot be read",
+                sql -> Download.smallFile(sql, domain, DomainFiles.LABEL))
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public Path prefetch(int domain) {
+        return download(domain, false).directory();
+    }
+
+    private Cache.Copy download(int domain, boolean claimed) {
+        return transfers.call("Domain " + domain + " cannot be downloaded", sql -> cache.download(sql, domain, claimed));
+    }
+
+    @Override
+    public ClaimedDomain claim(int domain, long granted) {
+        Ownership ownership = claims.call("Domain " + domain + " cannot be claimed", sql -> sql.transaction(_ -> {
+            new Schema(sql, settings).admit(domain);
+            return Ownership.take(sql, domain, granted);
+        }));
+        Cache.Copy copy = download(domain, true);
+        LOG.info("Domain {} was claimed in PostgreSQL in epoch {}, {}", domain, ownership.epoch(),
+                StateLocation.hasState(copy.directory()) ? "with its state" : "and begins empty");
+        return new JdbcClaim(ownership, writer, transfers, cache, copy);
+    }
+
+    /**
+     * Copies the state of a stopped system or cluster into this unused store, all or nothing: the newest snapshot of
+     * each domain, and the journal or commits after it. The directory keeps its state.
+     *
+     * @param directory a snapshot directory; for a cluster, with the folders of all its domains
+     * @return false if it was imported before, and is unchanged or gone
+     * @throws SnapshotException if it is empty, incomplete, damaged or in use, or the store has other state
+     * @throws JournalException if its journal or commits are damaged
+     */
+    public boolean importFrom(Path directory) {
+        try (Session session = session(Sql.IMPORT)) {
+            boolean copied = session.call(directory + " cannot be imported",
+                    sql -> sql.transaction(_ -> new DirectoryImport(sql, settings, directory).run()));
+            LOG.info("{} was imported{}; kay.store.import-from may be removed", directory, copied ? "" : " before");
+            return copied;
+        }
+    }
+
+    /**
+     * Writes the state of all domains as it was at one moment, even while they run. Changes nothing in the store.
+     *
+     * @param directory missing or empty; becomes a snapshot directory
+     * @throws SnapshotException if it is not empty or cannot be written, or the store is empty or damaged
+     */
+    public void exportTo(Path directory) {
+        try (Session session = session("export")) {
+            List<Integer> domains = session.call("The state cannot be exported to " + directory,
+                    sql -> sql.consistently(_ -> DirectoryExport.run(sql, directory.toAbsolutePath())));
+            LOG.info("The domains {} were exported to {}", domains, directory);
+        }
+    }
+
+    /** Gives the connections back. A system that still runs acknowledges nothing more. */
+    @Override
+    public void close() {
+        if (!closed.getAndSet(true)) { // a full fence; it pairs only with itself
+            try (cache; claims; transfers) {
+                writer.close();
+            }
+        }
+    }
+}

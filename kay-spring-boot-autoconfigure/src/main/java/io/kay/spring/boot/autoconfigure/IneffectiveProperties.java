@@ -51,7 +51,12 @@ final class IneffectiveProperties {
     }
 
     private void checkPersistence(KayProperties properties) {
-        if (properties.snapshot().directory() == null) {
+        if (text("kay.store.type").isEmpty()) {
+            report("kay.store", "without kay.store.type. Write kay.store.type=jdbc, or directory if that is meant");
+        }
+        if (properties.store().isJdbc()) {
+            report("kay.snapshot.keep", "with kay.store.type=jdbc, which keeps one. Back the database up instead");
+        } else if (properties.snapshot().directory() == null) {
             String cause = "no snapshot is taken. Set kay.snapshot.directory, or no state survives the process";
             if (properties.snapshot().interval().isPositive()) {
                 warnings.add("kay.snapshot.interval is " + properties.snapshot().interval() + ", but " + cause);

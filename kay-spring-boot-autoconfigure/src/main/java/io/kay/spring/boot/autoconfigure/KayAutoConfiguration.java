@@ -1,5 +1,8 @@
 package io.kay.spring.boot.autoconfigure;
 
+import java.nio.file.Path;
+
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -18,6 +21,7 @@ import io.kay.PanicListener;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
+import io.kay.remote.DomainStore;
 
 /**
  * Auto-configuration for an {@link ActorSystem} with the actor types found in the application's packages. It backs off
@@ -47,8 +51,9 @@ public final class KayAutoConfiguration {
 
     @Bean(name = SYSTEM_BEAN_NAME, destroyMethod = "close")
     @ConditionalOnMissingBean(ActorSystem.class)
-    Engine kayActorSystem(ActorSystemFactory factory, KayProperties properties) {
-        ActorSystemBuilder builder = factory.builder(properties.snapshot().directory());
+    Engine kayActorSystem(ActorSystemFactory factory, KayProperties properties, @Nullable DomainStore store) {
+        ActorSystemBuilder builder = store == null ? factory.builder(properties.snapshot().directory())
+                : factory.builder(Path.of("")).store(store); // a store replaces the directory with its cache
         if (properties.snapshot().dryRun()) {
             throw new DryRunException(builder.dryRun());
         }

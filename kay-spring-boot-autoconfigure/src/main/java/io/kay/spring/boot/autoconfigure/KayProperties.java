@@ -49,6 +49,7 @@ import io.kay.engine.ActorSystemBuilder;
  * @param maxBodySize Maximum size of a request body that Spring MVC reads into the heap, 1KB or more. Defaults to 1/32 of
  *     the maximum heap for bodies with messages or addresses, and to 1/4 for others.
  * @param commits Changed state since the last snapshot.
+ * @param store Where commits and snapshots are kept.
  */
 @ConfigurationProperties("kay")
 public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0") int domain,
@@ -59,7 +60,8 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         @DefaultValue Shutdown shutdown,
         @DefaultValue Snapshot snapshot, @DefaultValue Journal journal,
         @DefaultValue("0") int machine, @DefaultValue("64MB") DataSize maxMessageSize,
-        @Nullable DataSize maxBodySize, @DefaultValue Commits commits) implements Validator {
+        @Nullable DataSize maxBodySize, @DefaultValue Commits commits,
+        @DefaultValue Store store) implements Validator {
 
     static final int MAX_DOMAIN = 8191;
     private static final int MAX_MACHINE = 16_382;
@@ -97,7 +99,8 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
             Inbox inbox, Ask ask, Duration slowHandler, Panic panic, Shutdown shutdown, Snapshot snapshot,
             Journal journal) {
         this(name, domain, packages, workers, partitions, turnMessages, blockSize, memoryLimit, inbox, ask, slowHandler,
-                panic, shutdown, snapshot, journal, 0, LARGEST_MESSAGE, null, new Commits(false));
+                panic, shutdown, snapshot, journal, 0, LARGEST_MESSAGE, null, new Commits(false),
+                Store.DEFAULT);
     }
 
     /**
@@ -155,6 +158,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
                 !shutdown.drainTimeout.isNegative() && shutdown.drainTimeout.compareTo(YEAR) <= 0,
                 "must be 0 to 365d");
         validatePersistence(ranges);
+        validateStore(ranges);
     }
 
     private void validatePersistence(Ranges ranges) {
@@ -167,12 +171,12 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         ranges.check("snapshot.max-age",
                 snapshot.maxAge == null || (snapshot.maxAge.isPositive() && snapshot.maxAge.compareTo(YEAR) <= 0),
                 "must be more than 0, up to 365d");
-        ranges.check("commits.enabled", !commits.enabled || snapshot.directory != null,
+        ranges.check("commits.enabled", !commits.enabled || snapshot.directory != null || store.isJdbc(),
                 "must be false unless kay.snapshot.directory is set: commits are stored there");
         ranges.check("journal.enabled", !journal.enabled || !commits.enabled,
                 "must be false while kay.commits.enabled is true: commits replace the journal, and take over what it"
                         + " contains");
-        ranges.check("journal.enabled", !journal.enabled || snapshot.directory != null,
+        ranges.check("journal.enabled", !journal.enabled || snapshot.directory != null || store.isJdbc(),
                 "must be false unless kay.snapshot.directory is set: the journal is stored there");
         ranges.check("journal.interval",
                 journal.interval.isPositive() && journal.interval.compareTo(Duration.ofHours(1)) <= 0,
@@ -181,6 +185,18 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
                 journal.fileSize.compareTo(DataSize.ofBytes(JournalSettings.MIN_FILE_BYTES)) >= 0
                         && journal.fileSize.compareTo(DataSize.ofBytes(JournalSettings.MAX_FILE_BYTES)) <= 0,
                 "must be 64KB to 1GB");
+    }
+
+    private void validateStore(Ranges ranges) {
+        ranges.check("commits.enabled", commits.enabled || !store.isJdbc(),
+                "must be true while kay.store.type is jdbc: the database keeps commits, and no journal");
+        ranges.check("store.import-from",
+                store.importFrom == null || (store.isJdbc() && store.exportTo == null && !snapshot.dryRun),
+                "needs kay.store.type=jdbc, and excludes kay.store.export-to and kay.snapshot.dry-run");
+        ranges.check("store.export-to", store.exportTo == null || store.isJdbc(), "needs kay.store.type=jdbc");
+        ranges.check("store.jdbc.timeout",
+                store.jdbc.timeout.isPositive() && store.jdbc.timeout.compareTo(Duration.ofHours(1)) <= 0,
+                "must be more than 0, up to 1h");
     }
 
     private static boolean isPowerOfTwo(int value) {
@@ -300,7 +316,48 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
      * Changed state since the last snapshot.
      *
      * @param enabled Whether to log changed state, and hold back acknowledgements and answers until it is on disk.
-     *     Needs a snapshot directory, and excludes the journal.
+     *     Needs a snapshot directory or a database, and excludes the journal.
      */
     public record Commits(@DefaultValue("false") boolean enabled) {}
+
+    /**
+     * Where commits and snapshots are kept.
+     *
+     * @param type Where state is kept: in the snapshot directory, or in PostgreSQL (jdbc), which needs commits.
+     * @param application Name under which the database keeps the state. Defaults to spring.application.name, else to
+     *     kay.name.
+     * @param cache Directory for local copies of what the database has. It may be wiped. Defaults to temporary files.
+     * @param importFrom Snapshot directory that is copied into an unused database before the start.
+     * @param exportTo Empty directory to which the state in the database is written, instead of starting.
+     * @param jdbc The database.
+     */
+    public record Store(@DefaultValue("directory") Type type, @Nullable String application, @Nullable Path cache,
+            @Nullable Path importFrom, @Nullable Path exportTo, @DefaultValue Jdbc jdbc) {
+
+        private static final Store DEFAULT =
+                new Store(Type.DIRECTORY, null, null, null, null, new Jdbc(null, true, null, Duration.ofSeconds(10)));
+
+        boolean isJdbc() {
+            return type == Type.JDBC;
+        }
+
+        /** The kinds of stores. */
+        public enum Type {
+            /** The snapshot directory. */
+            DIRECTORY,
+            /** PostgreSQL. */
+            JDBC
+        }
+
+        /**
+         * The database.
+         *
+         * @param schema Schema of kay's tables. Defaults to the current schema of a connection.
+         * @param initializeSchema Whether to create the schema and kay's tables if they are missing.
+         * @param dataSource Name of the DataSource bean. Defaults to the only or primary one.
+         * @param timeout Time for which the database may be away before calls are refused, up to 1h.
+         */
+        public record Jdbc(@Nullable String schema, @DefaultValue("true") boolean initializeSchema,
+                @Nullable String dataSource, @DefaultValue("10s") Duration timeout) {}
+    }
 }

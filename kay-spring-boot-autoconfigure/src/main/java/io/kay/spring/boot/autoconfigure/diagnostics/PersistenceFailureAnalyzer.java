@@ -25,6 +25,11 @@ final class PersistenceFailureAnalyzer extends AbstractFailureAnalyzer<KayExcept
         if (!(cause instanceof SnapshotException) && !(cause instanceof JournalException)) {
             return null;
         }
+        if (environment != null && "jdbc".equalsIgnoreCase(environment.getProperty("kay.store.type"))) {
+            return new FailureAnalysis(String.valueOf(cause.getMessage()), "Follow the description above. To start"
+                    + " without the saved state and leave it unchanged, set kay.store.jdbc.schema to a new schema.",
+                    cause);
+        }
         if (environment != null && "true".equalsIgnoreCase(environment.getProperty("kay.cluster.enabled"))) {
             return new FailureAnalysis(String.valueOf(cause.getMessage()), "Follow the description above. The cluster"
                     + " knows that this machine has state, so it refuses an empty " + DIRECTORY + " or an older copy,"

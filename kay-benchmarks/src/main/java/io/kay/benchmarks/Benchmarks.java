@@ -14,6 +14,7 @@ import io.kay.benchmarks.cluster.MoveFigures;
 import io.kay.benchmarks.commits.CommitTables;
 import io.kay.benchmarks.commits.Endurance;
 import io.kay.benchmarks.compile.CompileTable;
+import io.kay.benchmarks.handlers.HandlerTable;
 import io.kay.benchmarks.harness.Forks;
 import io.kay.benchmarks.harness.Report;
 import io.kay.benchmarks.harness.Table;
@@ -51,7 +52,8 @@ public final class Benchmarks {
 
     /** All tables. */
     public static List<Table> tables() {
-        return List.of(BroadcastTable.table(), BroadcastTable.columns(), PointToPointTable.table(),
+        return List.of(BroadcastTable.table(), BroadcastTable.columns(), HandlerTable.table(),
+                PointToPointTable.table(),
                 OutsideTable.table(), SpawnTable.table(), AlarmTable.resets(), AlarmTable.scale(), MvcTable.table(),
                 MemoryTable.table(), KeyTable.table(), KeyTable.sends(), StoreTable.table(), BacklogTable.table(),
                 AllocationTable.table(),

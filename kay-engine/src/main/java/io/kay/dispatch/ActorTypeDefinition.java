@@ -100,6 +100,14 @@ public abstract class ActorTypeDefinition<A> {
         return false;
     }
 
+    /**
+     * Whether a handler is expected to write nothing, so that its rows need no touch. If it writes after all, that is
+     * announced through {@link Tails#beforeRowWrite}.
+     */
+    public boolean readsOnly(int handler) {
+        return false;
+    }
+
     /** The key of the instances; null if they have none. */
     public @Nullable KeyDefinition key() {
         return null;

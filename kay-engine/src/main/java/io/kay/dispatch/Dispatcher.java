@@ -43,6 +43,12 @@ public abstract class Dispatcher {
     /** Moves the flyweight off all rows: its accessors fail until the next {@link #at}. */
     public abstract void leave();
 
+    /**
+     * Brings the rows up to date with what handlers have written to copies of them. Each call of a handler ends with it;
+     * so does the engine for one that never returns.
+     */
+    public void flush() {}
+
     /** The offset of the row the flyweight is at. */
     public abstract long row();
 

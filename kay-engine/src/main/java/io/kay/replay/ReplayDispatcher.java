@@ -63,6 +63,11 @@ final class ReplayDispatcher extends Dispatcher {
     }
 
     @Override
+    public void flush() {
+        handlers.flush();
+    }
+
+    @Override
     public long row() {
         return handlers.row();
     }

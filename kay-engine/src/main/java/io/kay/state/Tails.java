@@ -52,6 +52,7 @@ public abstract class Tails {
     /** Number of the current handler call, 0 if none is running. */
     private long call;
     private long calls;
+    private boolean rowsUntouched;
 
     protected Tails(StateLayout layout) {
         this.layout = layout;
@@ -116,6 +117,26 @@ public abstract class Tails {
             Arrays.fill(companionCalls, 0);
         }
     }
+
+    /** Tells whether the handlers that follow are expected to write nothing, so that nobody has touched their rows. */
+    public final void rowsUntouched(boolean untouched) {
+        rowsUntouched = untouched;
+    }
+
+    /** Whether {@link #beforeRowWrite} has anything to do. */
+    public final boolean areRowsUntouched() {
+        return rowsUntouched;
+    }
+
+    /** Comes before each write to a row that its handler may not be expected to make. Snapshots and commits need it. */
+    public final void beforeRowWrite(MemorySegment chunk, long row) {
+        if (rowsUntouched) {
+            touchRow(chunk, row);
+        }
+    }
+
+    /** Announces writes to a row, where rows are stored. */
+    protected void touchRow(MemorySegment chunk, long row) {}
 
     final long call() {
         return call;
@@ -228,6 +249,7 @@ public abstract class Tails {
      * nothing, which would copy the value to the heap; so it must not have changed the value before.
      */
     final void rewrite(MemorySegment chunk, long row, int offset, int bytes) {
+        beforeRowWrite(chunk, row);
         requirePossible(offset, bytes);
         int used = size(chunk, row, offset);
         int ref = ref(chunk, row, offset);
@@ -246,6 +268,7 @@ public abstract class Tails {
     }
 
     private TailUndo undo(MemorySegment chunk, long row, int offset) {
+        beforeRowWrite(chunk, row);
         TailUndo undo = undos[offset / Integer.BYTES];
         if (undo == null) {
             undo = new TailUndo(this);
@@ -656,6 +679,7 @@ public abstract class Tails {
 
     /** Replaces the companion in a field, or removes it. The previous one is abandoned. */
     final void companion(MemorySegment chunk, long row, int offset, @Nullable Object object) {
+        beforeRowWrite(chunk, row);
         int field = offset / Integer.BYTES;
         long id = StateReader.id(chunk, row);
         int handle = ref(chunk, row, offset);

@@ -200,6 +200,17 @@ public final class InstanceStore implements Rows {
         return changes == null ? number : changes.touched.replaceBy(first, number);
     }
 
+    /** Announces writes to the row of an instance while its handler runs. All of the row counts as changed. */
+    void touchLate(long id) {
+        int row = find(id);
+        if (row != NONE) {
+            rows.touchUnmarked(row);
+            if (changes != null) {
+                changes.touched.markWhole(row);
+            }
+        }
+    }
+
     /** Announces a write to the reference of a growing value. */
     void touchReference(int row, int field) {
         rows.touch(row, offset(row) + layout.distance(field), Integer.BYTES);

@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.commit.CommitOutput;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
+import io.kay.state.StateReader;
 import io.kay.state.Tails;
 
 /**
@@ -100,6 +101,11 @@ final class TailStore extends Tails {
     @Override
     protected void touch(int ref, int at, int length) {
         sizeClass(ref).touch(index(ref), at, length);
+    }
+
+    @Override
+    protected void touchRow(MemorySegment chunk, long row) {
+        instances.touchLate(StateReader.id(chunk, row));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kay.turn;
 
 import io.kay.Id;
+import io.kay.dispatch.AlarmDefinition;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.RegisteredType;
@@ -20,6 +21,7 @@ final class MessageBatch {
     private final RegisteredType<?> type;
     private final InstanceStore store;
     private final NamedRecipients named;
+    private final boolean[] readOnly;
     private final long[] recipients = new long[MAX];
     private final int[] handlers = new int[MAX];
     private final int[] offsets = new int[MAX];
@@ -36,6 +38,16 @@ final class MessageBatch {
         this.type = type;
         this.store = store;
         this.named = named;
+        this.readOnly = new boolean[type.definition().handled().size()];
+        boolean renewsIdleTime = type.definition().alarms().stream().anyMatch(AlarmDefinition::idle);
+        for (int handler = 0; handler < readOnly.length; handler++) {
+            readOnly[handler] = !renewsIdleTime && type.definition().readsOnly(handler);
+        }
+    }
+
+    /** Whether the row of a single recipient must be touched for a handler. */
+    boolean writes(int handler) {
+        return handler == RegisteredType.NO_HANDLER || !readOnly[handler];
     }
 
     /**
@@ -64,7 +76,7 @@ final class MessageBatch {
         set(0, offset, Envelope.size(Envelope.kind(head)), type.handler(Envelope.tag(head)), recipient);
         rows[0] = store.find(recipient);
         int row = rows[0] == InstanceStore.NONE ? byKey(block, 0) : rows[0];
-        if (row != InstanceStore.NONE) {
+        if (row != InstanceStore.NONE && writes(handlers[0])) {
             store.touch(row);
         }
         count = 1;
@@ -123,7 +135,7 @@ final class MessageBatch {
         named.prefetch(block, offsets, count);
         for (int i = 0; i < count; i++) {
             int row = rows[i] == InstanceStore.NONE ? byKey(block, i) : rows[i];
-            if (row != InstanceStore.NONE) {
+            if (row != InstanceStore.NONE && writes(handlers[i])) {
                 if (store.isPending(row) && i + 1 < count) {
                     count = i + 1;
                     end = offsets[count];

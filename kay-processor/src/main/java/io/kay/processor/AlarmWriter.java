@@ -53,13 +53,13 @@ final class AlarmWriter {
     // }
     // @Override
     // public Fate alarm(int alarm, World world) {
+    //     …
     //     return switch (alarm) {
-    //         case 0 -> self.fire_8(world);
+    //         case 0 -> { … yield self.fire_8(world); }
     //         …
     //         default -> throw unknown(alarm);
     //     };
-    // }
-    void addToDispatcher(TypeSpec.Builder dispatcher) {
+    void addToDispatcher(TypeSpec.Builder dispatcher, BufferCode buffers, int firstHandler) {
         if (alarms.isEmpty()) {
             return;
         }
@@ -70,14 +70,16 @@ final class AlarmWriter {
                 .beginControlFlow("switch (alarm)");
         MethodSpec.Builder fire = overriding("alarm").returns(Names.FATE)
                 .addParameter(int.class, "alarm")
-                .addParameter(Names.WORLD, "world")
-                .addCode("return switch (alarm) {\n$>");
+                .addParameter(Names.WORLD, "world");
+        CodeBlock.Builder calls = CodeBlock.builder().add("return switch (alarm) {\n$>");
         for (int i = 0; i < alarms.size(); i++) {
             set.addStatement("case $L -> self.set_$L(due)", i, offset(alarms.get(i).path()));
-            fire.addStatement("case $L -> self.fire_$L(world)", i, offset(alarms.get(i).path()));
+            calls.add("case $L -> {\n$>$Lyield self.fire_$L(world);\n$<}\n", i,
+                    buffers.load(firstHandler + i, BufferCode.HERE), offset(alarms.get(i).path()));
         }
         dispatcher.addMethod(set.addStatement("default -> throw unknown(alarm)").endControlFlow().build());
-        dispatcher.addMethod(fire.addCode("default -> throw unknown(alarm);\n$<};\n").build());
+        calls.add("default -> throw unknown(alarm);\n$<};\n");
+        dispatcher.addMethod(fire.addCode(BufferCode.flushed(firstHandler + " + alarm", calls.build())).build());
     }
 
     void addToRow(TypeSpec.Builder row) {

@@ -48,25 +48,23 @@ final class BoundedListCode {
     // private long route$word(int index) { … }
     //
     // private void route$word(int index, long value) { … }
-    static void addToRow(TypeSpec.Builder row, RowLayout layout, UndoCode undo) {
+    static void addToRow(TypeSpec.Builder row, RowLayout layout) {
         for (RowLayout.Field field : layout.fields().values()) {
             if (!field.isBoundedList()) {
                 continue;
             }
-            CodeBlock at = CodeBlock.of("$T.LONG, row + $L + (long) index * $L", Names.ROW_ACCESS,
-                    layout.distance(field.offset()), layout.distance(Long.BYTES));
+            int first = field.offset() / Long.BYTES;
             row.addMethod(MethodSpec.methodBuilder(word(field))
                     .addModifiers(Modifier.PRIVATE)
                     .addParameter(int.class, "index")
                     .returns(long.class)
-                    .addStatement("return chunk.get($L)", at)
+                    .addStatement("return stage.word($L + index)", first)
                     .build());
             row.addMethod(MethodSpec.methodBuilder(word(field))
                     .addModifiers(Modifier.PRIVATE)
                     .addParameter(int.class, "index")
                     .addParameter(long.class, "value")
-                    .addCode(undo.save(field.path()))
-                    .addStatement("chunk.set($L, value)", at)
+                    .addStatement("stage.word($L + index, value)", first)
                     .build());
         }
     }

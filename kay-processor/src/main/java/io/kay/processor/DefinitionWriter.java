@@ -40,6 +40,7 @@ final class DefinitionWriter {
     //     private static final class Row extends Stall {
     JavaFile write(TextLimitWriter limits) {
         UndoCode undo = new UndoCode(actor.rows());
+        BufferCode buffers = new BufferCode(mirrors, actor);
         TypeSpec.Builder definition = TypeSpec.classBuilder(name)
                 .addJavadoc("What the engine knows about {@link $T}.\n", actor.name())
                 .addAnnotations(Names.generatedAnnotations(mirrors, actor.type()))
@@ -53,8 +54,8 @@ final class DefinitionWriter {
                 .addMethod(constructor())
                 .addMethod(rowLayout())
                 .addMethod(dispatcher())
-                .addType(new RowWriter(mirrors, actor, elements, undo).write())
-                .addType(new DispatcherWriter(mirrors, actor, undo).write());
+                .addType(new RowWriter(mirrors, actor, elements, undo).write(buffers))
+                .addType(new DispatcherWriter(mirrors, actor, undo, buffers).write());
         actor.inBrowser().ifPresent(authority -> definition.addMethod(authority("inBrowser", authority)));
         actor.fromBrowser().ifPresent(authority -> definition.addMethod(authority("fromBrowser", authority)));
         actor.key().map(key -> new KeyWriter(actor, key)).ifPresent(key -> {
@@ -62,6 +63,7 @@ final class DefinitionWriter {
             definition.addType(key.write());
         });
         new AlarmWriter(actor, undo).addToDefinition(definition);
+        buffers.addToDefinition(definition);
         RequestWriter.addToDefinition(definition, actor.handlers());
         limits.method(actor).ifPresent(definition::addMethod);
         definition.addTypes(elements.typeSpecs());
@@ -123,7 +125,7 @@ final class DefinitionWriter {
 
     // @Override
     // public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
-    //     return new StallDispatcher(new Row(dependencies.get(0, Runnable.class)));
+    //     return new StallDispatcher(this, new Row(dependencies.get(0, Runnable.class)), tails);
     // }
     private MethodSpec dispatcher() {
         MethodSpec.Builder method = MethodSpec.methodBuilder("dispatcher")
@@ -144,7 +146,7 @@ final class DefinitionWriter {
                     .addMember("value", "$S", "unchecked")
                     .build());
         }
-        return method.addStatement("return new $L(new $L($L)$L)", DispatcherWriter.name(actor), RowWriter.ROW,
-                LayoutCode.listed(arguments, ",\n"), actor.rows().grows() ? ", tails" : "").build();
+        return method.addStatement("return new $L(this, new $L($L), tails)", DispatcherWriter.name(actor),
+                RowWriter.ROW, LayoutCode.listed(arguments, ",\n")).build();
     }
 }

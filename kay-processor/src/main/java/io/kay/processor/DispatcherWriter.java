@@ -32,12 +32,14 @@ final class DispatcherWriter {
     private final ActorModel actor;
     private final ClassName row;
     private final UndoCode undo;
+    private final BufferCode buffers;
     private final Map<Handler, String> loopNames = new HashMap<>();
 
-    DispatcherWriter(Mirrors mirrors, ActorModel actor, UndoCode undo) {
+    DispatcherWriter(Mirrors mirrors, ActorModel actor, UndoCode undo, BufferCode buffers) {
         this.mirrors = mirrors;
         this.actor = actor;
         this.undo = undo;
+        this.buffers = buffers;
         this.row = Names.definition(actor.name()).nestedClass(RowWriter.ROW);
         NameAllocator names = new NameAllocator();
         for (Handler handler : actor.handlers()) {
@@ -49,17 +51,15 @@ final class DispatcherWriter {
         return actor.name().simpleName() + "Dispatcher";
     }
 
-    // private static final class StallDispatcher extends Dispatcher { … }
+    // private static final class StallDispatcher extends BufferedDispatcher { … }
     TypeSpec write() {
         TypeSpec.Builder dispatcher = TypeSpec.classBuilder(name(actor))
                 .addJavadoc("Calls the handlers by number.\n")
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .superclass(Names.DISPATCHER)
+                .superclass(BufferCode.DISPATCHER)
                 .addField(row, "self", Modifier.PRIVATE, Modifier.FINAL)
                 .addMethod(constructor());
-        if (actor.rows().grows()) {
-            dispatcher.addField(Names.TAILS, "tails", Modifier.PRIVATE, Modifier.FINAL);
-        }
+        buffers.addToDispatcher(dispatcher);
         dispatcher.addMethod(at()).addMethod(leave()).addMethod(rowMethod()).addMethod(idMethod()).addMethod(before());
         if (received().size() < actor.handlers().size()) {
             dispatcher.addMethod(spawn());
@@ -74,7 +74,7 @@ final class DispatcherWriter {
         received().forEach(handler -> dispatcher.addMethod(receiveLoop(handler)));
         received().forEach(handler -> dispatcher.addMethod(broadcastLoop(handler)));
         questions().forEach(handler -> dispatcher.addMethod(collectLoop(handler)));
-        new AlarmWriter(actor, undo).addToDispatcher(dispatcher);
+        new AlarmWriter(actor, undo).addToDispatcher(dispatcher, buffers, actor.handlers().size());
         return dispatcher.build();
     }
 
@@ -90,20 +90,23 @@ final class DispatcherWriter {
         return actor.handlers().stream().filter(which).toList();
     }
 
-    // BasketDispatcher(Row self, Tails tails) {
+    // BasketDispatcher(Basket__ActorType definition, Row self, Tails tails) {
+    //     super(definition, tails);
     //     this.self = self;
-    //     this.tails = tails;
     //     self.tails = tails;
+    //     …
     // }
     private MethodSpec constructor() {
         MethodSpec.Builder constructor = MethodSpec.constructorBuilder()
+                .addParameter(Names.definition(actor.name()), "definition")
                 .addParameter(row, "self")
+                .addParameter(Names.TAILS, "tails")
+                .addStatement("super(definition, tails)")
                 .addStatement("this.self = self");
         if (actor.rows().grows()) {
-            constructor.addParameter(Names.TAILS, "tails")
-                    .addStatement("this.tails = tails")
-                    .addStatement("self.tails = tails");
+            constructor.addStatement("self.tails = tails");
         }
+        buffers.construct(constructor);
         return constructor.build();
     }
 
@@ -113,7 +116,7 @@ final class DispatcherWriter {
     //     Thread thread = Thread.currentThread();
     //     if (self.owner != thread) { self.owner = thread; }
     //     self.row = row;
-    //     self.wrote0 = 0;
+    //     …
     // }
     private MethodSpec at() {
         MethodSpec.Builder at = overriding("at").addParameter(Names.MEMORY_SEGMENT, "chunk")
@@ -127,6 +130,7 @@ final class DispatcherWriter {
                 .endControlFlow()
                 .addStatement("self.row = row");
         undo.reset(at);
+        buffers.reset(at);
         if (actor.rows().grows()) {
             at.addStatement("tails.enter()");
         }
@@ -166,28 +170,26 @@ final class DispatcherWriter {
 
     // @Override public void before(MemorySegment image) { … }
     private MethodSpec before() {
-        return undo.restore(overriding("before")).build();
+        return buffers.restore(undo.restore(overriding("before"))).build();
     }
 
     // @Override
     // public void spawn(int handler, Block block, int offset, World world) {
-    //     switch (handler) {
-    //         case 0 -> self.install(Meter__Codecs.Install__Codec.INSTANCE.read(block, offset));
-    //         default -> throw unknown(handler);
-    //     }
+    //     … self.install(Meter__Codecs.Install__Codec.INSTANCE.read(block, offset)); …
     // }
     private MethodSpec spawn() {
         MethodSpec.Builder method = overriding("spawn").addParameter(int.class, "handler")
                 .addParameter(Names.BLOCK, "block")
                 .addParameter(int.class, "offset")
                 .addParameter(Names.WORLD, "world");
-        return switchOnHandler(method, "", handlers(handler -> handler.kind() == MessageKind.SPAWNING),
-                handler -> CodeBlock.of("$L", call(handler, decoded(handler))));
+        return flushedSwitch(method, "", handlers(handler -> handler.kind() == MessageKind.SPAWNING),
+                handler -> once(handler, call(handler, decoded(handler))));
     }
 
     // @Override
     // public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store, int from, int to,
     //         World world) {
+    //     …
     //     return switch (handler) {
     //         case 0 -> receivePrice(block, payloads, rows, store, from, to);
     //         case 1 -> receiveClose(block, payloads, rows, store, from, to, world);
@@ -197,14 +199,16 @@ final class DispatcherWriter {
     private MethodSpec receive() {
         MethodSpec.Builder method = withMessages(overriding("receive").addParameter(int.class, "handler"))
                 .addParameter(Names.WORLD, "world");
-        return switchOnHandler(method, "return ", received(),
+        return flushedSwitch(method, "return ", received(),
                 handler -> CodeBlock.of("receive$L(block, payloads, rows, store, from, to$L)", loopNames.get(handler),
                         worldArgument(handler)));
     }
 
+    /** Whatever ends the loop leaves its last row to {@code flush}, which keeps the state before the handler. */
     // private int receivePrice(Block block, int[] payloads, int[] rows, Rows store, int from, int to) {
     //     for (int i = from; i < to; i++) {
     //         reach(i, rows, store);
+    //         self.load$0(self.chunk, self.row);
     //         self.price(Sellable__Codecs.Price__Codec.INSTANCE.read(block, payloads[i]));
     //         if (safepoint.isWanted()) { return ~i; }
     //     }
@@ -217,9 +221,14 @@ final class DispatcherWriter {
             method.addParameter(Names.WORLD, "world");
         }
         method.beginControlFlow("for (int i = from; i < to; i++)").addStatement("reach(i, rows, store)");
+        method.addCode(buffers.load(number(handler), BufferCode.HERE));
         call(method, handler, CodeBlock.of("$T.INSTANCE.read(block, payloads[i])", handler.codec()),
                 CodeBlock.of("i"));
+        method.addCode(buffers.store(number(handler), BufferCode.HERE));
         method.beginControlFlow("if (safepoint.isWanted())").addStatement("return ~i").endControlFlow();
+        if (buffers.isStaged(number(handler))) {
+            method.beginControlFlow("if (i + 1 < to)").addStatement("stage.writeBack(self.chunk)").endControlFlow();
+        }
         return method.endControlFlow().addStatement("return to").build();
     }
 
@@ -249,31 +258,24 @@ final class DispatcherWriter {
 
     // @Override
     // public Object answer(int handler, Object question, World world) {
-    //     return switch (handler) {
-    //         case 0 -> self.price((Sellable.Price) question);
-    //         default -> throw unknown(handler);
-    //     };
+    //     … yield self.price((Sellable.Price) question); …
     // }
     private MethodSpec answer() {
         MethodSpec.Builder method = overriding("answer").returns(Object.class)
                 .addParameter(int.class, "handler")
                 .addParameter(Object.class, "question")
                 .addParameter(Names.WORLD, "world");
-        return switchOnHandler(method, "return ", questions(),
-                handler -> call(handler, CodeBlock.of("($T) question", handler.messageName())));
+        return flushedSwitch(method, "return ", questions(), handler -> once(handler,
+                CodeBlock.of("yield $L", call(handler, CodeBlock.of("($T) question", handler.messageName())))));
     }
 
     // @Override
     // public Fate answerLater(int handler, Object question, Answer<?> answer, World world) {
-    //     return switch (handler) {
-    //         case 0 -> {
-    //             self.pay((Till.Pay) question, Answer.ofBits(answer.high(), answer.low()));
-    //             yield Fate.LIVE;
-    //         }
-    //         case 1 -> self.close((Till.Close) question, Answer.ofBits(answer.high(), answer.low()), world);
-    //         default -> throw unknown(handler);
-    //     };
-    // }
+    //     …
+    //     self.pay((Till.Pay) question, Answer.ofBits(answer.high(), answer.low()));
+    //     yield Fate.LIVE;
+    //     …
+    //     yield self.close((Till.Close) question, Answer.ofBits(answer.high(), answer.low()), world);
     private MethodSpec answerLater() {
         ClassName answer = JdkValue.ANSWER.type();
         MethodSpec.Builder method = overriding("answerLater").returns(Names.FATE)
@@ -281,18 +283,25 @@ final class DispatcherWriter {
                 .addParameter(Object.class, "question")
                 .addParameter(ParameterizedTypeName.get(answer, WildcardTypeName.subtypeOf(Object.class)), "answer")
                 .addParameter(Names.WORLD, "world");
-        return switchOnHandler(method, "return ", handlers(Handler::answersLater), handler -> {
+        return flushedSwitch(method, "return ", handlers(Handler::answersLater), handler -> {
             CodeBlock call = callWith(handler,
                     CodeBlock.of("($T) question, $T.ofBits(answer.high(), answer.low())", handler.messageName(),
                             answer));
-            return handler.returnsFate() ? call : CodeBlock.of("{\n$>$L;\nyield $T.LIVE;\n$<}", call, Names.FATE);
+            return once(handler, handler.returnsFate() ? CodeBlock.of("yield $L", call)
+                    : CodeBlock.of("$L;\nyield $T.LIVE", call, Names.FATE));
         });
     }
 
+    // {
+    //     self.load$0(self.chunk, self.row);
+    //     yield self.price((Sellable.Price) question);
+    // }
+    private CodeBlock once(Handler handler, CodeBlock call) {
+        return CodeBlock.of("{\n$>$L$L;\n$<}", buffers.load(number(handler), BufferCode.HERE), call);
+    }
+
     // @Override
-    // public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count, World world) {
-    //     self.chunk = chunk;
-    //     self.owner = Thread.currentThread();
+    // public int tellBatch(int handler, Object message, long row, int count, World world) {
     //     return switch (handler) {
     //         case 0 -> eachPrice((Sellable.Price) message, row, count);
     //         case 1 -> eachClose((Stall.Close) message, row, count, world);
@@ -300,62 +309,57 @@ final class DispatcherWriter {
     //     };
     // }
     private MethodSpec broadcast() {
-        MethodSpec.Builder method = overriding("broadcast").returns(int.class)
+        MethodSpec.Builder method = overriding("tellBatch").returns(int.class)
                 .addParameter(int.class, "handler")
                 .addParameter(Object.class, "message")
-                .addParameter(Names.MEMORY_SEGMENT, "chunk")
                 .addParameter(long.class, "row")
                 .addParameter(int.class, "count")
-                .addParameter(Names.WORLD, "world")
-                .addStatement("self.chunk = chunk")
-                .addStatement("self.owner = $T.currentThread()", Thread.class);
-        return switchOnHandler(method, "return ", received(),
+                .addParameter(Names.WORLD, "world");
+        return method.addCode(switchOnHandler("return ", received(),
                 handler -> CodeBlock.of("each$L(($T) message, row, count$L)",
-                        loopNames.get(handler), handler.messageName(), worldArgument(handler)));
+                        loopNames.get(handler), handler.messageName(), worldArgument(handler)))).build();
     }
 
     // @Override
-    // public void collect(int handler, Object question, MemorySegment chunk, long row, int count, World world,
-    //         Consumer<Object> answers) {
-    //     self.chunk = chunk;
-    //     self.owner = Thread.currentThread();
+    // public void askBatch(int handler, Object question, long row, int count, World world, Consumer<Object> answers) {
     //     switch (handler) {
     //         case 0 -> collectPrice((Sellable.Price) question, row, count, answers);
     //         default -> throw unknown(handler);
     //     }
     // }
     private MethodSpec collect() {
-        MethodSpec.Builder method = overriding("collect").addParameter(int.class, "handler")
+        MethodSpec.Builder method = overriding("askBatch").addParameter(int.class, "handler")
                 .addParameter(Object.class, "question")
-                .addParameter(Names.MEMORY_SEGMENT, "chunk")
                 .addParameter(long.class, "row")
                 .addParameter(int.class, "count")
                 .addParameter(Names.WORLD, "world")
-                .addParameter(ANSWERS, "answers")
-                .addStatement("self.chunk = chunk")
-                .addStatement("self.owner = $T.currentThread()", Thread.class);
-        return switchOnHandler(method, "", questions(), handler -> CodeBlock.of(
+                .addParameter(ANSWERS, "answers");
+        return method.addCode(switchOnHandler("", questions(), handler -> CodeBlock.of(
                 "collect$L(($T) question, row, count$L, answers)", loopNames.get(handler), handler.messageName(),
-                worldArgument(handler)));
+                worldArgument(handler)))).build();
     }
 
     // private int eachClose(Stall.Close message, long row, int count, World world) {
     //     Row self = Objects.requireNonNull(this.self);
+    //     …
     //     for (…) {
     //         …
     //         if (self.close(message, world) == Fate.DIE) { return (int) ((at - row) / STRIDE); }
+    //         …
     //     }
     //     return count;
     // }
     private MethodSpec broadcastLoop(Handler handler) {
         MethodSpec.Builder method = withRows("each" + loopNames.get(handler), handler, "message").returns(int.class);
-        beginLoop(method);
+        beginLoop(method, handler);
         call(method, handler, CodeBlock.of("message"), CodeBlock.of("(int) ((at - row) / $L)", step()));
+        method.addCode(buffers.store(number(handler), "chunk, at"));
         return method.endControlFlow().addStatement("return count").build();
     }
 
     // private void collectPrice(Sellable.Price question, long row, int count, Consumer<Object> answers) {
     //     Row self = Objects.requireNonNull(this.self);
+    //     …
     //     for (…) {
     //         …
     //         answers.accept(self.price(question));
@@ -364,8 +368,9 @@ final class DispatcherWriter {
     private MethodSpec collectLoop(Handler handler) {
         MethodSpec.Builder method = withRows("collect" + loopNames.get(handler), handler, "question")
                 .addParameter(ANSWERS, "answers");
-        beginLoop(method);
+        beginLoop(method, handler);
         return method.addStatement("answers.accept($L)", call(handler, CodeBlock.of("question")))
+                .addCode(buffers.store(number(handler), "chunk, at"))
                 .endControlFlow()
                 .build();
     }
@@ -388,13 +393,30 @@ final class DispatcherWriter {
      * flyweight is checked for null before the loop.
      */
     // Row self = Objects.requireNonNull(this.self);
+    // MemorySegment chunk = self.chunk;
     // for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
     //     self.row = at;
-    //     self.wrote0 = 0;
-    private void beginLoop(MethodSpec.Builder method) {
-        method.addStatement("$T self = $T.requireNonNull(this.self)", row, Objects.class)
-                .beginControlFlow("for (long at = row, end = row + count * $1L; at < end; at += $1L)", step())
-                .addStatement("self.row = at");
+    //     self.load$0(chunk, at);
+    //
+    // for (int word = 0, pitch = stage.pitch(), i = 0; i < count; i++, word += pitch) {
+    //     long at = row + i * STRIDE;
+    //     self.row = at;
+    //     self.stage.select(word);
+    //     self.held = self.storing = 0;
+    private void beginLoop(MethodSpec.Builder method, Handler handler) {
+        method.addStatement("$T self = $T.requireNonNull(this.self)", row, Objects.class);
+        if (buffers.isStaged(number(handler))) {
+            method.beginControlFlow("for (int word = 0, pitch = stage.pitch(), i = 0; i < count; i++, word += pitch)")
+                    .addStatement("long at = row + i * $L", step())
+                    .addStatement("self.row = at")
+                    .addStatement("self.stage.select(word)")
+                    .addStatement("self.held = self.storing = 0");
+        } else {
+            method.addStatement("$T chunk = self.chunk", Names.MEMORY_SEGMENT)
+                    .beginControlFlow("for (long at = row, end = row + count * $1L; at < end; at += $1L)", step())
+                    .addStatement("self.row = at")
+                    .addCode(buffers.load(number(handler), "chunk, at"));
+        }
         undo.reset(method);
         if (actor.rows().grows()) {
             method.addStatement("tails.enter()");
@@ -407,24 +429,33 @@ final class DispatcherWriter {
         return actor.rows().columnar() ? Long.BYTES + "L" : "STRIDE";
     }
 
+    private int number(Handler handler) {
+        return actor.handlers().indexOf(handler);
+    }
+
+    // try { return switch (handler) { … }; } finally { flush(); }
+    private MethodSpec flushedSwitch(MethodSpec.Builder method, String before, List<Handler> cases,
+            Function<Handler, CodeBlock> body) {
+        return method.addCode(BufferCode.flushed("handler", switchOnHandler(before, cases, body))).build();
+    }
+
     /** Java allows no switch expression without a result, hence the other branch. */
     // return switch (handler) {
-    //     case 0 -> self.price((Sellable.Price) question);
+    //     case 0 -> eachPrice(…);
     //     default -> throw unknown(handler);
     // };
-    private MethodSpec switchOnHandler(MethodSpec.Builder method, String before, List<Handler> cases,
-            Function<Handler, CodeBlock> body) {
+    private CodeBlock switchOnHandler(String before, List<Handler> cases, Function<Handler, CodeBlock> body) {
         if (cases.isEmpty()) {
-            return method.addStatement("throw unknown(handler)").build();
+            return CodeBlock.of("throw unknown(handler);\n");
         }
         CodeBlock.Builder code = CodeBlock.builder().add("$Lswitch (handler) {\n$>", before);
         for (Handler handler : cases) {
             CodeBlock result = body.apply(handler);
-            code.add("case $L -> $L$L\n", actor.handlers().indexOf(handler), result,
+            code.add("case $L -> $L$L\n", number(handler), result,
                     result.toString().endsWith("}") ? "" : ";");
         }
         code.add("default -> throw unknown(handler);\n$<}$L\n", before.isEmpty() ? "" : ";");
-        return method.addCode(code.build()).build();
+        return code.build();
     }
 
     // self.close(Stall__Codecs.Close__Codec.INSTANCE.read(block, payloads[i]), world)

@@ -25,16 +25,25 @@ import javax.lang.model.util.Types;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import com.sun.source.util.Trees;
+import org.jspecify.annotations.Nullable;
 
 /** Questions to the compiler's model of the user's code that more than one reader asks. */
 final class Mirrors {
 
     private final Elements elements;
     private final Types types;
+    private final @Nullable Trees trees;
 
     Mirrors(ProcessingEnvironment environment) {
         this.elements = environment.getElementUtils();
         this.types = environment.getTypeUtils();
+        this.trees = Javac.trees(environment);
+    }
+
+    /** The syntax trees, null if the compiler is not javac. */
+    @Nullable Trees trees() {
+        return trees;
     }
 
     Elements elements() {

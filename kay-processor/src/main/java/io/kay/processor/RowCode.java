@@ -36,7 +36,7 @@ final class RowCode {
     }
 
     /** Reads a value. */
-    // new Place(RowAccess.getText(chunk, row + 200), new Point(chunk.get(RowAccess.DOUBLE, row + 56), …
+    // new Place(RowAccess.getText(chunk, row + 200), new Point(cell$56(), …
     CodeBlock get(Shape shape, String path) {
         if (shape instanceof Shape.Composite composite) {
             List<CodeBlock> arguments = new ArrayList<>();
@@ -48,7 +48,7 @@ final class RowCode {
         RowLayout.Field field = field(path);
         int offset = field.offset();
         return switch (shape) {
-            case Shape.Primitive primitive -> primitive.scalar().getFromRow(layout.distance(offset));
+            case Shape.Primitive primitive -> get(primitive.scalar(), offset);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.getString(chunk, row, $L)", offset);
             case Shape.Decimal _ -> CodeBlock.of("tails.getDecimal(chunk, row, $L)", offset);
             case Shape.Growing _ when field.isBoundedList() -> BoundedListCode.view(field, qualified(path), elements);
@@ -57,11 +57,11 @@ final class RowCode {
                 CodeBlock.of("$T.getText(chunk, row, $L)", Names.COLUMNS, offset);
             case Shape.Text _ -> CodeBlock.of("$T.getText(chunk, row + $L)", Names.ROW_ACCESS, offset);
             case Shape.Address _ ->
-                CodeBlock.of("new $T<>($L)", Names.ID, Scalar.LONG.getFromRow(layout.distance(offset)));
+                CodeBlock.of("new $T<>($L)", Names.ID, get(Scalar.LONG, offset));
             case Shape.Value value -> value.value()
-                    .create((part, at) -> part.scalar().getFromRow(layout.distance(offset + at)));
+                    .create((part, at) -> get(part.scalar(), offset + at));
             case Shape.Enumeration enumeration -> enums.constant(enumeration.type(),
-                    CodeBlock.of("$L & 0xFFFF", Scalar.SHORT.getFromRow(layout.distance(offset))));
+                    CodeBlock.of("$L & 0xFFFF", get(Scalar.SHORT, offset)));
             case Shape.Composite _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ ->
                 throw new IllegalArgumentException(path + " is no field");
         };
@@ -113,12 +113,11 @@ final class RowCode {
         int offset = field.offset();
         if (shape instanceof Shape.Value(_, JdkValue jdkValue)) {
             jdkValue.eachPart((part, at) -> writes.addStatement(
-                    part.scalar()
-                            .setInRow(layout.distance(offset + at), CodeBlock.of("$L.$L()", value, part.accessor()))));
+                    set(part.scalar(), offset + at, CodeBlock.of("$L.$L()", value, part.accessor()))));
             return;
         }
         writes.addStatement(switch (shape) {
-            case Shape.Primitive primitive -> primitive.scalar().setInRow(layout.distance(offset), value);
+            case Shape.Primitive primitive -> set(primitive.scalar(), offset, value);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.setString(chunk, row, $L, $L)", offset, value);
             case Shape.Decimal _ -> CodeBlock.of("tails.setDecimal(chunk, row, $L, $L)", offset, value);
             case Shape.Growing _ -> CodeBlock.of("tails.setBytes(chunk, row, $L, $L)", offset, value);
@@ -126,12 +125,24 @@ final class RowCode {
                     Names.COLUMNS, offset, value, field.maxLength(), qualified(path));
             case Shape.Text _ -> CodeBlock.of("$T.setText(chunk, row + $L, $L, $L, $S)", Names.ROW_ACCESS, offset,
                     value, field.maxLength(), qualified(path));
-            case Shape.Address _ -> Scalar.LONG.setInRow(layout.distance(offset), CodeBlock.of("$L.bits()", value));
+            case Shape.Address _ -> set(Scalar.LONG, offset, CodeBlock.of("$L.bits()", value));
             case Shape.Enumeration _ ->
-                Scalar.SHORT.setInRow(layout.distance(offset), CodeBlock.of("(short) $L.ordinal()", value));
+                set(Scalar.SHORT, offset, CodeBlock.of("(short) $L.ordinal()", value));
             case Shape.Value _,Shape.Composite _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ ->
                 throw new IllegalArgumentException(path + " is no field of one number");
         });
+    }
+
+    private CodeBlock get(Scalar scalar, int offset) {
+        return isElement() ? scalar.getFromRow(layout.distance(offset)) : new Cell(scalar, offset).get();
+    }
+
+    private CodeBlock set(Scalar scalar, int offset, CodeBlock value) {
+        return isElement() ? scalar.setInRow(layout.distance(offset), value) : new Cell(scalar, offset).set(value);
+    }
+
+    private boolean isElement() {
+        return layout.properties().isEmpty();
     }
 
     private String nullText(Shape shape, String path) {

@@ -45,7 +45,7 @@ final class RowWriter {
     //     long row;
     //     …
     // }
-    TypeSpec write() {
+    TypeSpec write(BufferCode buffers) {
         TypeSpec.Builder row = TypeSpec.classBuilder(ROW)
                 .addJavadoc("A window onto one row, moved from instance to instance.\n")
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
@@ -64,7 +64,7 @@ final class RowWriter {
                 row.addMethod(bridge(handler));
             }
         }
-        BoundedListCode.addToRow(row, actor.rows(), undo);
+        BoundedListCode.addToRow(row, actor.rows());
         row.addFields(rowCode.enums().fieldSpecs());
         row.addField(Names.MEMORY_SEGMENT, "chunk");
         row.addField(Thread.class, "owner");
@@ -74,6 +74,7 @@ final class RowWriter {
             row.addField(Names.TAILS, "tails");
         }
         alarms.addToRow(row);
+        buffers.addToRow(row);
         return row.build();
     }
 
@@ -95,7 +96,7 @@ final class RowWriter {
     // @Override
     // public Id<Stall> id() {
     //     Dispatcher.requireHere(this.owner, "Stall");
-    //     return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+    //     return new Id<>(cell$0());
     // }
     private MethodSpec id() {
         return MethodSpec.methodBuilder("id")
@@ -103,8 +104,7 @@ final class RowWriter {
                 .addModifiers(Modifier.PUBLIC)
                 .returns(ParameterizedTypeName.get(Names.ID, qualifier.name(actor.name())))
                 .addStatement(requireHere())
-                .addStatement("return new $T<>(chunk.get($T.LONG, row + $T.ID_OFFSET))", Names.ID, Names.ROW_ACCESS,
-                        Names.STATE_LAYOUT)
+                .addStatement("return new $T<>($L)", Names.ID, Cell.ID.get())
                 .build();
     }
 
@@ -117,7 +117,7 @@ final class RowWriter {
     // @Override
     // long price() {
     //     Dispatcher.requireHere(this.owner, "Stall");
-    //     return chunk.get(RowAccess.LONG, row + 8);
+    //     return cell$8();
     // }
     private MethodSpec getter(Property property) {
         if (property.isAlarm()) {
@@ -135,8 +135,7 @@ final class RowWriter {
     // @Override
     // void price(long value) {
     //     Dispatcher.requireHere(this.owner, "Stall");
-    //     if ((this.wrote0 & 0x1L) == 0) { … }
-    //     chunk.set(RowAccess.LONG, row + 8, value);
+    //     cell$8(value);
     // }
     private MethodSpec setter(Property property, ExecutableElement method) {
         NameAllocator names = new NameAllocator();

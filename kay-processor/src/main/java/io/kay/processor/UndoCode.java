@@ -10,9 +10,9 @@ import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 
 /**
- * Writes the parts of a flyweight and its dispatcher that remember overwritten state. Before the first write of a
- * property in a handler call, its setter saves the old bytes in a field and sets a bit. The row itself is not touched.
- * A property that no handler writes costs nothing. {@code Tails} remembers growing values.
+ * Writes the parts of a flyweight and its dispatcher that remember overwritten texts and alarms, which handlers write to
+ * the row itself. Before the first write of a property in a handler call, its setter saves the old bytes in a field and
+ * sets a bit. {@link BufferCode} remembers numbers, and {@code Tails} growing values.
  */
 final class UndoCode {
 
@@ -33,12 +33,12 @@ final class UndoCode {
         this.properties = Stream.concat(alarms, set).filter(property -> !fields(property).isEmpty()).toList();
     }
 
-    /** The values of a property that lie in the row. */
+    /** The values of a property that are written to the row itself. */
     private List<RowLayout.Field> fields(String property) {
         return layout.fields()
                 .values()
                 .stream()
-                .filter(field -> !field.grows())
+                .filter(field -> !field.grows() && !BufferPlan.isBuffered(field))
                 .filter(field -> field.path().equals(property) || field.path().startsWith(property + "."))
                 .toList();
     }
@@ -86,6 +86,7 @@ final class UndoCode {
 
     /** A property is about to be written; in its setter. */
     // if ((this.wrote0 & 0x1L) == 0) {
+    //     stage.beforeDirectWrite(chunk, row);
     //     this.wrote0 |= 0x1L;
     //     this.was8 = chunk.get(RowAccess.LONG, row + 8);
     // }
@@ -96,6 +97,7 @@ final class UndoCode {
         }
         CodeBlock.Builder code = CodeBlock.builder()
                 .beginControlFlow("if ((this.$L & $L) == 0)", writtenBits(number), bit(number))
+                .addStatement("stage.beforeDirectWrite(chunk, row)")
                 .addStatement("this.$L |= $L", writtenBits(number), bit(number));
         for (RowLayout.Field field : fields(property)) {
             code.addStatement(field.scalar()

@@ -5,9 +5,11 @@ import io.kay.Id;
 import io.kay.RecordList;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.BufferedDispatcher;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
+import io.kay.dispatch.Stage;
 import io.kay.dispatch.TextLimit;
 import io.kay.message.Block;
 import io.kay.state.ElementCodec;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(4)
+@GeneratedVersion(5)
 public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
     private static final long STRIDE = 24;
 
@@ -55,7 +57,7 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
 
     @Override
     public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
-        return new BasketDispatcher(new Row(), tails);
+        return new BasketDispatcher(this, new Row(), tails);
     }
 
     @Override
@@ -76,13 +78,21 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
 
         Tails tails;
 
+        Stage stage;
+
+        long held;
+
+        long storing;
+
+        long saved;
+
         Row() {
         }
 
         @Override
         public Id<Basket> id() {
             Dispatcher.requireHere(this.owner, "Basket");
-            return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+            return new Id<>(cell$0());
         }
 
         @Override
@@ -96,20 +106,36 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
             Dispatcher.requireHere(this.owner, "Basket");
             return new RowExternal<>(tails, chunk, row, 16);
         }
+
+        long cell$0() {
+            return stage.word(0);
+        }
+
+        void load$0(MemorySegment chunk, long row) {
+            held = 0x0L;
+        }
     }
 
     /**
      * Calls the handlers by number.
      */
-    private static final class BasketDispatcher extends Dispatcher {
+    private static final class BasketDispatcher extends BufferedDispatcher {
         private final Row self;
 
-        private final Tails tails;
-
-        BasketDispatcher(Row self, Tails tails) {
+        BasketDispatcher(Basket__ActorType definition, Row self, Tails tails) {
+            super(definition, tails);
             this.self = self;
-            this.tails = tails;
             self.tails = tails;
+            self.stage = stage;
+        }
+
+        @Override
+        protected MemorySegment chunk() {
+            return self.chunk;
+        }
+
+        @Override
+        public void flush() {
         }
 
         @Override
@@ -122,6 +148,8 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
                 self.owner = thread;
             }
             self.row = row;
+            self.held = self.saved = 0;
+            stage.forget();
             tails.enter();
         }
 
@@ -144,22 +172,25 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
 
         @Override
         public void before(MemorySegment image) {
+            stage.before(image);
         }
 
         @Override
         public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store,
                 int from, int to, World world) {
-            return switch (handler) {
-                case 0 -> receivePut(block, payloads, rows, store, from, to);
-                default -> throw unknown(handler);
-            };
+            begin(handler);
+            try {
+                return switch (handler) {
+                    case 0 -> receivePut(block, payloads, rows, store, from, to);
+                    default -> throw unknown(handler);
+                };
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count,
-                World world) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public int tellBatch(int handler, Object message, long row, int count, World world) {
             return switch (handler) {
                 case 0 -> eachPut((Basket.Put) message, row, count);
                 default -> throw unknown(handler);
@@ -170,6 +201,7 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
                 int to) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$0(self.chunk, self.row);
                 self.put(Basket__Codecs.Put__Codec.INSTANCE.read(block, payloads[i]));
                 if (safepoint.isWanted()) {
                     return ~i;
@@ -180,8 +212,10 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
 
         private int eachPut(Basket.Put message, long row, int count) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
+                self.load$0(chunk, at);
                 tails.enter();
                 self.put(message);
             }

@@ -4,9 +4,11 @@ import io.kay.Id;
 import io.kay.IdList;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.BufferedDispatcher;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
+import io.kay.dispatch.Stage;
 import io.kay.message.Block;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(4)
+@GeneratedVersion(5)
 public final class Board__ActorType extends ActorTypeDefinition<Board> {
     private static final long STRIDE = 16;
 
@@ -52,12 +54,20 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
     @Override
     public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
-        return new BoardDispatcher(new Row(), tails);
+        return new BoardDispatcher(this, new Row(), tails);
     }
 
     @Override
     public String fromBrowser() {
         return "ROLE_READER";
+    }
+
+    @Override
+    public boolean readsOnly(int handler) {
+        return switch (handler) {
+            case 1, 2 -> true;
+            default -> false;
+        };
     }
 
     /**
@@ -72,13 +82,21 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
         Tails tails;
 
+        Stage stage;
+
+        long held;
+
+        long storing;
+
+        long saved;
+
         Row() {
         }
 
         @Override
         public Id<Board> id() {
             Dispatcher.requireHere(this.owner, "Board");
-            return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+            return new Id<>(cell$0());
         }
 
         @Override
@@ -86,20 +104,36 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
             Dispatcher.requireHere(this.owner, "Board");
             return new RowIdList<>(tails, chunk, row, 8);
         }
+
+        long cell$0() {
+            return stage.word(0);
+        }
+
+        void load$0(MemorySegment chunk, long row) {
+            held = 0x0L;
+        }
     }
 
     /**
      * Calls the handlers by number.
      */
-    private static final class BoardDispatcher extends Dispatcher {
+    private static final class BoardDispatcher extends BufferedDispatcher {
         private final Row self;
 
-        private final Tails tails;
-
-        BoardDispatcher(Row self, Tails tails) {
+        BoardDispatcher(Board__ActorType definition, Row self, Tails tails) {
+            super(definition, tails);
             this.self = self;
-            this.tails = tails;
             self.tails = tails;
+            self.stage = stage;
+        }
+
+        @Override
+        protected MemorySegment chunk() {
+            return self.chunk;
+        }
+
+        @Override
+        public void flush() {
         }
 
         @Override
@@ -112,6 +146,8 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
                 self.owner = thread;
             }
             self.row = row;
+            self.held = self.saved = 0;
+            stage.forget();
             tails.enter();
         }
 
@@ -134,24 +170,27 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
         @Override
         public void before(MemorySegment image) {
+            stage.before(image);
         }
 
         @Override
         public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store,
                 int from, int to, World world) {
-            return switch (handler) {
-                case 0 -> receiveWatch(block, payloads, rows, store, from, to);
-                case 1 -> receivePost(block, payloads, rows, store, from, to, world);
-                case 2 -> receiveGoods(block, payloads, rows, store, from, to);
-                default -> throw unknown(handler);
-            };
+            begin(handler);
+            try {
+                return switch (handler) {
+                    case 0 -> receiveWatch(block, payloads, rows, store, from, to);
+                    case 1 -> receivePost(block, payloads, rows, store, from, to, world);
+                    case 2 -> receiveGoods(block, payloads, rows, store, from, to);
+                    default -> throw unknown(handler);
+                };
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count,
-                World world) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public int tellBatch(int handler, Object message, long row, int count, World world) {
             return switch (handler) {
                 case 0 -> eachWatch((Board.Watch) message, row, count);
                 case 1 -> eachPost((Board.Post) message, row, count, world);
@@ -162,17 +201,23 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
         @Override
         public Object answer(int handler, Object question, World world) {
-            return switch (handler) {
-                case 2 -> self.goods((Board.Goods) question);
-                default -> throw unknown(handler);
-            };
+            begin(handler);
+            try {
+                return switch (handler) {
+                    case 2 -> {
+                        self.load$0(self.chunk, self.row);
+                        yield self.goods((Board.Goods) question);
+                    }
+                    default -> throw unknown(handler);
+                };
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public void collect(int handler, Object question, MemorySegment chunk, long row, int count,
-                World world, Consumer<Object> answers) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public void askBatch(int handler, Object question, long row, int count, World world,
+                Consumer<Object> answers) {
             switch (handler) {
                 case 2 -> collectGoods((Board.Goods) question, row, count, answers);
                 default -> throw unknown(handler);
@@ -183,6 +228,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
                 int to) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$0(self.chunk, self.row);
                 self.watch(Board__Codecs.Watch__Codec.INSTANCE.read(block, payloads[i]));
                 if (safepoint.isWanted()) {
                     return ~i;
@@ -195,6 +241,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
                 int to, World world) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$0(self.chunk, self.row);
                 self.post(Board__Codecs.Post__Codec.INSTANCE.read(block, payloads[i]), world);
                 if (safepoint.isWanted()) {
                     return ~i;
@@ -207,6 +254,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
                 int to) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$0(self.chunk, self.row);
                 self.goods(Board__Codecs.Goods__Codec.INSTANCE.read(block, payloads[i]));
                 if (safepoint.isWanted()) {
                     return ~i;
@@ -217,8 +265,10 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
         private int eachWatch(Board.Watch message, long row, int count) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
+                self.load$0(chunk, at);
                 tails.enter();
                 self.watch(message);
             }
@@ -227,8 +277,10 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
         private int eachPost(Board.Post message, long row, int count, World world) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
+                self.load$0(chunk, at);
                 tails.enter();
                 self.post(message, world);
             }
@@ -237,8 +289,10 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
         private int eachGoods(Board.Goods message, long row, int count) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
+                self.load$0(chunk, at);
                 tails.enter();
                 self.goods(message);
             }
@@ -248,8 +302,10 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
         private void collectGoods(Board.Goods question, long row, int count,
                 Consumer<Object> answers) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
+                self.load$0(chunk, at);
                 tails.enter();
                 answers.accept(self.goods(question));
             }

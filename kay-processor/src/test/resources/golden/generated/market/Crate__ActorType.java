@@ -3,9 +3,11 @@ package market;
 import io.kay.Id;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.BufferedDispatcher;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
+import io.kay.dispatch.Stage;
 import io.kay.message.Block;
 import io.kay.state.Columns;
 import io.kay.state.FieldKind;
@@ -14,6 +16,7 @@ import io.kay.state.Rows;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.state.Tails;
+import java.lang.Double;
 import java.lang.Object;
 import java.lang.Override;
 import java.lang.String;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(4)
+@GeneratedVersion(5)
 public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
     private static final long STRIDE = 40;
 
@@ -51,7 +54,7 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
 
     @Override
     public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
-        return new CrateDispatcher(new Row());
+        return new CrateDispatcher(this, new Row(), tails);
     }
 
     /**
@@ -66,13 +69,19 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
 
         long wrote0;
 
-        double was8;
+        final byte[] was24 = new byte[12];
 
-        int was16;
+        Stage stage;
+
+        long held;
+
+        long storing;
+
+        long saved;
+
+        int cell$20;
 
         int was20;
-
-        final byte[] was24 = new byte[12];
 
         Row() {
         }
@@ -80,55 +89,43 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
         @Override
         public Id<Crate> id() {
             Dispatcher.requireHere(this.owner, "Crate");
-            return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+            return new Id<>(cell$0());
         }
 
         @Override
         double weight() {
             Dispatcher.requireHere(this.owner, "Crate");
-            return chunk.get(RowAccess.DOUBLE, row + 1L * Columns.BYTES);
+            return cell$8();
         }
 
         @Override
         void weight(double value) {
             Dispatcher.requireHere(this.owner, "Crate");
-            if ((this.wrote0 & 0x1L) == 0) {
-                this.wrote0 |= 0x1L;
-                this.was8 = chunk.get(RowAccess.DOUBLE, row + 1L * Columns.BYTES);
-            }
-            chunk.set(RowAccess.DOUBLE, row + 1L * Columns.BYTES, value);
+            cell$8(value);
         }
 
         @Override
         int pieces() {
             Dispatcher.requireHere(this.owner, "Crate");
-            return chunk.get(RowAccess.INT, row + 2L * Columns.BYTES);
+            return cell$16();
         }
 
         @Override
         void pieces(int value) {
             Dispatcher.requireHere(this.owner, "Crate");
-            if ((this.wrote0 & 0x2L) == 0) {
-                this.wrote0 |= 0x2L;
-                this.was16 = chunk.get(RowAccess.INT, row + 2L * Columns.BYTES);
-            }
-            chunk.set(RowAccess.INT, row + 2L * Columns.BYTES, value);
+            cell$16(value);
         }
 
         @Override
         int days() {
             Dispatcher.requireHere(this.owner, "Crate");
-            return chunk.get(RowAccess.INT, row + 2L * Columns.BYTES + 4);
+            return cell$20();
         }
 
         @Override
         void days(int value) {
             Dispatcher.requireHere(this.owner, "Crate");
-            if ((this.wrote0 & 0x4L) == 0) {
-                this.wrote0 |= 0x4L;
-                this.was20 = chunk.get(RowAccess.INT, row + 2L * Columns.BYTES + 4);
-            }
-            chunk.set(RowAccess.INT, row + 2L * Columns.BYTES + 4, value);
+            cell$20(value);
         }
 
         @Override
@@ -141,22 +138,86 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
         void label(String value) {
             Dispatcher.requireHere(this.owner, "Crate");
             Objects.requireNonNull(value, "Crate.label is null; use \"\" for no text");
-            if ((this.wrote0 & 0x8L) == 0) {
-                this.wrote0 |= 0x8L;
+            if ((this.wrote0 & 0x1L) == 0) {
+                stage.beforeDirectWrite(chunk, row);
+                this.wrote0 |= 0x1L;
                 Columns.read(chunk, row, 24, this.was24, 0, 12);
             }
             Columns.setText(chunk, row, 24, value, 4, "Crate.label");
+        }
+
+        long cell$0() {
+            return stage.word(0);
+        }
+
+        double cell$8() {
+            return Double.longBitsToDouble(stage.word(1));
+        }
+
+        void cell$8(double value) {
+            stage.word(1, Double.doubleToRawLongBits(value));
+        }
+
+        int cell$16() {
+            return (int) stage.bits(16, 4);
+        }
+
+        void cell$16(int value) {
+            stage.bits(16, 4, value);
+        }
+
+        int cell$20() {
+            return (held & 0x1L) != 0 ? cell$20 : (int) stage.bits(20, 4);
+        }
+
+        void cell$20(int value) {
+            cell$20 = value;
+            if ((storing & 0x1L) == 0) {
+                stage.bits(20, 4, value);
+            }
+        }
+
+        void load$0(MemorySegment chunk, long row) {
+            was20 = cell$20 = chunk.get(RowAccess.INT, row + 2L * Columns.BYTES + 4);
+            held = 0x1L;
+            saved = storing = 0x1L;
+        }
+
+        void store$0(MemorySegment chunk, long row) {
+            storing = 0;
+            chunk.set(RowAccess.INT, row + 2L * Columns.BYTES + 4, cell$20);
+        }
+
+        void store$(MemorySegment chunk, long row) {
+            if ((storing & 0x1L) != 0) {
+                chunk.set(RowAccess.INT, row + 2L * Columns.BYTES + 4, cell$20);
+            }
+            storing = 0;
         }
     }
 
     /**
      * Calls the handlers by number.
      */
-    private static final class CrateDispatcher extends Dispatcher {
+    private static final class CrateDispatcher extends BufferedDispatcher {
         private final Row self;
 
-        CrateDispatcher(Row self) {
+        CrateDispatcher(Crate__ActorType definition, Row self, Tails tails) {
+            super(definition, tails);
             this.self = self;
+            self.stage = stage;
+        }
+
+        @Override
+        protected MemorySegment chunk() {
+            return self.chunk;
+        }
+
+        @Override
+        public void flush() {
+            if (self.storing != 0) {
+                self.store$(self.chunk, self.row);
+            }
         }
 
         @Override
@@ -170,6 +231,8 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
             }
             self.row = row;
             self.wrote0 = 0;
+            self.held = self.saved = 0;
+            stage.forget();
         }
 
         @Override
@@ -191,33 +254,30 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
         @Override
         public void before(MemorySegment image) {
             if ((self.wrote0 & 0x1L) != 0) {
-                image.set(RowAccess.DOUBLE, 8, self.was8);
-            }
-            if ((self.wrote0 & 0x2L) != 0) {
-                image.set(RowAccess.INT, 16, self.was16);
-            }
-            if ((self.wrote0 & 0x4L) != 0) {
-                image.set(RowAccess.INT, 20, self.was20);
-            }
-            if ((self.wrote0 & 0x8L) != 0) {
                 MemorySegment.copy(self.was24, 0, image, RowAccess.BYTE, 24, 12);
+            }
+            stage.before(image);
+            if ((self.saved & 0x1L) != 0) {
+                image.set(RowAccess.INT, 20, self.was20);
             }
         }
 
         @Override
         public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store,
                 int from, int to, World world) {
-            return switch (handler) {
-                case 0 -> receiveAge(block, payloads, rows, store, from, to);
-                default -> throw unknown(handler);
-            };
+            begin(handler);
+            try {
+                return switch (handler) {
+                    case 0 -> receiveAge(block, payloads, rows, store, from, to);
+                    default -> throw unknown(handler);
+                };
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count,
-                World world) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public int tellBatch(int handler, Object message, long row, int count, World world) {
             return switch (handler) {
                 case 0 -> eachAge((Crate.Age) message, row, count);
                 default -> throw unknown(handler);
@@ -228,7 +288,9 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
                 int to) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$0(self.chunk, self.row);
                 self.age(Crate__Codecs.Age__Codec.INSTANCE.read(block, payloads[i]));
+                self.store$0(self.chunk, self.row);
                 if (safepoint.isWanted()) {
                     return ~i;
                 }
@@ -238,10 +300,13 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
 
         private int eachAge(Crate.Age message, long row, int count) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * 8L; at < end; at += 8L) {
                 self.row = at;
+                self.load$0(chunk, at);
                 self.wrote0 = 0;
                 self.age(message);
+                self.store$0(chunk, at);
             }
             return count;
         }

@@ -6,9 +6,11 @@ import io.kay.Id;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.AlarmDefinition;
+import io.kay.dispatch.BufferedDispatcher;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
+import io.kay.dispatch.Stage;
 import io.kay.message.Block;
 import io.kay.state.AlarmClock;
 import io.kay.state.FieldKind;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(4)
+@GeneratedVersion(5)
 public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
     private static final long STRIDE = 32;
 
@@ -52,7 +54,7 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
 
     @Override
     public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
-        return new LeaseDispatcher(new Row());
+        return new LeaseDispatcher(this, new Row(), tails);
     }
 
     @Override
@@ -83,13 +85,21 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
 
         AlarmClock alarmClock;
 
+        Stage stage;
+
+        long held;
+
+        long storing;
+
+        long saved;
+
         Row() {
         }
 
         @Override
         public Id<Lease> id() {
             Dispatcher.requireHere(this.owner, "Lease");
-            return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+            return new Id<>(cell$0());
         }
 
         @Override
@@ -148,6 +158,7 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
 
         void set_8(long due) {
             if ((this.wrote0 & 0x1L) == 0) {
+                stage.beforeDirectWrite(chunk, row);
                 this.wrote0 |= 0x1L;
                 this.was8 = chunk.get(RowAccess.LONG, row + 8);
             }
@@ -160,6 +171,7 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
 
         void set_16(long due) {
             if ((this.wrote0 & 0x2L) == 0) {
+                stage.beforeDirectWrite(chunk, row);
                 this.wrote0 |= 0x2L;
                 this.was16 = chunk.get(RowAccess.LONG, row + 16);
             }
@@ -173,6 +185,7 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
 
         void set_24(long due) {
             if ((this.wrote0 & 0x4L) == 0) {
+                stage.beforeDirectWrite(chunk, row);
                 this.wrote0 |= 0x4L;
                 this.was24 = chunk.get(RowAccess.LONG, row + 24);
             }
@@ -183,16 +196,35 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
             this.abandoned();
             return Fate.DIE;
         }
+
+        long cell$0() {
+            return stage.word(0);
+        }
+
+        void load$0(MemorySegment chunk, long row) {
+            held = 0x0L;
+        }
     }
 
     /**
      * Calls the handlers by number.
      */
-    private static final class LeaseDispatcher extends Dispatcher {
+    private static final class LeaseDispatcher extends BufferedDispatcher {
         private final Row self;
 
-        LeaseDispatcher(Row self) {
+        LeaseDispatcher(Lease__ActorType definition, Row self, Tails tails) {
+            super(definition, tails);
             this.self = self;
+            self.stage = stage;
+        }
+
+        @Override
+        protected MemorySegment chunk() {
+            return self.chunk;
+        }
+
+        @Override
+        public void flush() {
         }
 
         @Override
@@ -206,6 +238,8 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
             }
             self.row = row;
             self.wrote0 = 0;
+            self.held = self.saved = 0;
+            stage.forget();
         }
 
         @Override
@@ -235,27 +269,38 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
             if ((self.wrote0 & 0x4L) != 0) {
                 image.set(RowAccess.LONG, 24, self.was24);
             }
+            stage.before(image);
         }
 
         @Override
         public void spawn(int handler, Block block, int offset, World world) {
-            switch (handler) {
-                case 0 -> self.sign(Lease__Codecs.Sign__Codec.INSTANCE.read(block, offset));
-                default -> throw unknown(handler);
+            begin(handler);
+            try {
+                switch (handler) {
+                    case 0 -> {
+                        self.load$0(self.chunk, self.row);
+                        self.sign(Lease__Codecs.Sign__Codec.INSTANCE.read(block, offset));
+                    }
+                    default -> throw unknown(handler);
+                }
+            } finally {
+                flush();
             }
         }
 
         @Override
         public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store,
                 int from, int to, World world) {
-            throw unknown(handler);
+            begin(handler);
+            try {
+                throw unknown(handler);
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count,
-                World world) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public int tellBatch(int handler, Object message, long row, int count, World world) {
             throw unknown(handler);
         }
 
@@ -276,12 +321,26 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
 
         @Override
         public Fate alarm(int alarm, World world) {
-            return switch (alarm) {
-                case 0 -> self.fire_8(world);
-                case 1 -> self.fire_16(world);
-                case 2 -> self.fire_24(world);
-                default -> throw unknown(alarm);
-            };
+            begin(1 + alarm);
+            try {
+                return switch (alarm) {
+                    case 0 -> {
+                        self.load$0(self.chunk, self.row);
+                        yield self.fire_8(world);
+                    }
+                    case 1 -> {
+                        self.load$0(self.chunk, self.row);
+                        yield self.fire_16(world);
+                    }
+                    case 2 -> {
+                        self.load$0(self.chunk, self.row);
+                        yield self.fire_24(world);
+                    }
+                    default -> throw unknown(alarm);
+                };
+            } finally {
+                flush();
+            }
         }
     }
 }

@@ -3,9 +3,11 @@ package market;
 import io.kay.Id;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.BufferedDispatcher;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
+import io.kay.dispatch.Stage;
 import io.kay.message.Block;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -13,6 +15,7 @@ import io.kay.state.Rows;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.state.Tails;
+import java.lang.Double;
 import java.lang.Object;
 import java.lang.Override;
 import java.lang.SuppressWarnings;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(4)
+@GeneratedVersion(5)
 public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
     private static final long STRIDE = 24;
 
@@ -49,7 +52,7 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
 
     @Override
     public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
-        return new MeterDispatcher(new Row());
+        return new MeterDispatcher(this, new Row(), tails);
     }
 
     /**
@@ -62,7 +65,17 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
 
         long row;
 
-        long wrote0;
+        Stage stage;
+
+        long held;
+
+        long storing;
+
+        long saved;
+
+        double cell$8;
+
+        int cell$16;
 
         double was8;
 
@@ -74,50 +87,116 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
         @Override
         public Id<Meter> id() {
             Dispatcher.requireHere(this.owner, "Meter");
-            return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+            return new Id<>(cell$0());
         }
 
         @Override
         double sum() {
             Dispatcher.requireHere(this.owner, "Meter");
-            return chunk.get(RowAccess.DOUBLE, row + 8);
+            return cell$8();
         }
 
         @Override
         void sum(double value) {
             Dispatcher.requireHere(this.owner, "Meter");
-            if ((this.wrote0 & 0x1L) == 0) {
-                this.wrote0 |= 0x1L;
-                this.was8 = chunk.get(RowAccess.DOUBLE, row + 8);
-            }
-            chunk.set(RowAccess.DOUBLE, row + 8, value);
+            cell$8(value);
         }
 
         @Override
         int count() {
             Dispatcher.requireHere(this.owner, "Meter");
-            return chunk.get(RowAccess.INT, row + 16);
+            return cell$16();
         }
 
         @Override
         void count(int value) {
             Dispatcher.requireHere(this.owner, "Meter");
-            if ((this.wrote0 & 0x2L) == 0) {
-                this.wrote0 |= 0x2L;
-                this.was16 = chunk.get(RowAccess.INT, row + 16);
+            cell$16(value);
+        }
+
+        long cell$0() {
+            return stage.word(0);
+        }
+
+        double cell$8() {
+            return (held & 0x1L) != 0 ? cell$8 : Double.longBitsToDouble(stage.word(1));
+        }
+
+        void cell$8(double value) {
+            cell$8 = value;
+            if ((storing & 0x1L) == 0) {
+                stage.word(1, Double.doubleToRawLongBits(value));
             }
-            chunk.set(RowAccess.INT, row + 16, value);
+        }
+
+        int cell$16() {
+            return (held & 0x2L) != 0 ? cell$16 : (int) stage.bits(16, 4);
+        }
+
+        void cell$16(int value) {
+            cell$16 = value;
+            if ((storing & 0x2L) == 0) {
+                stage.bits(16, 4, value);
+            }
+        }
+
+        void load$0(MemorySegment chunk, long row) {
+            was8 = cell$8 = chunk.get(RowAccess.DOUBLE, row + 8);
+            held = 0x1L;
+            saved = storing = 0x1L;
+        }
+
+        void store$0(MemorySegment chunk, long row) {
+            storing = 0;
+            chunk.set(RowAccess.DOUBLE, row + 8, cell$8);
+        }
+
+        void load$1(MemorySegment chunk, long row) {
+            was8 = cell$8 = chunk.get(RowAccess.DOUBLE, row + 8);
+            was16 = cell$16 = chunk.get(RowAccess.INT, row + 16);
+            held = 0x3L;
+            saved = storing = 0x3L;
+        }
+
+        void store$1(MemorySegment chunk, long row) {
+            storing = 0;
+            chunk.set(RowAccess.DOUBLE, row + 8, cell$8);
+            chunk.set(RowAccess.INT, row + 16, cell$16);
+        }
+
+        void store$(MemorySegment chunk, long row) {
+            if ((storing & 0x1L) != 0) {
+                chunk.set(RowAccess.DOUBLE, row + 8, cell$8);
+            }
+            if ((storing & 0x2L) != 0) {
+                chunk.set(RowAccess.INT, row + 16, cell$16);
+            }
+            storing = 0;
         }
     }
 
     /**
      * Calls the handlers by number.
      */
-    private static final class MeterDispatcher extends Dispatcher {
+    private static final class MeterDispatcher extends BufferedDispatcher {
         private final Row self;
 
-        MeterDispatcher(Row self) {
+        MeterDispatcher(Meter__ActorType definition, Row self, Tails tails) {
+            super(definition, tails);
             this.self = self;
+            self.stage = stage;
+        }
+
+        @Override
+        protected MemorySegment chunk() {
+            return self.chunk;
+        }
+
+        @Override
+        public void flush() {
+            if (self.storing != 0) {
+                self.store$(self.chunk, self.row);
+            }
         }
 
         @Override
@@ -130,7 +209,8 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
                 self.owner = thread;
             }
             self.row = row;
-            self.wrote0 = 0;
+            self.held = self.saved = 0;
+            stage.forget();
         }
 
         @Override
@@ -151,36 +231,47 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
 
         @Override
         public void before(MemorySegment image) {
-            if ((self.wrote0 & 0x1L) != 0) {
+            stage.before(image);
+            if ((self.saved & 0x1L) != 0) {
                 image.set(RowAccess.DOUBLE, 8, self.was8);
             }
-            if ((self.wrote0 & 0x2L) != 0) {
+            if ((self.saved & 0x2L) != 0) {
                 image.set(RowAccess.INT, 16, self.was16);
             }
         }
 
         @Override
         public void spawn(int handler, Block block, int offset, World world) {
-            switch (handler) {
-                case 0 -> self.install(Meter__Codecs.Install__Codec.INSTANCE.read(block, offset));
-                default -> throw unknown(handler);
+            begin(handler);
+            try {
+                switch (handler) {
+                    case 0 -> {
+                        self.load$0(self.chunk, self.row);
+                        self.install(Meter__Codecs.Install__Codec.INSTANCE.read(block, offset));
+                    }
+                    default -> throw unknown(handler);
+                }
+            } finally {
+                flush();
             }
         }
 
         @Override
         public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store,
                 int from, int to, World world) {
-            return switch (handler) {
-                case 1 -> receiveMeasure(block, payloads, rows, store, from, to);
-                default -> throw unknown(handler);
-            };
+            begin(handler);
+            try {
+                return switch (handler) {
+                    case 1 -> receiveMeasure(block, payloads, rows, store, from, to);
+                    default -> throw unknown(handler);
+                };
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count,
-                World world) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public int tellBatch(int handler, Object message, long row, int count, World world) {
             return switch (handler) {
                 case 1 -> eachMeasure((Meter.Measure) message, row, count);
                 default -> throw unknown(handler);
@@ -191,7 +282,9 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
                 int to) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$1(self.chunk, self.row);
                 self.measure(Meter__Codecs.Measure__Codec.INSTANCE.read(block, payloads[i]));
+                self.store$1(self.chunk, self.row);
                 if (safepoint.isWanted()) {
                     return ~i;
                 }
@@ -201,10 +294,12 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
 
         private int eachMeasure(Meter.Measure message, long row, int count) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
-                self.wrote0 = 0;
+                self.load$1(chunk, at);
                 self.measure(message);
+                self.store$1(chunk, at);
             }
             return count;
         }

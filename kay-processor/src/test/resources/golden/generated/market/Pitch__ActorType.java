@@ -3,10 +3,12 @@ package market;
 import io.kay.Id;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.BufferedDispatcher;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.dispatch.Stage;
 import io.kay.message.Block;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(4)
+@GeneratedVersion(5)
 public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
     private static final long STRIDE = 24;
 
@@ -49,7 +51,7 @@ public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
 
     @Override
     public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
-        return new PitchDispatcher(new Row());
+        return new PitchDispatcher(this, new Row(), tails);
     }
 
     @Override
@@ -69,7 +71,15 @@ public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
 
         long row;
 
-        long wrote0;
+        Stage stage;
+
+        long held;
+
+        long storing;
+
+        long saved;
+
+        long cell$8;
 
         long was8;
 
@@ -79,41 +89,99 @@ public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
         @Override
         public Id<Pitch> id() {
             Dispatcher.requireHere(this.owner, "Pitch");
-            return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+            return new Id<>(cell$0());
         }
 
         @Override
         Pitch.Place place() {
             Dispatcher.requireHere(this.owner, "Pitch");
-            return new Pitch.Place(ROW_VALUES[chunk.get(RowAccess.SHORT, row + 20) & 0xFFFF],
-                    chunk.get(RowAccess.INT, row + 16));
+            return new Pitch.Place(ROW_VALUES[cell$20() & 0xFFFF], cell$16());
         }
 
         @Override
         long rent() {
             Dispatcher.requireHere(this.owner, "Pitch");
-            return chunk.get(RowAccess.LONG, row + 8);
+            return cell$8();
         }
 
         @Override
         void rent(long value) {
             Dispatcher.requireHere(this.owner, "Pitch");
-            if ((this.wrote0 & 0x1L) == 0) {
-                this.wrote0 |= 0x1L;
-                this.was8 = chunk.get(RowAccess.LONG, row + 8);
+            cell$8(value);
+        }
+
+        long cell$0() {
+            return stage.word(0);
+        }
+
+        short cell$20() {
+            return (short) stage.bits(20, 2);
+        }
+
+        void cell$20(short value) {
+            stage.bits(20, 2, value);
+        }
+
+        int cell$16() {
+            return (int) stage.bits(16, 4);
+        }
+
+        void cell$16(int value) {
+            stage.bits(16, 4, value);
+        }
+
+        long cell$8() {
+            return (held & 0x1L) != 0 ? cell$8 : stage.word(1);
+        }
+
+        void cell$8(long value) {
+            cell$8 = value;
+            if ((storing & 0x1L) == 0) {
+                stage.word(1, value);
             }
-            chunk.set(RowAccess.LONG, row + 8, value);
+        }
+
+        void load$0(MemorySegment chunk, long row) {
+            was8 = cell$8 = chunk.get(RowAccess.LONG, row + 8);
+            held = 0x1L;
+            saved = storing = 0x1L;
+        }
+
+        void store$0(MemorySegment chunk, long row) {
+            storing = 0;
+            chunk.set(RowAccess.LONG, row + 8, cell$8);
+        }
+
+        void store$(MemorySegment chunk, long row) {
+            if ((storing & 0x1L) != 0) {
+                chunk.set(RowAccess.LONG, row + 8, cell$8);
+            }
+            storing = 0;
         }
     }
 
     /**
      * Calls the handlers by number.
      */
-    private static final class PitchDispatcher extends Dispatcher {
+    private static final class PitchDispatcher extends BufferedDispatcher {
         private final Row self;
 
-        PitchDispatcher(Row self) {
+        PitchDispatcher(Pitch__ActorType definition, Row self, Tails tails) {
+            super(definition, tails);
             this.self = self;
+            self.stage = stage;
+        }
+
+        @Override
+        protected MemorySegment chunk() {
+            return self.chunk;
+        }
+
+        @Override
+        public void flush() {
+            if (self.storing != 0) {
+                self.store$(self.chunk, self.row);
+            }
         }
 
         @Override
@@ -126,7 +194,8 @@ public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
                 self.owner = thread;
             }
             self.row = row;
-            self.wrote0 = 0;
+            self.held = self.saved = 0;
+            stage.forget();
         }
 
         @Override
@@ -147,30 +216,41 @@ public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
 
         @Override
         public void before(MemorySegment image) {
-            if ((self.wrote0 & 0x1L) != 0) {
+            stage.before(image);
+            if ((self.saved & 0x1L) != 0) {
                 image.set(RowAccess.LONG, 8, self.was8);
             }
         }
 
         @Override
         public void spawn(int handler, Block block, int offset, World world) {
-            switch (handler) {
-                case 0 -> self.rent(Pitch__Codecs.Rent__Codec.INSTANCE.read(block, offset));
-                default -> throw unknown(handler);
+            begin(handler);
+            try {
+                switch (handler) {
+                    case 0 -> {
+                        self.load$0(self.chunk, self.row);
+                        self.rent(Pitch__Codecs.Rent__Codec.INSTANCE.read(block, offset));
+                    }
+                    default -> throw unknown(handler);
+                }
+            } finally {
+                flush();
             }
         }
 
         @Override
         public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store,
                 int from, int to, World world) {
-            throw unknown(handler);
+            begin(handler);
+            try {
+                throw unknown(handler);
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count,
-                World world) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public int tellBatch(int handler, Object message, long row, int count, World world) {
             throw unknown(handler);
         }
     }

@@ -4,9 +4,11 @@ import io.kay.Fate;
 import io.kay.Id;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.BufferedDispatcher;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
+import io.kay.dispatch.Stage;
 import io.kay.message.Block;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(4)
+@GeneratedVersion(5)
 public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
     private static final long STRIDE = 16;
 
@@ -50,7 +52,15 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
 
     @Override
     public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
-        return new StallDispatcher(new Row(dependencies.get(0, Runnable.class)));
+        return new StallDispatcher(this, new Row(dependencies.get(0, Runnable.class)), tails);
+    }
+
+    @Override
+    public boolean readsOnly(int handler) {
+        return switch (handler) {
+            case 0, 1 -> true;
+            default -> false;
+        };
     }
 
     /**
@@ -63,9 +73,15 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
 
         long row;
 
-        long wrote0;
+        Stage stage;
 
-        long was8;
+        long held;
+
+        long storing;
+
+        long saved;
+
+        long cell$8;
 
         Row(Runnable bell) {
             super(bell);
@@ -74,34 +90,63 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
         @Override
         public Id<Stall> id() {
             Dispatcher.requireHere(this.owner, "Stall");
-            return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+            return new Id<>(cell$0());
         }
 
         @Override
         long price() {
             Dispatcher.requireHere(this.owner, "Stall");
-            return chunk.get(RowAccess.LONG, row + 8);
+            return cell$8();
         }
 
         @Override
         void price(long value) {
             Dispatcher.requireHere(this.owner, "Stall");
-            if ((this.wrote0 & 0x1L) == 0) {
-                this.wrote0 |= 0x1L;
-                this.was8 = chunk.get(RowAccess.LONG, row + 8);
-            }
-            chunk.set(RowAccess.LONG, row + 8, value);
+            cell$8(value);
+        }
+
+        long cell$0() {
+            return stage.word(0);
+        }
+
+        long cell$8() {
+            return (held & 0x1L) != 0 ? cell$8 : stage.word(1);
+        }
+
+        void cell$8(long value) {
+            cell$8 = value;
+            stage.word(1, value);
+        }
+
+        void load$0(MemorySegment chunk, long row) {
+            cell$8 = chunk.get(RowAccess.LONG, row + 8);
+            held = 0x1L;
+        }
+
+        void load$1(MemorySegment chunk, long row) {
+            held = 0x0L;
         }
     }
 
     /**
      * Calls the handlers by number.
      */
-    private static final class StallDispatcher extends Dispatcher {
+    private static final class StallDispatcher extends BufferedDispatcher {
         private final Row self;
 
-        StallDispatcher(Row self) {
+        StallDispatcher(Stall__ActorType definition, Row self, Tails tails) {
+            super(definition, tails);
             this.self = self;
+            self.stage = stage;
+        }
+
+        @Override
+        protected MemorySegment chunk() {
+            return self.chunk;
+        }
+
+        @Override
+        public void flush() {
         }
 
         @Override
@@ -114,7 +159,8 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
                 self.owner = thread;
             }
             self.row = row;
-            self.wrote0 = 0;
+            self.held = self.saved = 0;
+            stage.forget();
         }
 
         @Override
@@ -135,26 +181,26 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
 
         @Override
         public void before(MemorySegment image) {
-            if ((self.wrote0 & 0x1L) != 0) {
-                image.set(RowAccess.LONG, 8, self.was8);
-            }
+            stage.before(image);
         }
 
         @Override
         public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store,
                 int from, int to, World world) {
-            return switch (handler) {
-                case 0 -> receivePrice(block, payloads, rows, store, from, to);
-                case 1 -> receiveClose(block, payloads, rows, store, from, to, world);
-                default -> throw unknown(handler);
-            };
+            begin(handler);
+            try {
+                return switch (handler) {
+                    case 0 -> receivePrice(block, payloads, rows, store, from, to);
+                    case 1 -> receiveClose(block, payloads, rows, store, from, to, world);
+                    default -> throw unknown(handler);
+                };
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count,
-                World world) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public int tellBatch(int handler, Object message, long row, int count, World world) {
             return switch (handler) {
                 case 0 -> eachPrice((Sellable.Price) message, row, count);
                 case 1 -> eachClose((Stall.Close) message, row, count, world);
@@ -164,17 +210,23 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
 
         @Override
         public Object answer(int handler, Object question, World world) {
-            return switch (handler) {
-                case 0 -> self.price((Sellable.Price) question);
-                default -> throw unknown(handler);
-            };
+            begin(handler);
+            try {
+                return switch (handler) {
+                    case 0 -> {
+                        self.load$0(self.chunk, self.row);
+                        yield self.price((Sellable.Price) question);
+                    }
+                    default -> throw unknown(handler);
+                };
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public void collect(int handler, Object question, MemorySegment chunk, long row, int count,
-                World world, Consumer<Object> answers) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public void askBatch(int handler, Object question, long row, int count, World world,
+                Consumer<Object> answers) {
             switch (handler) {
                 case 0 -> collectPrice((Sellable.Price) question, row, count, answers);
                 default -> throw unknown(handler);
@@ -185,6 +237,7 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
                 int to) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$0(self.chunk, self.row);
                 self.price(Sellable__Codecs.Price__Codec.INSTANCE.read(block, payloads[i]));
                 if (safepoint.isWanted()) {
                     return ~i;
@@ -197,6 +250,7 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
                 int to, World world) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$1(self.chunk, self.row);
                 if (self.close(Stall__Codecs.Close__Codec.INSTANCE.read(block, payloads[i]), world) == Fate.DIE) {
                     return i;
                 }
@@ -209,9 +263,10 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
 
         private int eachPrice(Sellable.Price message, long row, int count) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
-                self.wrote0 = 0;
+                self.load$0(chunk, at);
                 self.price(message);
             }
             return count;
@@ -219,9 +274,10 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
 
         private int eachClose(Stall.Close message, long row, int count, World world) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
-                self.wrote0 = 0;
+                self.load$1(chunk, at);
                 if (self.close(message, world) == Fate.DIE) {
                     return (int) ((at - row) / STRIDE);
                 }
@@ -232,9 +288,10 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
         private void collectPrice(Sellable.Price question, long row, int count,
                 Consumer<Object> answers) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
-                self.wrote0 = 0;
+                self.load$0(chunk, at);
                 answers.accept(self.price(question));
             }
         }

@@ -6,9 +6,11 @@ import io.kay.Id;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.AlarmDefinition;
+import io.kay.dispatch.BufferedDispatcher;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
+import io.kay.dispatch.Stage;
 import io.kay.message.AnswerHandles;
 import io.kay.message.Block;
 import io.kay.message.LateAnswer;
@@ -36,7 +38,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(4)
+@GeneratedVersion(5)
 public final class Till__ActorType extends ActorTypeDefinition<Till> {
     private static final long STRIDE = 40;
 
@@ -58,12 +60,20 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
 
     @Override
     public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
-        return new TillDispatcher(new Row(), tails);
+        return new TillDispatcher(this, new Row(), tails);
     }
 
     @Override
     public List<AlarmDefinition> alarms() {
         return List.of(new AlarmDefinition("#forget", 32, 0L, false));
+    }
+
+    @Override
+    public boolean readsOnly(int handler) {
+        return switch (handler) {
+            case 1 -> true;
+            default -> false;
+        };
     }
 
     @Override
@@ -85,11 +95,25 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
 
         long was32;
 
-        final byte[] was8 = new byte[16];
-
         Tails tails;
 
         AlarmClock alarmClock;
+
+        Stage stage;
+
+        long held;
+
+        long storing;
+
+        long saved;
+
+        long cell$8;
+
+        long cell$16;
+
+        long was8;
+
+        long was16;
 
         Row() {
         }
@@ -97,29 +121,26 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
         @Override
         public Id<Till> id() {
             Dispatcher.requireHere(this.owner, "Till");
-            return new Id<>(chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET));
+            return new Id<>(cell$0());
         }
 
         @Override
         Answer<Long> customer() {
             Dispatcher.requireHere(this.owner, "Till");
-            return Answer.ofBits(chunk.get(RowAccess.LONG, row + 8), chunk.get(RowAccess.LONG, row + 16));
+            return Answer.ofBits(cell$8(), cell$16());
         }
 
         @Override
         void customer(Answer<Long> value) {
             Dispatcher.requireHere(this.owner, "Till");
             Objects.requireNonNull(value, "Till.customer is null; state carries no nulls");
-            if ((this.wrote0 & 0x2L) == 0) {
-                this.wrote0 |= 0x2L;
-                MemorySegment.copy(chunk, RowAccess.BYTE, row + 8, this.was8, 0, 16);
-            }
-            chunk.set(RowAccess.LONG, row + 8, value.high());
-            chunk.set(RowAccess.LONG, row + 16, value.low());
+            cell$8(value.high());
+            cell$16(value.low());
         }
 
         void set_32(long due) {
             if ((this.wrote0 & 0x1L) == 0) {
+                stage.beforeDirectWrite(chunk, row);
                 this.wrote0 |= 0x1L;
                 this.was32 = chunk.get(RowAccess.LONG, row + 32);
             }
@@ -129,20 +150,90 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
         Fate fire_32(World world) {
             return Fate.LIVE;
         }
+
+        long cell$0() {
+            return stage.word(0);
+        }
+
+        long cell$8() {
+            return (held & 0x1L) != 0 ? cell$8 : stage.word(1);
+        }
+
+        void cell$8(long value) {
+            cell$8 = value;
+            if ((storing & 0x1L) == 0) {
+                stage.word(1, value);
+            }
+        }
+
+        long cell$16() {
+            return (held & 0x2L) != 0 ? cell$16 : stage.word(2);
+        }
+
+        void cell$16(long value) {
+            cell$16 = value;
+            if ((storing & 0x2L) == 0) {
+                stage.word(2, value);
+            }
+        }
+
+        void load$0(MemorySegment chunk, long row) {
+            was8 = cell$8 = chunk.get(RowAccess.LONG, row + 8);
+            was16 = cell$16 = chunk.get(RowAccess.LONG, row + 16);
+            held = 0x3L;
+            saved = storing = 0x3L;
+        }
+
+        void store$0(MemorySegment chunk, long row) {
+            storing = 0;
+            chunk.set(RowAccess.LONG, row + 8, cell$8);
+            chunk.set(RowAccess.LONG, row + 16, cell$16);
+        }
+
+        void load$1(MemorySegment chunk, long row) {
+            cell$8 = chunk.get(RowAccess.LONG, row + 8);
+            cell$16 = chunk.get(RowAccess.LONG, row + 16);
+            held = 0x3L;
+        }
+
+        void load$2(MemorySegment chunk, long row) {
+            held = 0x0L;
+        }
+
+        void store$(MemorySegment chunk, long row) {
+            if ((storing & 0x1L) != 0) {
+                chunk.set(RowAccess.LONG, row + 8, cell$8);
+            }
+            if ((storing & 0x2L) != 0) {
+                chunk.set(RowAccess.LONG, row + 16, cell$16);
+            }
+            storing = 0;
+        }
     }
 
     /**
      * Calls the handlers by number.
      */
-    private static final class TillDispatcher extends Dispatcher {
+    private static final class TillDispatcher extends BufferedDispatcher {
         private final Row self;
 
-        private final Tails tails;
-
-        TillDispatcher(Row self, Tails tails) {
+        TillDispatcher(Till__ActorType definition, Row self, Tails tails) {
+            super(definition, tails);
             this.self = self;
-            this.tails = tails;
             self.tails = tails;
+            self.stage = stage;
+        }
+
+        @Override
+        protected MemorySegment chunk() {
+            return self.chunk;
+        }
+
+        @Override
+        public void flush() {
+            if (self.storing != 0) {
+                self.store$(self.chunk, self.row);
+            }
         }
 
         @Override
@@ -156,6 +247,8 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
             }
             self.row = row;
             self.wrote0 = 0;
+            self.held = self.saved = 0;
+            stage.forget();
             tails.enter();
         }
 
@@ -181,26 +274,32 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
             if ((self.wrote0 & 0x1L) != 0) {
                 image.set(RowAccess.LONG, 32, self.was32);
             }
-            if ((self.wrote0 & 0x2L) != 0) {
-                MemorySegment.copy(self.was8, 0, image, RowAccess.BYTE, 8, 16);
+            stage.before(image);
+            if ((self.saved & 0x1L) != 0) {
+                image.set(RowAccess.LONG, 8, self.was8);
+            }
+            if ((self.saved & 0x2L) != 0) {
+                image.set(RowAccess.LONG, 16, self.was16);
             }
         }
 
         @Override
         public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store,
                 int from, int to, World world) {
-            return switch (handler) {
-                case 0 -> receivePay(block, payloads, rows, store, from, to);
-                case 1 -> receiveClose(block, payloads, rows, store, from, to, world);
-                default -> throw unknown(handler);
-            };
+            begin(handler);
+            try {
+                return switch (handler) {
+                    case 0 -> receivePay(block, payloads, rows, store, from, to);
+                    case 1 -> receiveClose(block, payloads, rows, store, from, to, world);
+                    default -> throw unknown(handler);
+                };
+            } finally {
+                flush();
+            }
         }
 
         @Override
-        public int broadcast(int handler, Object message, MemorySegment chunk, long row, int count,
-                World world) {
-            self.chunk = chunk;
-            self.owner = Thread.currentThread();
+        public int tellBatch(int handler, Object message, long row, int count, World world) {
             return switch (handler) {
                 case 0 -> eachPay((Till.Pay) message, row, count);
                 case 1 -> eachClose((Till.Close) message, row, count, world);
@@ -210,21 +309,32 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
 
         @Override
         public Fate answerLater(int handler, Object question, Answer<?> answer, World world) {
-            return switch (handler) {
-                case 0 -> {
-                    self.pay((Till.Pay) question, Answer.ofBits(answer.high(), answer.low()));
-                    yield Fate.LIVE;
-                }
-                case 1 -> self.close((Till.Close) question, Answer.ofBits(answer.high(), answer.low()), world);
-                default -> throw unknown(handler);
-            };
+            begin(handler);
+            try {
+                return switch (handler) {
+                    case 0 -> {
+                        self.load$0(self.chunk, self.row);
+                        self.pay((Till.Pay) question, Answer.ofBits(answer.high(), answer.low()));
+                        yield Fate.LIVE;
+                    }
+                    case 1 -> {
+                        self.load$1(self.chunk, self.row);
+                        yield self.close((Till.Close) question, Answer.ofBits(answer.high(), answer.low()), world);
+                    }
+                    default -> throw unknown(handler);
+                };
+            } finally {
+                flush();
+            }
         }
 
         private int receivePay(Block block, int[] payloads, int[] rows, Rows store, int from,
                 int to) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$0(self.chunk, self.row);
                 self.pay(Till__Codecs.Pay__Codec.INSTANCE.read(block, payloads[i]), AnswerHandles.unasked());
+                self.store$0(self.chunk, self.row);
                 if (safepoint.isWanted()) {
                     return ~i;
                 }
@@ -236,6 +346,7 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
                 int to, World world) {
             for (int i = from; i < to; i++) {
                 reach(i, rows, store);
+                self.load$1(self.chunk, self.row);
                 if (self.close(Till__Codecs.Close__Codec.INSTANCE.read(block, payloads[i]), AnswerHandles.unasked(), world) == Fate.DIE) {
                     return i;
                 }
@@ -248,19 +359,24 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
 
         private int eachPay(Till.Pay message, long row, int count) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
+                self.load$0(chunk, at);
                 self.wrote0 = 0;
                 tails.enter();
                 self.pay(message, AnswerHandles.unasked());
+                self.store$0(chunk, at);
             }
             return count;
         }
 
         private int eachClose(Till.Close message, long row, int count, World world) {
             Row self = Objects.requireNonNull(this.self);
+            MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
+                self.load$1(chunk, at);
                 self.wrote0 = 0;
                 tails.enter();
                 if (self.close(message, AnswerHandles.unasked(), world) == Fate.DIE) {
@@ -285,10 +401,18 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
 
         @Override
         public Fate alarm(int alarm, World world) {
-            return switch (alarm) {
-                case 0 -> self.fire_32(world);
-                default -> throw unknown(alarm);
-            };
+            begin(2 + alarm);
+            try {
+                return switch (alarm) {
+                    case 0 -> {
+                        self.load$2(self.chunk, self.row);
+                        yield self.fire_32(world);
+                    }
+                    default -> throw unknown(alarm);
+                };
+            } finally {
+                flush();
+            }
         }
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
-@GeneratedVersion(4)
+@GeneratedVersion(5)
 public final class Watcher__ActorTrait extends ActorTraitDefinition<Watcher> {
     public Watcher__ActorTrait() {
         super(Watcher.class, "",

@@ -51,6 +51,11 @@ final class ProbedDispatcher extends Dispatcher {
     }
 
     @Override
+    public void flush() {
+        generated.flush();
+    }
+
+    @Override
     public long row() {
         return generated.row();
     }

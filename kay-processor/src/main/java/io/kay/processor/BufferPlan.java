@@ -1,0 +1,103 @@
+package io.kay.processor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.ExecutableElement;
+
+/** Chooses for each handler whether it works on fields of the flyweight or on staged rows. */
+final class BufferPlan {
+
+    /** HotSpot inlines no more loads and stores of a segment into one loop, beside the handler. */
+    private static final int MAX_ACCESSES = 18;
+    /** Up to this size, a handler of unknown reach gets the whole row. Beyond it, the stage learns what it uses. */
+    private static final int SMALL_ROW = 512;
+
+    sealed interface Buffer {}
+
+    /** The cells that are loaded before a call, and those of them that are stored after it. */
+    record Fields(List<Cell> loaded, List<Cell> stored) implements Buffer {}
+
+    /** Masks of words, as in {@code io.kay.dispatch.Stage}. */
+    record Staged(long reads, long writes) implements Buffer {}
+
+    private final RowLayout layout;
+    private final List<Buffer> buffers = new ArrayList<>();
+    private final List<Integer> readOnly = new ArrayList<>();
+    private final List<Cell> held = new ArrayList<>();
+
+    BufferPlan(Mirrors mirrors, ActorModel actor) {
+        this.layout = actor.rows();
+        for (Handler handler : actor.handlers()) {
+            Reach reach = reach(mirrors, actor, handler.method());
+            // The engine itself writes the row at a birth and for a request.
+            if (reach.readsOnly() && handler.kind() != MessageKind.SPAWNING && handler.request().isEmpty()) {
+                readOnly.add(buffers.size());
+            }
+            buffers.add(choose(reach));
+        }
+        for (AlarmModel alarm : actor.alarms()) {
+            buffers.add(choose(alarm.handler().map(method -> reach(mirrors, actor, method)).orElse(Reach.NOTHING)));
+        }
+    }
+
+    private static Reach reach(Mirrors mirrors, ActorModel actor, ExecutableElement handler) {
+        var trees = mirrors.trees();
+        return trees == null ? Reach.UNKNOWN : new ReachScanner(trees, mirrors, actor).of(handler);
+    }
+
+    private Buffer choose(Reach reach) {
+        if (!reach.complete() && !layout.columnar() && layout.stride() <= SMALL_ROW) {
+            return new Staged(-1, -1);
+        }
+        List<Cell> loaded = cells(reach.used());
+        List<Cell> stored = cells(reach.written());
+        List<Cell> more = loaded.stream().filter(cell -> !held.contains(cell)).toList();
+        if (reach.complete() && loaded.size() + stored.size() <= MAX_ACCESSES && held.size() + more.size() <= Long.SIZE
+                && fields(reach.used()).noneMatch(RowLayout.Field::isBoundedList)) {
+            held.addAll(more);
+            return new Fields(loaded, stored);
+        }
+        return new Staged(words(reach.used()), words(reach.written()));
+    }
+
+    private Stream<RowLayout.Field> fields(Set<String> properties) {
+        return layout.fields().values().stream().filter(field -> properties.contains(field.path().split("\\.", 2)[0]));
+    }
+
+    private List<Cell> cells(Set<String> properties) {
+        return Stream.concat(properties.contains(Reach.ID) ? Stream.of(Cell.ID) : Stream.empty(),
+                fields(properties).flatMap(field -> Cell.of(field).stream())).toList();
+    }
+
+    private long words(Set<String> properties) {
+        long mask = properties.contains(Reach.ID) ? 1 : 0;
+        for (RowLayout.Field field : fields(properties).filter(BufferPlan::isBuffered).toList()) {
+            for (int word = field.offset() / Long.BYTES; word * Long.BYTES < field.offset() + field.size(); word++) {
+                mask |= 1L << word;
+            }
+        }
+        return mask;
+    }
+
+    /** Whether handlers work on a copy of a value. */
+    static boolean isBuffered(RowLayout.Field field) {
+        return field.isBoundedList() || !Cell.of(field).isEmpty();
+    }
+
+    /** By the numbers of the handlers; those of alarms follow those of messages. */
+    List<Buffer> buffers() {
+        return buffers;
+    }
+
+    /** The numbers of the handlers that are expected to write nothing. */
+    List<Integer> readOnly() {
+        return readOnly;
+    }
+
+    /** The cells that have a field. An index here is a bit in the flyweight's masks. */
+    List<Cell> held() {
+        return held;
+    }
+}

@@ -15,7 +15,7 @@ import io.kay.state.Tails;
  *
  * <p>The handlers of alarms are numbered after those of messages.
  */
-public abstract class BufferedDispatcher extends Dispatcher {
+public abstract class BufferedDispatcher extends Dispatcher implements Stage.Position {
 
     /** The stage of the flyweight. */
     protected final Stage stage;
@@ -44,9 +44,6 @@ public abstract class BufferedDispatcher extends Dispatcher {
     protected final void staged(int handler, long reads, long writes) {
         plans[handler] = stage.new Plan(reads, writes);
     }
-
-    /** The chunk that the flyweight is at. */
-    protected abstract MemorySegment chunk();
 
     /** Calls of a handler follow. */
     protected final void begin(int handler) {

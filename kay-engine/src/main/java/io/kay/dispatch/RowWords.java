@@ -2,7 +2,6 @@ package io.kay.dispatch;
 
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
-import java.util.List;
 
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -35,13 +34,12 @@ final class RowWords {
         wordDistance = layout.distance(Long.BYTES);
         staged = new long[stride];
         Arrays.fill(staged, -1);
-        List<StateField> growing = layout.growing();
         int[] found = new int[stride + layout.fields().size()];
         int count = 0;
         int lastStaged = 0;
         for (StateField field : layout.fields()) {
             int end = field.offset() + field.size();
-            boolean ofEngine = field.isHidden() || growing.contains(field);
+            boolean ofEngine = field.isHidden() || field.hasTail() || field.kind() == FieldKind.EXTERNAL;
             if (ofEngine || field.kind() == FieldKind.TEXT || field.kind() == FieldKind.ALARM) {
                 for (int at = field.offset(); at < end; at++) {
                     staged[at / Long.BYTES] &= ~(0xFFL << shift(at, 1));

@@ -21,7 +21,7 @@ public final class Stage {
     private static final int BATCH_WORDS = 1024;
     private static final long NO_ROW = -1;
 
-    private final BufferedDispatcher position;
+    private final Position position;
     private final Tails tails;
     private final RowWords layout;
 
@@ -42,6 +42,16 @@ public final class Stage {
     private long keptRow = NO_ROW;
     private long kept;
     private final long[] was;
+
+    /** Where the flyweight is. */
+    public interface Position {
+
+        /** The chunk of the current row. */
+        MemorySegment chunk();
+
+        /** The offset of the current row. */
+        long row();
+    }
 
     /** How the rows of one handler are staged. */
     final class Plan {
@@ -64,7 +74,7 @@ public final class Stage {
         }
     }
 
-    Stage(BufferedDispatcher position, StateLayout state, Tails tails) {
+    Stage(Position position, StateLayout state, Tails tails) {
         this.position = position;
         this.tails = tails;
         this.layout = new RowWords(state);

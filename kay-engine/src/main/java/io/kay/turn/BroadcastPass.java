@@ -220,7 +220,7 @@ public final class BroadcastPass {
             int handled;
             next = row;
             try {
-                count = store.touchOnly(row, count);
+                count = touch(row, count);
                 handled = call(row, count);
                 turn.probe().after(Math.min(count, handled + 1));
                 clock = measured ? passes.time().nanoTime() : 0;
@@ -270,7 +270,7 @@ public final class BroadcastPass {
             }
             next = i;
             try {
-                store.touchOnly(row, 1);
+                touch(row, 1);
                 int handled = call(row, 1);
                 turn.probe().after(1);
                 turn.counters().handled++;
@@ -299,6 +299,11 @@ public final class BroadcastPass {
             return true;
         }
         return copied;
+    }
+
+    /** Announces the handler's writes to contiguous rows. Returns how many of them it may be called on. */
+    private int touch(int first, int count) {
+        return turn.type().definition().readsOnly(handler) ? count : turn.store().touchOnly(first, count);
     }
 
     private int call(int first, int count) {

@@ -417,14 +417,16 @@ final class MessageLoop {
             turn.deferred().add(recipient, block, offset);
             return;
         }
-        store.touch(row);
+        int handler = type.handler(asked.tag());
+        if (batch.writes(handler)) {
+            store.touch(row);
+        }
         if (hasAlarms) {
             turn.alarms().renew(row);
         }
         Dispatcher dispatcher = turn.dispatcher();
         dispatcher.at(store.chunk(row), store.offset(row));
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));
-        int handler = type.handler(asked.tag());
         turn.beforeCalls(MessageKind.QUESTION, asked.tag(), row);
         if (requests.takes(handler)) {
             handled(row, block, offset, requests.handle(row, asked, question,

@@ -299,6 +299,7 @@ public final class Partition implements Asker {
      * call this.
      */
     public void cutShort(StackTraceElement[] stack) {
+        turn.dispatcher().flush();
         ExitDetector.Call call = ExitDetector.call(stack);
         Throwable panic = commits ? ExitDetector.cause(stack) : null;
         if (call == ExitDetector.Call.BROADCAST) {

@@ -93,7 +93,9 @@ public final class PageOperation<R> implements Operation {
                     leftOut++;
                     continue;
                 }
-                turn.store().touchOnly(row, 1);
+                if (!turn.type().definition().readsOnly(handler)) {
+                    turn.store().touchOnly(row, 1);
+                }
                 Dispatcher dispatcher = turn.at(row);
                 if (decoded == null || asked.codec().carriesArrays()) {
                     decoded = question.decode(blocks);

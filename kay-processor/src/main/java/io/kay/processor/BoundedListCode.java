@@ -1,5 +1,6 @@
 package io.kay.processor;
 
+import java.util.function.Function;
 import javax.lang.model.element.Modifier;
 
 import com.palantir.javapoet.CodeBlock;
@@ -15,29 +16,16 @@ final class BoundedListCode {
 
     private BoundedListCode() {}
 
-    /** Bytes of a list in its row, as in {@code io.kay.state.ListWords}. */
-    static long bytes(Shape.Growing list, int maxLength) {
-        long words = list.kind() == GrowingKind.INT_LIST ? maxLength / 2
-                : (long) maxLength * Math.ceilDiv(elementBytes(list), Long.BYTES);
-        return Long.BYTES * (1 + words);
-    }
-
-    static int elementBytes(Shape.Growing list) {
-        return list.element()
-                .map(record -> RowLayout.of(record).stride())
-                .orElse(list.kind() == GrowingKind.INT_LIST ? Integer.BYTES : Long.BYTES);
-    }
-
     // new BoundedIntList(tails, 8, 4, "Patrol.route") {
     //     @Override protected long word(int index) { return route$word(index); }
     //     @Override protected void word(int index, long value) { route$word(index, value); }
     // }
-    static CodeBlock view(RowLayout.Field field, String name, ElementCodecs elements) {
+    static CodeBlock view(RowLayout.Field field, String name, Function<Shape, CodeBlock> codecs) {
         Shape.Growing list = (Shape.Growing) field.shape();
         return CodeBlock.builder()
                 .add("new $T$L(tails, $L, $L, $S$L) {\n", list.kind().boundedView(),
                         list.type() instanceof ParameterizedTypeName ? "<>" : "", field.offset(), field.maxLength(),
-                        name, list.element().map(record -> CodeBlock.of(", $L", elements.instance(record)))
+                        name, list.element().map(record -> CodeBlock.of(", $L", codecs.apply(record)))
                                 .orElse(CodeBlock.of("")))
                 .add("@$T protected long word(int index) { return $L(index); }\n", Override.class, word(field))
                 .add("@$T protected void word(int index, long value) { $L(index, value); }\n}", Override.class,

@@ -4,7 +4,6 @@ import static io.kay.processor.Names.overriding;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import javax.lang.model.element.Modifier;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -193,17 +192,14 @@ final class BufferCode {
     }
 
     // @Override
-    // protected MemorySegment chunk() { return self.chunk; }
+    // public MemorySegment chunk() { return self.chunk; }
     // @Override
     // public void flush() {
     //     if (self.storing != 0) { self.store$(self.chunk, self.row); }
     //     stage.close(self.chunk, self.row);
     // }
     void addToDispatcher(TypeSpec.Builder dispatcher) {
-        dispatcher.addMethod(MethodSpec.methodBuilder("chunk")
-                .addAnnotation(Override.class)
-                .addModifiers(Modifier.PROTECTED)
-                .returns(Names.MEMORY_SEGMENT)
+        dispatcher.addMethod(overriding("chunk").returns(Names.MEMORY_SEGMENT)
                 .addStatement("return self.chunk")
                 .build());
         MethodSpec.Builder flush = overriding("flush");

@@ -51,7 +51,8 @@ final class RowCode {
             case Shape.Primitive primitive -> get(primitive.scalar(), offset);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.getString(chunk, row, $L)", offset);
             case Shape.Decimal _ -> CodeBlock.of("tails.getDecimal(chunk, row, $L)", offset);
-            case Shape.Growing _ when field.isBoundedList() -> BoundedListCode.view(field, qualified(path), elements);
+            case Shape.Growing _ when field.isBoundedList() ->
+                BoundedListCode.view(field, qualified(path), elements::instance);
             case Shape.Growing growing -> getGrowing(growing, offset);
             case Shape.Text _ when layout.columnar() ->
                 CodeBlock.of("$T.getText(chunk, row, $L)", Names.COLUMNS, offset);

@@ -57,14 +57,12 @@ enum Scalar {
     }
 
     /** Reads its bytes from a row, whatever they stand for. */
-    // chunk.get(RowAccess.BYTE, row + 178)
+    // chunk.get(RowAccess.LONG, row + 8)
     CodeBlock getStored(CodeBlock distance) {
         return CodeBlock.of("chunk.get($T.$L, row + $L)", Names.ROW_ACCESS, rowConstant(), distance);
     }
 
     /** Reads it from a row. */
-    // RowAccess.getBoolean(chunk, row + 178)
-    //
     // chunk.get(RowAccess.LONG, row + 8)
     CodeBlock getFromRow(CodeBlock distance) {
         return this == BOOLEAN
@@ -73,9 +71,7 @@ enum Scalar {
     }
 
     /** Writes it to a row. */
-    // RowAccess.setBoolean(chunk, row + 178, value)
-    //
-    // chunk.set(RowAccess.LONG, row + 8, value)
+    // chunk.set(RowAccess.LONG, row + 8, due)
     CodeBlock setInRow(CodeBlock distance, CodeBlock value) {
         return this == BOOLEAN
                 ? CodeBlock.of("$T.setBoolean(chunk, row + $L, $L)", Names.ROW_ACCESS, distance, value)

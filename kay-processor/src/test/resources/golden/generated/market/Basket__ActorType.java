@@ -130,7 +130,7 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
         }
 
         @Override
-        protected MemorySegment chunk() {
+        public MemorySegment chunk() {
             return self.chunk;
         }
 

@@ -128,7 +128,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
         }
 
         @Override
-        protected MemorySegment chunk() {
+        public MemorySegment chunk() {
             return self.chunk;
         }
 

@@ -209,7 +209,7 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
         }
 
         @Override
-        protected MemorySegment chunk() {
+        public MemorySegment chunk() {
             return self.chunk;
         }
 

@@ -219,7 +219,7 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
         }
 
         @Override
-        protected MemorySegment chunk() {
+        public MemorySegment chunk() {
             return self.chunk;
         }
 

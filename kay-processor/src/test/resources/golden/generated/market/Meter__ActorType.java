@@ -188,7 +188,7 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
         }
 
         @Override
-        protected MemorySegment chunk() {
+        public MemorySegment chunk() {
             return self.chunk;
         }
 

@@ -173,7 +173,7 @@ public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
         }
 
         @Override
-        protected MemorySegment chunk() {
+        public MemorySegment chunk() {
             return self.chunk;
         }
 

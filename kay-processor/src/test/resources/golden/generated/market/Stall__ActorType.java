@@ -141,7 +141,7 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
         }
 
         @Override
-        protected MemorySegment chunk() {
+        public MemorySegment chunk() {
             return self.chunk;
         }
 

@@ -225,7 +225,7 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
         }
 
         @Override
-        protected MemorySegment chunk() {
+        public MemorySegment chunk() {
             return self.chunk;
         }
 

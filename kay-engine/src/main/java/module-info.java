@@ -14,6 +14,7 @@ module io.kay.engine {
     exports io.kay.domain;
     exports io.kay.engine;
     exports io.kay.inspect;
+    exports io.kay.query;
     exports io.kay.reactive;
     exports io.kay.run;
 

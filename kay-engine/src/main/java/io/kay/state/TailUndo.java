@@ -107,7 +107,7 @@ final class TailUndo {
         savedFrom = 0;
     }
 
-    /** A packed decimal is about to be replaced. */
+    /** A packed decimal, or the zero word of one that was never set, is about to be replaced. */
     void beforeReplace(long word) {
         if (!changed) {
             changed = true;
@@ -124,7 +124,7 @@ final class TailUndo {
     }
 
     /** A handler call is about to change the value. */
-    @SuppressWarnings("ReferenceEquality")
+    @SuppressWarnings({"ReferenceEquality", "MemorySegmentReferenceEquality"})
     void enter(long number, MemorySegment ofChunk, long ofRow) {
         if (!isOf(number, ofChunk, ofRow)) {
             call = number;

@@ -609,14 +609,16 @@ public abstract class Tails {
         }
     }
 
+    /** Its usual path stays small: only if the JIT inlines it into a handler do the numbers become no objects. */
     private void setPacked(MemorySegment chunk, long row, int offset, long word) {
         long was = word(chunk, row, offset);
-        TailUndo undo = undo(chunk, row, offset);
-        if (DecimalWords.isPacked(was) && kept.isEmpty()) {
+        TailUndo undo = undos[offset / Integer.BYTES];
+        if (was <= 0 && undo != null && !rowsUntouched && kept.isEmpty()) { // packed or never set
+            undo.enter(calls, chunk, row);
             undo.beforeReplace(was);
             word(chunk, row, offset, word);
         } else {
-            replaceDecimal(chunk, row, offset, word, undo);
+            replaceDecimal(chunk, row, offset, word, undo(chunk, row, offset));
         }
     }
 

@@ -38,6 +38,7 @@ class ReadOnlyHandlersTest {
                 .actorType(Visitor.class)
                 .askTimeout(Duration.ofMinutes(1))
                 .snapshots(SnapshotSettings.in(directory).onShutdown(!commits))
+                .chunkBytes(16 << 10) // a snapshot reuses only chunks of the full size
                 .commits(commits)
                 .start();
     }
@@ -70,7 +71,7 @@ class ReadOnlyHandlersTest {
     void aWriteThatTheProcessorDidNotSeeIsStored(boolean commits) {
         List<String> expected;
         try (Engine system = start(commits)) {
-            IntStream.range(0, 10).forEach(_ -> system.spawn(new Exhibit.Put()));
+            IntStream.range(0, 100).forEach(_ -> system.spawn(new Exhibit.Put()));
             expected = described(system);
         }
         for (int write = 0; write < 2 * Exhibit.KINDS_OF_WRITES; write++) {

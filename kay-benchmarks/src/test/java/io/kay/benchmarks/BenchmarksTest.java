@@ -62,14 +62,12 @@ class BenchmarksTest {
     }
 
     @Test
-    void everythingAboutSnapshotsIsMeasuredAndComparedWithItsGoal(@TempDir Path directory) throws Exception {
+    void everythingAboutSnapshotsIsMeasured(@TempDir Path directory) throws Exception {
         String section = SnapshotFigures.tiny(directory);
 
         assertThat(section).contains("| 1,000 | all changed, under load |", "| 1,000 | 1 % changed, by chance |",
                 "| 1,000 | background |", "| 1,000 | start |", "| 200 | Java serialisation |", "| 200 | Kryo |",
-                "| always | 16 | 32 |", "| journal | `send` | together |",
-                "- 1,000, all changed, under load, pause ms: at most 10.0 wanted",
-                "- 1,000, verify=background, ms from the start of the JVM: at most 100 wanted");
+                "| always | 16 | 32 |", "| journal | `send` | together |").doesNotContain("wanted");
         assertThat(directory).as("what it leaves behind").isEmptyDirectory();
     }
 
@@ -77,7 +75,7 @@ class BenchmarksTest {
     void movesOfADomainAreMeasuredAndLoseNothing(@TempDir Path directory) throws Exception {
         String section = MoveFigures.tiny(directory);
 
-        assertThat(section).contains("| to city-2 |", "| to city-1 |", "- no handler ran, ms: at most 250 wanted")
+        assertThat(section).contains("| to city-2 |", "| to city-1 |", "- no handler ran, ms: at most ")
                 .containsPattern("messages sent: ([1-9][\\d,]*), handled: \\1\n");
         assertThat(directory).as("what it leaves behind").isEmptyDirectory();
     }

@@ -8,7 +8,6 @@ import io.kay.benchmarks.alarms.Lease.WithIdleTime;
 import io.kay.benchmarks.alarms.Lease.WithInstant;
 import io.kay.benchmarks.alarms.Lease.WithLong;
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
@@ -37,7 +36,7 @@ public final class AlarmTable {
         if (!broadcast) {
             sides.add(new Side("idle expiry", new Renewals(WithIdleTime.class, new WithIdleTime.Sign(), false)));
         }
-        return new Case(name, new Scale(1_000_000, rounds, 4, 5), sides, List.of(Goal.wall(LONG, 0.5)));
+        return new Case(name, new Scale(1_000_000, rounds, 4, 5), sides);
     }
 
     public static Table scale() {
@@ -45,7 +44,6 @@ public final class AlarmTable {
                 List.of(ManyLeases.PAUSE, ManyLeases.HEAP, ManyLeases.END),
                 List.of(new Case("10M instances", new Scale(10_000_000, 1, 1, 5),
                         List.of(new Side(ALARM, new ManyLeases(WithAlarm.class, new WithAlarm.Sign())),
-                                new Side(LONG, new ManyLeases(WithLong.class, new WithLong.Sign()))),
-                        List.of())));
+                                new Side(LONG, new ManyLeases(WithLong.class, new WithLong.Sign()))))));
     }
 }

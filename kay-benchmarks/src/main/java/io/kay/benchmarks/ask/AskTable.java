@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.function.Function;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Scenario;
 import io.kay.benchmarks.harness.Side;
@@ -31,11 +30,11 @@ public final class AskTable {
         Scale few = new Scale(4_000, 1, 2, 1);
         return new Table("ask", "Ask from outside: until the calling thread has the answer", List.of("-Xmx2g"),
                 List.of(Callers.P50, Callers.P99, Callers.RATE),
-                List.of(named("64 callers", new Scale(256_000, 1, 4, 1), 2, side -> side.to(MANY)),
-                        named("1 caller", new Scale(100_000, 1, 4, 1), 1, side -> side.to(HURRIED)),
-                        named("1 caller, idle system", few, 1, side -> side.to(RESTING)),
-                        named("1 caller, idle after load", few, 1, AskTable::afterLoad),
-                        named("1 caller, busy machine", few, 1, side -> new BusyMachine(side.to(RESTING)))));
+                List.of(named("64 callers", new Scale(256_000, 1, 4, 1), side -> side.to(MANY)),
+                        named("1 caller", new Scale(100_000, 1, 4, 1), side -> side.to(HURRIED)),
+                        named("1 caller, idle system", few, side -> side.to(RESTING)),
+                        named("1 caller, idle after load", few, AskTable::afterLoad),
+                        named("1 caller, busy machine", few, side -> new BusyMachine(side.to(RESTING)))));
     }
 
     /** A resting caller asks too seldom for the JIT to compile the code within the run. So a hurried one asks first. */
@@ -46,12 +45,9 @@ public final class AskTable {
         };
     }
 
-    private static Case named(String name, Scale scale, double pekkoRatio, Function<Answering, Scenario> scenario) {
+    private static Case named(String name, Scale scale, Function<Answering, Scenario> scenario) {
         return new Case(name, scale,
                 List.of(new Side("kay", scenario.apply(KayAsk::new)), new Side("Pekko", scenario.apply(PekkoAsk::new)),
-                        new Side(BY_HAND, scenario.apply(MapAsk::new))),
-                List.of(new Goal.Ratio("Pekko", Callers.P50, pekkoRatio),
-                        new Goal.Ratio("Pekko", Callers.P99, pekkoRatio),
-                        new Goal.Ratio(BY_HAND, Callers.P50, 1), new Goal.Ratio(BY_HAND, Callers.P99, 1)));
+                        new Side(BY_HAND, scenario.apply(MapAsk::new))));
     }
 }

@@ -3,7 +3,6 @@ package io.kay.benchmarks.ask;
 import java.util.List;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Table;
@@ -12,7 +11,6 @@ import io.kay.benchmarks.harness.Table;
 public final class FarAskTable {
 
     private static final Scale QUESTIONS = new Scale(10_000, 1, 4, 1);
-    private static final double HALF = 0.5;
 
     private FarAskTable() {}
 
@@ -26,8 +24,6 @@ public final class FarAskTable {
         Callers one = new Callers(1, 0);
         return new Case(name, QUESTIONS,
                 List.of(new Side("kay", new KayFarAsk(one, tls)), new Side(floor, new RoundTrip(one, tls)),
-                        new Side("Pekko", new PekkoFarAsk(one, tls))),
-                List.of(new Goal.Ratio(floor, Callers.P50, HALF), new Goal.Ratio("Pekko", Callers.P50, 1),
-                        new Goal.Ratio("Pekko", Callers.P99, 1)));
+                        new Side("Pekko", new PekkoFarAsk(one, tls))));
     }
 }

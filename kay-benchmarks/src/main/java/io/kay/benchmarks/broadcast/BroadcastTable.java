@@ -4,7 +4,6 @@ import java.util.List;
 
 import io.kay.benchmarks.broadcast.VesselWork.Kind;
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Scenario;
@@ -37,15 +36,13 @@ public final class BroadcastTable {
                         integers("integers, 1M", new Scale(MILLION, 50, 20, 7)),
                         new Case("single messages to 1M", new Scale(MILLION, 2, 5, 7),
                                 List.of(new Side("kay, columns", VesselWork.inColumns(Kind.MOVE_SINGLY)),
-                                        new Side("kay, rows", VesselWork.inRows(Kind.MOVE_SINGLY))),
-                                List.of())));
+                                        new Side("kay, rows", VesselWork.inRows(Kind.MOVE_SINGLY))))));
     }
 
     private static Case layouts(String name, Scale scale) {
         return new Case(name, scale,
                 List.of(new Side("kay, columns", VesselWork.inColumns(Kind.MOVE)),
-                        new Side("kay, rows", VesselWork.inRows(Kind.MOVE)), new Side("double[] loop", new Columns())),
-                List.of(Goal.wall("kay, rows", 1.5), Goal.wall("double[] loop", 1)));
+                        new Side("kay, rows", VesselWork.inRows(Kind.MOVE)), new Side("double[] loop", new Columns())));
     }
 
     private static Case integers(String name, Scale scale) {
@@ -53,8 +50,7 @@ public final class BroadcastTable {
                 List.of(new Side("kay, columns", VesselWork.inColumns(Kind.BURN)),
                         new Side("kay, columns, not vectorised", VesselWork.inColumns(Kind.BURN),
                                 List.of("-XX:-UseSuperWord")),
-                        new Side("long[] loop", new Tanks())),
-                List.of(Goal.wall("long[] loop", 1)));
+                        new Side("long[] loop", new Tanks())));
     }
 
     /** The same over machines that share the processors of one, so that only CPU time can be compared. */
@@ -72,8 +68,7 @@ public final class BroadcastTable {
     private static Case linked(String name, Scale scale, Scenario three, Scenario apart, Scenario one) {
         return new Case(name, scale,
                 List.of(new Side("kay, three machines", three), new Side("kay, three machines, each for itself", apart),
-                        new Side("kay, one machine", one)),
-                List.of(new Goal.Ratio("kay, three machines, each for itself", Metric.CPU, 1 / 1.1)));
+                        new Side("kay, one machine", one)));
     }
 
     private static Case fresh(String name, Scale scale) {
@@ -81,22 +76,18 @@ public final class BroadcastTable {
                 List.of(new Side("kay", new KayBroadcast(1, false)), new Side("loop by hand", new HandLoop()),
                         new Side("double[] loop", new Columns()), new Side("objects", new Objects(false)),
                         new Side("Artemis", new Artemis(false)),
-                        new Side("Dominion", new DominionEcs(false), DominionEcs.FLAGS)),
-                List.of(Goal.wall("loop by hand", 1 / 1.15), Goal.wall("objects", 1), Goal.wall("Artemis", 1),
-                        Goal.wall("Dominion", 1)));
+                        new Side("Dominion", new DominionEcs(false), DominionEcs.FLAGS)));
     }
 
     private static Case churned(String name, Scale scale) {
         return new Case(name, scale,
                 List.of(new Side("kay", new KayBroadcast(1, true)), new Side("objects", new Objects(true)),
                         new Side("Artemis", new Artemis(true)),
-                        new Side("Dominion", new DominionEcs(true), DominionEcs.FLAGS)),
-                List.of(Goal.wall("objects", 3), Goal.wall("Artemis", 3), Goal.wall("Dominion", 3)));
+                        new Side("Dominion", new DominionEcs(true), DominionEcs.FLAGS)));
     }
 
     private static Case tells() {
         return new Case("100k", new Scale(MILLION / 10, 20, 15, 7),
-                List.of(new Side("kay", new KayBroadcast(1, false)), new Side("Pekko tell to each", new PekkoTells())),
-                List.of(Goal.wall("Pekko tell to each", 200)));
+                List.of(new Side("kay", new KayBroadcast(1, false)), new Side("Pekko tell to each", new PekkoTells())));
     }
 }

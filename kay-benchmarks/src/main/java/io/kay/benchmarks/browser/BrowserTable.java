@@ -4,7 +4,6 @@ import java.util.List;
 
 import io.kay.benchmarks.ask.Callers;
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
@@ -20,7 +19,6 @@ public final class BrowserTable {
     /** What all pages together get in one measurement. */
     private static final int MESSAGES = 200_000;
     private static final Scale QUESTIONS = new Scale(10_000, 1, 2, 1);
-    private static final double FIVE_TIMES = 5;
 
     private BrowserTable() {}
 
@@ -41,11 +39,7 @@ public final class BrowserTable {
                                 new Pushing(() -> StompServer.start(false), Protocol.STOMP_UNCOMPRESSED, pages)),
                         new Side("STOMP, lists",
                                 new Pushing(() -> StompServer.start(true), Protocol.STOMP, pages)),
-                        new Side("SSE", new Pushing(SseServer::start, Protocol.SSE, pages))),
-                List.of(new Goal.Ratio(STOMP, Metric.CPU, FIVE_TIMES),
-                        new Goal.Ratio(STOMP_UNCOMPRESSED, Metric.CPU, FIVE_TIMES),
-                        new Goal.Ratio(STOMP, Pushing.BYTES, FIVE_TIMES),
-                        new Goal.Ratio(STOMP_UNCOMPRESSED, Pushing.BYTES, FIVE_TIMES)));
+                        new Side("SSE", new Pushing(SseServer::start, Protocol.SSE, pages))));
     }
 
     /** From the question of a page to the answer. */
@@ -56,7 +50,6 @@ public final class BrowserTable {
                         List.of(new Side("kay, MVC", new Finding(KayServer::mvc, Protocol.KAY)),
                                 new Side("kay, WebFlux", new Finding(KayServer::webFlux, Protocol.KAY)),
                                 new Side(STOMP, new Finding(() -> StompServer.start(false), Protocol.STOMP)),
-                                new Side("HTTP with JSON", new Finding(SseServer::start, Protocol.SSE))),
-                        List.of(new Goal.Ratio(STOMP, Callers.P50, 1), new Goal.Ratio(STOMP, Callers.P99, 1)))));
+                                new Side("HTTP with JSON", new Finding(SseServer::start, Protocol.SSE))))));
     }
 }

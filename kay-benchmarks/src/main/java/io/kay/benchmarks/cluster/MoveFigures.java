@@ -41,7 +41,6 @@ public final class MoveFigures {
     private static final int BURST = 100;
     private static final long BURST_PAUSE_NANOS = 100_000;
     private static final double NANOS_PER_MILLI = 1e6;
-    private static final int GOAL_MILLIS = 250;
     /** Looking more often would take the cores from the move. */
     private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
     /** Until the JIT has compiled what the load runs. */
@@ -117,8 +116,8 @@ public final class MoveFigures {
             Engine sender = machines.getLast().system();
             long taken = sender.collect(sender.all(Walker.class), new Walker.Steps(), Collectors.summingLong(n -> n))
                     .join();
-            return "%s%n- no handler ran, ms: at most %d wanted, %.0f measured%n- messages sent: %,d, handled: %,d%n"
-                    .formatted(table, GOAL_MILLIS, longest, sent, taken);
+            return "%s%n- no handler ran, ms: at most %.0f%n- messages sent: %,d, handled: %,d%n"
+                    .formatted(table, longest, sent, taken);
         } finally {
             machines.reversed().forEach(ClusteredSystem::close);
         }

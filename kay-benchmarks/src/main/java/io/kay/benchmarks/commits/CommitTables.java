@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import io.kay.CommitStatistics;
 import io.kay.benchmarks.commits.Tallies.Durability;
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Meter;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
@@ -39,17 +38,15 @@ public final class CommitTables {
     private CommitTables() {}
 
     public static Table askers() {
-        Goal half = Goal.wall(JOURNAL, 0.5);
         return new Table(COMMITS, "Virtual threads each change one of a million instances and wait, for each question",
                 FLAGS, List.of(Metric.WALL, Metric.CPU), List.of(askersCase("1 asker", 1, 1_000),
-                        askersCase("64 askers", 64, 500, half), askersCase("1,024 askers", 1_024, 100, half)));
+                        askersCase("64 askers", 64, 500), askersCase("1,024 askers", 1_024, 100)));
     }
 
-    private static Case askersCase(String name, int askers, int questions, Goal... goals) {
+    private static Case askersCase(String name, int askers, int questions) {
         return new Case(name, new Scale(MILLION, questions, 8, 5),
                 List.of(new Side(COMMITS, scale -> ask(Durability.COMMITS, askers, scale)),
-                        new Side(JOURNAL, scale -> ask(Durability.JOURNAL, askers, scale))),
-                List.of(goals));
+                        new Side(JOURNAL, scale -> ask(Durability.JOURNAL, askers, scale))));
     }
 
     private static Outcome ask(Durability durability, int askers, Scale scale) throws Exception {
@@ -68,18 +65,16 @@ public final class CommitTables {
     }
 
     public static Table broadcast() {
-        Goal seventh = new Goal.Ratio("no commits", Metric.CPU, 1 / 7.0);
         return new Table("commits-broadcast", "A broadcast changes a field in every 40-byte row, for each instance",
                 FLAGS, List.of(Metric.WALL, Metric.CPU),
-                List.of(broadcastCase("1 byte", 1, 1, seventh), broadcastCase("8 bytes", WIDE, 1, seventh),
+                List.of(broadcastCase("1 byte", 1, 1), broadcastCase("8 bytes", WIDE, 1),
                         broadcastCase("8 bytes, 20 together", WIDE, 20)));
     }
 
-    private static Case broadcastCase(String name, long step, int together, Goal... goals) {
+    private static Case broadcastCase(String name, long step, int together) {
         return new Case(name, new Scale(MILLION, 40 / together, 5, 5),
                 List.of(new Side(COMMITS, scale -> changeAll(Durability.COMMITS, step, together, scale)),
-                        new Side("no commits", scale -> changeAll(Durability.SNAPSHOTS, step, together, scale))),
-                List.of(goals));
+                        new Side("no commits", scale -> changeAll(Durability.SNAPSHOTS, step, together, scale))));
     }
 
     /** The snapshots that the log causes are part of the price. So this takes means, and counts threads that ended. */
@@ -116,8 +111,7 @@ public final class CommitTables {
                 List.of(TIME, PAUSE, BYTES, COUNT),
                 List.of(new Case("1M", new Scale(MILLION, 100, 5, 5),
                         List.of(new Side("ten times the instances", scale -> changeSome(10 * scale.count(), scale)),
-                                new Side("base", scale -> changeSome(scale.count(), scale))),
-                        List.of(new Goal.Ratio("base", TIME, 1 / 1.5), new Goal.Ratio("base", BYTES, 1 / 1.5)))));
+                                new Side("base", scale -> changeSome(scale.count(), scale))))));
     }
 
     private static Outcome changeSome(int instances, Scale scale) throws IOException {

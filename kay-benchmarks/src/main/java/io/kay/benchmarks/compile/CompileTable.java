@@ -3,7 +3,6 @@ package io.kay.benchmarks.compile;
 import java.util.List;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
@@ -16,7 +15,6 @@ public final class CompileTable {
     static final Metric CLASSES = new Metric("classes", true);
 
     private static final int MANY = 3600;
-    private static final double MOST_SECONDS = 30;
 
     private CompileTable() {}
 
@@ -24,7 +22,6 @@ public final class CompileTable {
         return new Table("compile", "Compiling actor types with twelve messages each", List.of(), List.of(CPU, CLASSES),
                 List.of(new Case("3,600 messages", new Scale(MANY, 1, 0, 1),
                         List.of(new Side("kay", Compilation.withProcessor()),
-                                new Side("without the processor", Compilation.withoutProcessor())),
-                        List.of(new Goal.Limit("kay", CPU, MOST_SECONDS)))));
+                                new Side("without the processor", Compilation.withoutProcessor())))));
     }
 }

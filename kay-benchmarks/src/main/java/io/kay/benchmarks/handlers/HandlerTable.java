@@ -47,7 +47,7 @@ public final class HandlerTable {
     private static Case compared(String name, Workload<?, ?> workload, boolean singly, int rounds) {
         return new Case(name, new Scale(MILLION, rounds, 6, 5),
                 List.of(new Side("objects", scale -> objects(workload, singly, scale)),
-                        new Side("kay", scale -> actors(workload, singly, scale))), List.of());
+                        new Side("kay", scale -> actors(workload, singly, scale))));
     }
 
     private static <P extends Workload.Plain> Outcome objects(Workload<?, P> workload, boolean singly, Scale scale)

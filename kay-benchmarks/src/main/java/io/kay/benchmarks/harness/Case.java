@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param sides the first one is what the others are compared with
  */
-public record Case(String name, Scale scale, List<Side> sides, List<Goal> goals) {
+public record Case(String name, Scale scale, List<Side> sides) {
 
     /** The side of that name. */
     public Side side(String wanted) {

@@ -1,6 +1,5 @@
 package io.kay.benchmarks.harness;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -24,11 +23,6 @@ final class Markdown {
                 text.append(row(table, comparison, side)).append('\n');
             }
         }
-        List<String> goals = comparisons.stream().flatMap(comparison -> goals(comparison).stream()).toList();
-        if (!goals.isEmpty()) {
-            text.append('\n');
-            goals.forEach(goal -> text.append(goal).append('\n'));
-        }
         return text.toString();
     }
 
@@ -48,36 +42,6 @@ final class Markdown {
             }
         }
         return row.toString();
-    }
-
-    private static List<String> goals(Comparison comparison) {
-        List<String> lines = new ArrayList<>();
-        for (Goal goal : comparison.one().goals()) {
-            comparison.sides().stream().filter(side -> side.name().equals(goal.side())).findFirst().ifPresent(side -> {
-                lines.add("- %s, %s, %s: %s".formatted(comparison.one().name(), side.name(), goal.metric().name(),
-                        verdict(comparison, side, goal)));
-            });
-        }
-        return lines;
-    }
-
-    private static String verdict(Comparison comparison, Side side, Goal goal) {
-        return switch (goal) {
-            case Goal.Ratio(_, Metric metric, double atLeast) -> {
-                double ratio = comparison.ratio(side, metric);
-                yield "ratio of %s wanted, %s found: %s".formatted(number(atLeast), number(ratio),
-                        reached(ratio >= atLeast));
-            }
-            case Goal.Limit(_, Metric metric, double atMost) -> {
-                double figure = comparison.spread(side, metric).median();
-                yield "at most %s wanted, %s found: %s".formatted(number(atMost), number(figure),
-                        reached(figure <= atMost));
-            }
-        };
-    }
-
-    private static String reached(boolean is) {
-        return is ? "reached" : "**not reached**";
     }
 
     /** Three digits that mean something. */

@@ -6,7 +6,6 @@ import java.util.Map;
 
 import io.kay.benchmarks.harness.Case;
 import io.kay.benchmarks.harness.CpuTime;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
@@ -28,8 +27,7 @@ public final class IdleTable {
                 List.of("-Xms4g", "-Xmx4g", "-XX:+AlwaysPreTouch"), List.of(LOAD),
                 List.of(new Case("1M instances", new Scale(1_000_000, TENTHS, 0, 1),
                         List.of(new Side("kay", new KayIdle()), new Side("Pekko", new PekkoIdle()),
-                                new Side("a JVM with nothing in it", scale -> watch(scale, scale.count()))),
-                        List.of(new Goal.Limit("kay", LOAD, 1)))));
+                                new Side("a JVM with nothing in it", scale -> watch(scale, scale.count()))))));
     }
 
     /** Lets the compilers and the collector finish, then watches for as many tenths of a second as there are rounds. */

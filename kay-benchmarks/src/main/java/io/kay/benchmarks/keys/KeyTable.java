@@ -34,7 +34,7 @@ public final class KeyTable {
 
     private static Case sent(String name, int instances) {
         return new Case(name, new Scale(instances, 1, 5, 7), List.of(new Side("kay, by key", new KeyedSends(true)),
-                new Side("kay, by an id from a ConcurrentHashMap", new KeyedSends(false))), List.of());
+                new Side("kay, by an id from a ConcurrentHashMap", new KeyedSends(false))));
     }
 
     private static Case found(String name, Scale scale) {
@@ -43,7 +43,6 @@ public final class KeyTable {
                         new Side("kay, by key without @MaxLength", new KayKeys(KayKeys.UNBOUNDED, true)),
                         new Side("kay, by id", new KayKeys(KayKeys.BOUNDED, false)),
                         new Side("HashMap<String, Long>", new MapKeys(HashMap::new)),
-                        new Side("ConcurrentHashMap<String, Long>", new MapKeys(ConcurrentHashMap::new))),
-                List.of());
+                        new Side("ConcurrentHashMap<String, Long>", new MapKeys(ConcurrentHashMap::new))));
     }
 }

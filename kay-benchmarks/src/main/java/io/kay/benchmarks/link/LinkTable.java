@@ -3,7 +3,6 @@ package io.kay.benchmarks.link;
 import java.util.List;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
@@ -16,8 +15,6 @@ public final class LinkTable {
     private static final Scale PARCELS = new Scale(100, 2_000, 8, 5);
     /** Pekko takes ten times as long with TLS. */
     private static final Scale ENCRYPTED_PARCELS = new Scale(100, 500, 100, 5);
-    private static final double THIRD = 1 / 3.0;
-    private static final double HALF = 0.5;
 
     private LinkTable() {}
 
@@ -34,29 +31,24 @@ public final class LinkTable {
                         new Side("Pekko", new PekkoParcels(false)),
                         new Side("Pekko, sharding", new PekkoSharded()),
                         new Side("Pekko, one machine", new PekkoAtHome()),
-                        new Side("JGroups", new JGroupsParcels(false))),
-                List.of(new Goal.Ratio("kay, one machine", Metric.CPU, THIRD),
-                        new Goal.Ratio("Pekko", Metric.CPU, 30)));
+                        new Side("JGroups", new JGroupsParcels(false))));
     }
 
     private static Case encrypted() {
         return new Case("tells, TLS", ENCRYPTED_PARCELS,
                 List.of(new Side("kay", new KayParcels(2, true)),
                         new Side("Pekko", new PekkoParcels(true)),
-                        new Side("JGroups", new JGroupsParcels(true))),
-                List.of(new Goal.Ratio("Pekko", Metric.CPU, 50)));
+                        new Side("JGroups", new JGroupsParcels(true))));
     }
 
     private static Case blocks() {
         return new Case("full blocks of 16 KiB", BLOCKS,
-                List.of(new Side("kay's link", new LinkedMachines(false)), new Side("TCP by hand", new TcpByHand())),
-                List.of(new Goal.Ratio("TCP by hand", Metric.CPU, HALF)));
+                List.of(new Side("kay's link", new LinkedMachines(false)), new Side("TCP by hand", new TcpByHand())));
     }
 
     private static Case encryptedBlocks() {
         return new Case("full blocks of 16 KiB, TLS", BLOCKS,
                 List.of(new Side("kay's link", new LinkedMachines(true)),
-                        new Side("SSLSocket by hand", new TlsByHand())),
-                List.of());
+                        new Side("SSLSocket by hand", new TlsByHand())));
     }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
@@ -23,20 +22,19 @@ public final class AllocationTable {
     private AllocationTable() {}
 
     public static Table table() {
-        List<Goal> limit = List.of(new Goal.Limit("kay", BYTES, 1));
         return new Table("allocation", "Garbage on the Java heap for each message", List.of("-Xmx1g"),
                 List.of(BYTES, WALL),
-                List.of(kay("send inside", MANY, Allocation.sendInside(), limit),
-                        kay("handle and send", MANY, Allocation.handleAndSend(), limit),
-                        kay("broadcast", MANY, Allocation.broadcast(), limit),
-                        kay("ask inside", MANY, Allocation.askInside(), limit),
-                        kay("ask inside, boxed answer", MANY, Allocation.askInsideForBox(), limit),
-                        kay("send from outside", MANY, Allocation.sendFromOutside(), List.of()),
-                        kay("ask from outside", FEW, Allocation.askFromOutside(), List.of())));
+                List.of(kay("send inside", MANY, Allocation.sendInside()),
+                        kay("handle and send", MANY, Allocation.handleAndSend()),
+                        kay("broadcast", MANY, Allocation.broadcast()),
+                        kay("ask inside", MANY, Allocation.askInside()),
+                        kay("ask inside, boxed answer", MANY, Allocation.askInsideForBox()),
+                        kay("send from outside", MANY, Allocation.sendFromOutside()),
+                        kay("ask from outside", FEW, Allocation.askFromOutside())));
     }
 
-    private static Case kay(String name, Scale scale, Side side, List<Goal> goals) {
-        return new Case(name, scale, List.of(side), goals);
+    private static Case kay(String name, Scale scale, Side side) {
+        return new Case(name, scale, List.of(side));
     }
 
     static Outcome outcome(double bytes, Map<String, Double> times, int messages) {

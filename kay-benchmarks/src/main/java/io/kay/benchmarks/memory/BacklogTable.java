@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
@@ -29,9 +28,7 @@ public final class BacklogTable {
         return new Table("backlog", "A backlog of queued messages, all waiting before the first is handled",
                 List.of("-Xmx4g"), List.of(BYTES, HEAP, OFF_HEAP, PAUSE, NANOS),
                 List.of(new Case("10M messages", new Scale(10_000_000, 1, 0, 1),
-                        List.of(new Side("kay", new KayBacklog()), new Side("Pekko", new PekkoBacklog())),
-                        List.of(new Goal.Limit("kay", BYTES, Double.BYTES + 16), new Goal.Limit("kay", HEAP, 1),
-                                new Goal.Limit("kay", PAUSE, 10)))));
+                        List.of(new Side("kay", new KayBacklog()), new Side("Pekko", new PekkoBacklog())))));
     }
 
     static Outcome outcome(long heap, long offHeap, Duration pause, long nanos, int messages, long handled) {

@@ -13,8 +13,6 @@ import io.kay.annotation.Spawn;
 abstract class Body implements Actor<Body> {
 
     /** Bytes of state. */
-    static final int STATE_BYTES = 2 * Double.BYTES + Integer.BYTES;
-
     protected abstract double position();
 
     protected abstract void position(double metres);

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
@@ -28,24 +27,17 @@ public final class MemoryTable {
                 List.of(new Case("1M, 20 bytes of state", new Scale(1_000_000, 1, 0, 1),
                         List.of(new Side("kay", bodies()),
                                 new Side("objects in a list", new ObjectInstances()),
-                                new Side("Pekko", new PekkoInstances())),
-                        List.of()),
+                                new Side("Pekko", new PekkoInstances()))),
                         new Case("10M, 20 bytes of state", TEN_MILLION,
                                 List.of(new Side("kay", bodies()),
-                                        new Side("objects in a list", new ObjectInstances())),
-                                atMost(Body.STATE_BYTES + 16)),
+                                        new Side("objects in a list", new ObjectInstances()))),
                         new Case("10M, 24 bytes of state", TEN_MILLION,
                                 List.of(new Side("kay", new KayInstances<>(WideBody.class, WideBody.Appear::new,
-                                        new WideBody.Pushes()))),
-                                atMost(WideBody.STATE_BYTES + 16))));
+                                        new WideBody.Pushes()))))));
     }
 
     private static KayInstances<Body> bodies() {
         return new KayInstances<>(Body.class, number -> new Body.Appear(number, 1), new Body.Pushes());
-    }
-
-    private static List<Goal> atMost(int bytes) {
-        return List.of(new Goal.Limit("kay", BYTES, bytes));
     }
 
     static Outcome outcome(long heap, long offHeap, int instances) {

@@ -12,8 +12,6 @@ import io.kay.annotation.Spawn;
 abstract class WideBody implements Actor<WideBody> {
 
     /** Bytes of state. */
-    static final int STATE_BYTES = 2 * Double.BYTES + Long.BYTES;
-
     protected abstract double position();
 
     protected abstract void position(double metres);

@@ -8,7 +8,6 @@ import java.util.List;
 
 import io.kay.benchmarks.harness.Case;
 import io.kay.benchmarks.harness.Forks;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Report;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
@@ -81,6 +80,6 @@ public final class AgentModels {
         boolean large = twins.name().contains("large");
         // A small run takes two milliseconds: with fewer warm-ups the compilers are measured, too.
         Scale scale = new Scale(twins.length(), 1, large ? 40 : 2_000, large ? 30 : 200);
-        return new Case(twins.name(), scale, sides, List.of(new Goal.Ratio(mason, Timing.WALL, 2)));
+        return new Case(twins.name(), scale, sides);
     }
 }

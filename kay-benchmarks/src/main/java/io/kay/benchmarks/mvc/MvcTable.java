@@ -17,7 +17,6 @@ public final class MvcTable {
                 List.of(Requests.KAY, Requests.MAP, Requests.RATIO),
                 List.of(new Case("100,000 keys, " + Requests.CONNECTIONS + " connections",
                         new Scale(100_000, 500, 18, 9), List.of(new Side("joined", new Requests(true)),
-                                new Side("dispatched twice", new Requests(false))),
-                        List.of())));
+                                new Side("dispatched twice", new Requests(false))))));
     }
 }

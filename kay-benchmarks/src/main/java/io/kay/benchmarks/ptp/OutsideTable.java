@@ -5,7 +5,6 @@ import java.util.List;
 import org.jctools.queues.MpscUnboundedXaddArrayQueue;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
@@ -31,7 +30,6 @@ public final class OutsideTable {
                                 new QueueOutside(
                                         () -> new MpscUnboundedXaddArrayQueue<>(PointToPointTable.QUEUE_CHUNK),
                                         producers)),
-                        new Side("Pekko", new PekkoOutside(producers))),
-                List.of(Goal.wall("Pekko", 3), Goal.wall(floor, 2)));
+                        new Side("Pekko", new PekkoOutside(producers))));
     }
 }

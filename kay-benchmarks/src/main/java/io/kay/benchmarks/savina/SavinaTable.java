@@ -3,7 +3,6 @@ package io.kay.benchmarks.savina;
 import java.util.List;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Scenario;
@@ -39,7 +38,6 @@ public final class SavinaTable {
     }
 
     private static Case named(String name, int count, int warmups, Scenario kay, Scenario pekko) {
-        return new Case(name, new Scale(count, 1, warmups, 9), List.of(new Side("kay", kay), new Side("Pekko", pekko)),
-                List.of(Goal.wall("Pekko", 2)));
+        return new Case(name, new Scale(count, 1, warmups, 9), List.of(new Side("kay", kay), new Side("Pekko", pekko)));
     }
 }

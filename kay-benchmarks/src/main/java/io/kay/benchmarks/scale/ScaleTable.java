@@ -3,7 +3,6 @@ package io.kay.benchmarks.scale;
 import java.util.List;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
@@ -31,8 +30,6 @@ public final class ScaleTable {
     static final Metric BUILD = new Metric("since `main` ms", false);
 
     private static final int MILLION = 1_000_000;
-    private static final double PAUSE_MS = 10;
-    private static final double RESTART_MS = 1000;
 
     private ScaleTable() {}
 
@@ -46,7 +43,6 @@ public final class ScaleTable {
 
     private static Case of(int millions) {
         return new Case(millions + "M", new Scale(millions * MILLION, 1, 1, 3),
-                List.of(new Side("kay", new KayScale(false)), new Side("kay, journal", new KayScale(true))),
-                List.of(new Goal.Limit("kay", PAUSE, PAUSE_MS), new Goal.Limit("kay", RESTART, RESTART_MS)));
+                List.of(new Side("kay", new KayScale(false)), new Side("kay, journal", new KayScale(true))));
     }
 }

@@ -19,7 +19,6 @@ import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Meter;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
@@ -33,7 +32,6 @@ import io.kay.engine.Engine;
 public final class DurableTable {
 
     private static final String DISK = "one thread syncs for all";
-    private static final double WITHIN = 1.3;
     /** About what a message takes in the journal. */
     private static final int RECORD_BYTES = 32;
     private static final int PAGE_BYTES = 4 << 10;
@@ -49,8 +47,7 @@ public final class DurableTable {
         return new Case(name, new Scale(callers, 400, 5, 5),
                 List.of(new Side("kay", scale -> journal(scale, Thread.ofPlatform())),
                         new Side("kay, virtual threads", scale -> journal(scale, Thread.ofVirtual())),
-                        new Side(DISK, DurableTable::disk)),
-                List.of(Goal.wall(DISK, 1 / WITHIN)));
+                        new Side(DISK, DurableTable::disk)));
     }
 
     private static Outcome journal(Scale scale, Thread.Builder threads) throws Exception {

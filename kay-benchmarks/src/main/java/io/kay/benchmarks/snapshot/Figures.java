@@ -27,17 +27,4 @@ final class Figures {
     static String number(double value) {
         return String.format(Locale.ROOT, value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f", value);
     }
-
-    static String atMost(String what, double wanted, double found) {
-        return line(what, "at most", wanted, found, found <= wanted);
-    }
-
-    static String atLeast(String what, double wanted, double found) {
-        return line(what, "at least", wanted, found, found >= wanted);
-    }
-
-    private static String line(String what, String bound, double wanted, double found, boolean reached) {
-        return "- %s: %s %s wanted, %s found: %s%n".formatted(what, bound, number(wanted), number(found),
-                reached ? "reached" : "**not reached**");
-    }
 }

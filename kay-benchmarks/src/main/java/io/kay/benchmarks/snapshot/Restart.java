@@ -26,7 +26,6 @@ final class Restart {
             | --- | --- | ---: | ---: | ---: |
             """;
     private static final int FEW = 1000;
-    private static final double START_MS = 100;
 
     private final int count;
     private final @Nullable Path state;
@@ -69,7 +68,7 @@ final class Restart {
     }
 
     /** Adds a row for each kind of start; the kinds take turns. */
-    static void measure(Path directory, int count, int repeats, StringBuilder rows, StringBuilder goals)
+    static void measure(Path directory, int count, int repeats, StringBuilder rows)
             throws IOException, InterruptedException {
         Path few = directory.resolve("few");
         Path many = directory.resolve("many");
@@ -85,10 +84,6 @@ final class Restart {
             }
         }
         kinds.forEach(kind -> kind.row(rows));
-        String label = "%,d, verify=background, ms ".formatted(count);
-        goals.append(Figures.atMost(label + "from the start of the JVM", START_MS, Figures.median(background.fromJvm)));
-        goals.append(Figures.atMost(label + "from `main` more than with nothing to go on from", START_MS,
-                Figures.median(background.fromMain) - Figures.median(nothing.fromMain)));
     }
 
     private static long populate(Path state, int count) {

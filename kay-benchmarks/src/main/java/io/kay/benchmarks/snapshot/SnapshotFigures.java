@@ -48,14 +48,13 @@ public final class SnapshotFigures {
     private static String measure(Path parent, Sizes sizes) throws Exception {
         Path directory = Files.createTempDirectory(parent, "kay-snapshot");
         try {
-            StringBuilder goals = new StringBuilder();
             StringBuilder writing = new StringBuilder(Writing.HEADER);
             for (int count : sizes.populations()) {
-                Writing.measure(emptied(directory), count, sizes.repeats(), writing, goals);
+                Writing.measure(emptied(directory), count, sizes.repeats(), writing);
                 System.err.print(writing);
             }
             StringBuilder restart = new StringBuilder(Restart.HEADER);
-            Restart.measure(emptied(directory), sizes.populations().getLast(), sizes.repeats(), restart, goals);
+            Restart.measure(emptied(directory), sizes.populations().getLast(), sizes.repeats(), restart);
             System.err.print(restart);
             StringBuilder objects = new StringBuilder(Serialising.HEADER);
             Serialising.measure(emptied(directory), sizes.objects(), sizes.repeats(), objects);
@@ -73,9 +72,8 @@ public final class SnapshotFigures {
                     %s
                     %s
                     %s
-                    %s
                     %s""".formatted(LocalDate.now(ZoneOffset.UTC), Report.machine(),
-                    Files.getFileStore(directory).type(), writing, restart, objects, journal, bulk, goals);
+                    Files.getFileStore(directory).type(), writing, restart, objects, journal, bulk);
         } finally {
             Copy.remove(directory);
         }

@@ -4,7 +4,6 @@ import java.util.List;
 
 import io.kay.JournalSync;
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Table;
@@ -23,8 +22,8 @@ public final class StoreTable {
     public static Table table() {
         return new Table("stores", "Update one of a million things by key and read it back", List.of("-Xmx2g"),
                 List.of(Clients.TIME, Clients.P50, Clients.P99, Clients.RATE),
-                List.of(quick("1 client", 1), quick("64 clients", MANY), durable("1 client, durable", 1, List.of()),
-                        durable("64 clients, durable", MANY, List.of(new Goal.Ratio(POSTGRES, Clients.TIME, 3)))));
+                List.of(quick("1 client", 1), quick("64 clients", MANY), durable("1 client, durable", 1),
+                        durable("64 clients, durable", MANY)));
     }
 
     /** If the machine fails, the last moments are lost; with a map or without a journal everything is. */
@@ -34,14 +33,13 @@ public final class StoreTable {
                         kay("kay, journal off", clients, JournalSync.OFF),
                         new Side("kay, no journal", new Clients(clients, List.of(), _ -> KayStore.open())),
                         postgres(clients, false), redis(clients, false),
-                        new Side("ConcurrentHashMap", new Clients(clients, List.of(), _ -> new MapStore()))),
-                List.of(new Goal.Ratio(POSTGRES, Clients.TIME, 20), new Goal.Ratio(REDIS, Clients.TIME, 5)));
+                        new Side("ConcurrentHashMap", new Clients(clients, List.of(), _ -> new MapStore()))));
     }
 
     /** Nothing that was acknowledged is lost. */
-    private static Case durable(String name, int clients, List<Goal> goals) {
+    private static Case durable(String name, int clients) {
         return new Case(name, SCALE, List.of(kay("kay, journal always", clients, JournalSync.ALWAYS),
-                postgres(clients, true), redis(clients, true)), goals);
+                postgres(clients, true), redis(clients, true)));
     }
 
     private static Side kay(String name, int clients, JournalSync sync) {

@@ -13,7 +13,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Goal;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
@@ -37,15 +36,14 @@ public final class TransferTable {
         return new Table("transfers", "Durable transfers between two of a million accounts", List.of("-Xmx2g"),
                 List.of(TIME, RATE),
                 List.of(of("1 client", 1, Integer.MAX_VALUE),
-                        of("64 clients", 64, Integer.MAX_VALUE, new Goal.Ratio(POSTGRES, TIME, 3)),
+                        of("64 clients", 64, Integer.MAX_VALUE),
                         of("64 clients, 8 hot accounts", 64, 8)));
     }
 
-    private static Case of(String name, int clients, int used, Goal... goals) {
+    private static Case of(String name, int clients, int used) {
         return new Case(name, SCALE,
                 List.of(new Side("kay, commits", new Tellers(clients, used, List.of(), KayBank::open)),
-                        new Side(POSTGRES, new Tellers(clients, used, List.of(Program.POSTGRES), PostgresBank::new))),
-                List.of(goals));
+                        new Side(POSTGRES, new Tellers(clients, used, List.of(Program.POSTGRES), PostgresBank::new))));
     }
 
     /** The transfers of one client after the warm-up, and its part of the bank's checksum. */

@@ -40,17 +40,16 @@ public final class TimerTables {
         Scale million = new Scale(BELLS, 100, 5, 3);
         return new Table("timers", "A million timers that are set, fire and are handled",
                 List.of("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch"), List.of(Metric.CPU),
-                List.of(new Case("one delay", million, List.of(new Side("kay", scale -> fire(scale, 0))), List.of()),
-                        new Case("random delays", million, List.of(new Side("kay", scale -> fire(scale, SECOND))),
-                                List.of())));
+                List.of(new Case("one delay", million, List.of(new Side("kay", scale -> fire(scale, 0)))),
+                        new Case("random delays", million, List.of(new Side("kay", scale -> fire(scale, SECOND))))));
     }
 
     public static Table pending() {
         List<Side> kay = List.of(new Side("kay", TimerTables::keep));
         return new Table("timers-pending", "Timers that wait, in memory and in snapshots", List.of("-Xmx256m"),
                 List.of(BYTES, EMPTY_PAUSE, PAUSE, RESTART),
-                List.of(new Case("1M", new Scale(BELLS, 100, 0, 3), kay, List.of()),
-                        new Case("10M", new Scale(BELLS, 1000, 0, 3), kay, List.of())));
+                List.of(new Case("1M", new Scale(BELLS, 100, 0, 3), kay),
+                        new Case("10M", new Scale(BELLS, 1000, 0, 3), kay)));
     }
 
     private static ActorSystemBuilder builder() {

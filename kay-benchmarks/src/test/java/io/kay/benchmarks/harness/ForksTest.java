@@ -35,10 +35,9 @@ class ForksTest {
     });
     private static final Scale SCALE = new Scale(3, 4, 1, 1);
     private static final Table RACE = new Table("race", "A race", List.of("-Xmx64m"), List.of(SPEED),
-            List.of(new Case("fair", SCALE, List.of(HARE, TORTOISE, SNAIL),
-                    List.of(new Goal.Ratio("tortoise", SPEED, 1.5), new Goal.Limit("hare", SPEED, 29))),
-                    new Case("unfair", SCALE, List.of(HARE, CHEAT), List.of()),
-                    new Case("broken", SCALE, List.of(HARE, HEDGEHOG), List.of())));
+            List.of(new Case("fair", SCALE, List.of(HARE, TORTOISE, SNAIL)),
+                    new Case("unfair", SCALE, List.of(HARE, CHEAT)),
+                    new Case("broken", SCALE, List.of(HARE, HEDGEHOG))));
 
     private final Forks forks = new Forks(ForksTest.class);
 
@@ -53,8 +52,7 @@ class ForksTest {
 
         assertThat(report).contains("| fair | hare | 40.0 (40.0–40.0) | 1.00 |")
                 .contains("| fair | tortoise | 80.0 (80.0–80.0) | 2.00 |")
-                .contains("ratio of 1.50 wanted, 2.00 found: reached")
-                .contains("at most 29.0 wanted, 40.0 found: **not reached**")
+                .doesNotContain("wanted", "reached")
                 .contains("tortoise also `-Dslow=true`")
                 .as("a side that lacks a program")
                 .doesNotContain("snail");

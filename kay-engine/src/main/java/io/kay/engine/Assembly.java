@@ -32,6 +32,7 @@ import io.kay.inspect.Scans;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.Outputs;
+import io.kay.link.DomainCalls;
 import io.kay.link.DomainIdentity;
 import io.kay.link.DomainStreams;
 import io.kay.link.Runs;
@@ -75,6 +76,8 @@ import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.TypeNumbers;
 import io.kay.sample.Sampling;
+import io.kay.scan.Queries;
+import io.kay.scan.QueryHost;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
@@ -133,6 +136,7 @@ final class Assembly {
     /** Present if guests can join. */
     final @Nullable GuestGate guests;
     final Scans scans;
+    final Queries queries;
     final Inspection inspection;
     final PanicResolver resolver;
     /** Present if the system has a directory. */
@@ -232,6 +236,8 @@ final class Assembly {
         guests = settings.guestTypes() == null ? null : guests(settings.guestTypes(), persistence);
         hire();
         scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
+        queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
+                execution, settings.workers()), gate == null ? new DomainCalls() : gate.calls());
         resolver = new PanicResolver(panics, partitions, results, execution);
         stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
         if (commits.isOn() && gate != null && streams != null) {

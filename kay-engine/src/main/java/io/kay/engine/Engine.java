@@ -107,7 +107,7 @@ public class Engine implements ActorSystem {
     }
 
     private <A> Actors<A> actorsOf(RegisteredType<A> type) {
-        return new TypedActors<>(this, this::shown, type);
+        return new TypedActors<>(this, this::shown, type, parts.queries);
     }
 
     /**

@@ -12,19 +12,28 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.KeyedSpawning;
 import io.kay.Spawning;
+import io.kay.query.QuerySource;
 import io.kay.route.RegisteredType;
+import io.kay.scan.Queries;
 
 /** The actors of one type, for users. Any thread. */
-final class TypedActors<A> implements Actors<A> {
+final class TypedActors<A> implements Actors<A>, QuerySource.Provider {
 
     private final ActorSystem system;
     private final Supplier<List<Assembly>> shown;
     private final RegisteredType<A> registered;
+    private final Queries queries;
 
-    TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered) {
+    TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered, Queries queries) {
         this.system = system;
         this.shown = shown;
         this.registered = registered;
+        this.queries = queries;
+    }
+
+    @Override
+    public QuerySource querySource() {
+        return queries.of(registered);
     }
 
     @Override

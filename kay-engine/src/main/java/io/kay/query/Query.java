@@ -60,20 +60,11 @@ public final class Query<A> {
      * @param actors of a system or a test kit
      */
     public static <A> Query<A> from(Actors<A> actors) {
-        if (!(actors instanceof QuerySource source)) {
+        if (!(actors instanceof QuerySource.Provider provider)) {
             throw new IllegalArgumentException(actors.getClass().getName()
                     + " has no rows to query; use the Actors of an ActorSystem or of the test kit");
         }
-        return of(source);
-    }
-
-    /**
-     * {@return as {@link #from}, for kay}
-     *
-     * @param <A> the actor type
-     * @param source runs it
-     */
-    public static <A> Query<A> of(QuerySource source) {
+        QuerySource source = provider.querySource();
         return new Query<>(source, new Scope(Condition.always(), Id.EVERYWHERE, false, TIMEOUT),
                 source.schema().stored(), List.of(), 0, Long.MAX_VALUE);
     }

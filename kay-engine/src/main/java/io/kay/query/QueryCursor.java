@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Id;
 import io.kay.query.QuerySource.Page;
 import io.kay.query.QuerySource.Scope;
 
@@ -41,8 +40,7 @@ public final class QueryCursor<A> {
         this.window = window;
         this.skip = skip;
         this.left = limit;
-        this.domains = new ArrayDeque<>(
-                window == 0 && scope.domain() == Id.EVERYWHERE ? source.domains() : List.of(scope.domain()));
+        this.domains = new ArrayDeque<>(window == 0 ? source.domains(scope.domain()) : List.of(scope.domain()));
     }
 
     /** {@return whether there is another page} */

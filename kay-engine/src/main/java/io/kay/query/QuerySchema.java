@@ -27,6 +27,9 @@ public final class QuerySchema {
     /** The id of the instance. A field of the same name hides it. */
     public static final FieldPath ID = scalar(StateField.of("id", FieldKind.ID, StateLayout.ID_OFFSET));
 
+    /** A name of the id that no field can hide. */
+    public static final String INSTANCE_ID = "#id";
+
     private static final int MAX_DEPTH = 100;
     private static final int MAX_SHOWN = 64;
 
@@ -124,7 +127,8 @@ public final class QuerySchema {
      * @throws InvalidQueryException if it leads to nothing
      */
     public FieldPath path(String name) {
-        FieldPath path = paths.get(name);
+        FieldPath path =
+                name.equals(INSTANCE_ID) ? new FieldPath(name, Part.SCALAR, ID.stored(), ID.value()) : paths.get(name);
         if (path == null) {
             String shown = name.substring(0, Math.min(name.length(), MAX_SHOWN)).replaceAll("\\p{Cntrl}", "?");
             throw new InvalidQueryException(

@@ -8,14 +8,18 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 
-/** For kay: runs the queries of one actor type. The engine's {@code Actors} implement it. Any thread. */
+/** For kay: runs the queries of one actor type. Any thread. */
 public interface QuerySource {
 
     /** {@return the names that queries may use} */
     QuerySchema schema();
 
-    /** {@return the numbers of all domains that may have instances, ascending} */
-    List<Integer> domains();
+    /**
+     * {@return the numbers of the domains that are meant}
+     *
+     * @param which as {@link Scope#domain}
+     */
+    List<Integer> domains(int which);
 
     /**
      * {@return the first matches in an order, with ties in the order of their ids}
@@ -65,4 +69,11 @@ public interface QuerySource {
      * @param next where to go on; empty at the end
      */
     record Page(List<Row<?>> rows, long total, List<@Nullable Object> next) {}
+
+    /** What the engine's {@code Actors} are too. */
+    interface Provider {
+
+        /** {@return what runs the queries of their type} */
+        QuerySource querySource();
+    }
 }

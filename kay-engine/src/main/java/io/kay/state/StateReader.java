@@ -178,7 +178,7 @@ public final class StateReader {
         return due == RowAlarm.UNSET ? "not set" : RowAlarm.instant(due);
     }
 
-    private static Object growing(StateField field, byte[] bytes) {
+    static Object growing(StateField field, byte[] bytes) {
         MemorySegment content = MemorySegment.ofArray(bytes);
         return switch (field.kind()) {
             case BYTES -> bytes;

@@ -2,6 +2,7 @@ package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -52,6 +53,7 @@ public final class InstanceStore implements Rows {
     private @Nullable IntConsumer beforeRemoval;
     /** Null unless changes are tracked. */
     private @Nullable StoreChanges changes;
+    private final List<UnreadRows> readers = new ArrayList<>();
     private int count;
     private long deaths;
     private long[] freed = new long[SlotReservations.RANGE];
@@ -107,6 +109,16 @@ public final class InstanceStore implements Rows {
     /** Has each row shown to a reader before it is {@linkplain #remove removed}. */
     public void beforeRemoval(IntConsumer reader) {
         beforeRemoval = reader;
+    }
+
+    /** The present rows, kept up to date until {@link #endReading}. */
+    public UnreadRows beginReading() {
+        readers.add(new UnreadRows(count));
+        return readers.getLast();
+    }
+
+    public void endReading(UnreadRows reader) {
+        readers.remove(reader);
     }
 
     /** The growing values of these instances. */
@@ -347,6 +359,9 @@ public final class InstanceStore implements Rows {
             tails.remove(rows.chunk(row), offset(row));
         }
         int last = count - 1;
+        for (int i = 0; i < readers.size(); i++) {
+            readers.get(i).replace(row, last);
+        }
         if (row != last) {
             touch(row);
             copy(rows.chunk(last), offset(last), rows.chunk(row), offset(row));

@@ -2,6 +2,9 @@ package io.kay.timer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -9,6 +12,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.NamedTimer;
 import io.kay.door.Ingress;
+import io.kay.guard.Durations;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.message.Block;
@@ -118,6 +122,15 @@ public final class Timers {
     /** Runs an action once after a delay, on the clock. */
     public void after(Duration delay, Runnable action) {
         system.after(delay, action);
+    }
+
+    /** As {@link #after}, for an action that is mostly not needed in the end. */
+    public Future<?> cancellable(Duration delay, Runnable action) {
+        try {
+            return clock.after(Durations.nanos(delay), action);
+        } catch (RejectedExecutionException stopped) {
+            return CompletableFuture.failedFuture(stopped);
+        }
     }
 
     /** Lets timers and alarms fire, once the journal is replayed. */

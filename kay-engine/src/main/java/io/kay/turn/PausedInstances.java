@@ -55,6 +55,16 @@ public final class PausedInstances {
         return reasons == null ? null : reasons.getFirst();
     }
 
+    /** Why one of some instances is paused, null if none is. Null stands for all instances. */
+    public @Nullable PanickedException reasonOfAny(@Nullable List<Long> ids) {
+        for (long id : byId.keySet()) {
+            if (ids == null || ids.contains(id)) {
+                return reason(id);
+            }
+        }
+        return null;
+    }
+
     /** Whether an instance is paused only by panics that are being resolved. */
     boolean isBeingResumed(long id, Panics panics) {
         List<PanickedException> reasons = byId.isEmpty() ? null : byId.get(id);

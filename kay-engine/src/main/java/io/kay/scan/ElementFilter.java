@@ -1,0 +1,80 @@
+package io.kay.scan;
+
+import java.lang.foreign.MemorySegment;
+
+import io.kay.query.FieldPath;
+import io.kay.state.FieldAccess;
+import io.kay.state.FieldKind;
+import io.kay.state.StateField;
+
+/** Holds for a row if a comparison holds for any element of its list or map. The elements are batches themselves. */
+final class ElementFilter extends Filter {
+
+    private static final int STEP = 64;
+
+    private final FieldPath field;
+    private final StateField stored;
+    private final Filter comparison;
+    private final Batch elements = new Batch();
+    private final int[] offsets = new int[STEP];
+
+    ElementFilter(FieldPath field, Filter comparison) {
+        this.field = field;
+        this.stored = field.stored();
+        this.comparison = comparison;
+    }
+
+    @Override
+    int select(Batch batch, int[] rows, int count) {
+        int kept = 0;
+        for (int i = 0; i < count; i++) {
+            int row = rows[i];
+            int size = FieldAccess.count(batch.tails, batch.chunk, row, stored);
+            if (size > 0 && (stored.element().isEmpty() ? anyNumber(batch, row, size) : any(batch, row, size))) {
+                rows[kept++] = row;
+            }
+        }
+        return kept;
+    }
+
+    private boolean anyNumber(Batch batch, int row, int size) {
+        for (int i = 0; i < size; i++) {
+            if (((RankFilter) comparison).matches(batch.tails.element(batch.chunk, row, stored, i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean any(Batch batch, int row, int size) {
+        long at = 0;
+        if (stored.hasTail()) {
+            elements.chunk = FieldAccess.tail(batch.tails, batch.chunk, row, stored);
+            at = FieldAccess.start(batch.tails, batch.chunk, row, stored);
+        } else {
+            elements.chunk = MemorySegment.ofArray(batch.tails.content(batch.chunk, row, stored));
+        }
+        boolean slotted = stored.kind().isSlotted();
+        at = slotted ? FieldAccess.firstEntry(at) : at;
+        for (int left = size; left > 0; left -= STEP) {
+            int count = Math.min(left, STEP);
+            for (int i = 0; i < count; i++) {
+                offsets[i] = Math.toIntExact(part(at));
+                at += slotted ? FieldAccess.entryBytes(elements.chunk, at) : stored.elementBytes();
+            }
+            if (comparison.select(elements, offsets, count) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Where the key or value of an element begins. A text without a bound needs the header of its entry. */
+    private long part(long element) {
+        boolean key = field.part() == FieldPath.Part.KEYS;
+        if (stored.kind().isSlotted()) {
+            return field.kind() == FieldKind.STRING ? element : FieldAccess.partStart(elements.chunk, element, key);
+        }
+        return key || stored.kind() == FieldKind.RECORD_LIST ? element : element + Long.BYTES;
+    }
+}

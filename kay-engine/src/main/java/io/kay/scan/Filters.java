@@ -1,0 +1,90 @@
+package io.kay.scan;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.query.Condition;
+import io.kay.query.Condition.AllOf;
+import io.kay.query.Condition.AnyOf;
+import io.kay.query.Condition.Comparison;
+import io.kay.query.Condition.Not;
+import io.kay.query.FieldPath;
+import io.kay.query.Operator;
+import io.kay.query.QuerySchema;
+import io.kay.state.FieldKind;
+import io.kay.state.StateLayout;
+
+/** Compiles checked conditions for the rows of one actor type. */
+record Filters(QuerySchema schema, StateLayout layout) {
+
+    /** Elements of lists are in one piece, also if the rows lie in columns. */
+    private static final StateLayout IN_ONE_PIECE = new StateLayout(List.of(), StateLayout.FIRST_FIELD);
+
+    Filter of(Condition<?> condition) {
+        return switch (condition) {
+            case AllOf<?> all -> Filter.allOf(all.parts().stream().map(this::of).toList());
+            case AnyOf<?> any -> Filter.anyOf(any.parts().stream().map(this::of).toList());
+            case Not<?> not -> of(not.part()).not();
+            case Comparison<?> comparison -> {
+                FieldPath field = schema.path(comparison.field());
+                Filter filter = comparison.operator() == Operator.NULL ? isNull(field)
+                        : compare(field, comparison.operator(), comparison.values());
+                if (field.kind() == FieldKind.ALARM && comparison.operator() != Operator.NULL) {
+                    yield Filter.allOf(List.of(filter, isNull(field).not()));
+                }
+                yield field.isOfElements() ? new ElementFilter(field, filter) : filter;
+            }
+        };
+    }
+
+    private Filter isNull(FieldPath field) {
+        return switch (field.kind()) {
+            case ALARM -> compare(field, Operator.IN, Collections.singletonList(null));
+            case ID -> compare(field, Operator.IN, List.of(Id.none()));
+            default -> compare(field, Operator.IN, List.of());
+        };
+    }
+
+    /** The rows that come strictly before or after the given values in an order. */
+    Filter beyond(SortKeys order, List<@Nullable Object> values, boolean after) {
+        Filter rest = null;
+        for (int i = order.size() - 1; i >= 0; i--) {
+            FieldPath field = order.fields().get(i);
+            List<@Nullable Object> value = values.subList(i, i + 1);
+            boolean above = after != order.descending().get(i);
+            Filter strictly = compare(field, above ? Operator.GREATER : Operator.LESS, value);
+            rest = rest == null ? strictly
+                    : Filter.allOf(List.of(compare(field, above ? Operator.AT_LEAST : Operator.AT_MOST, value),
+                            Filter.anyOf(List.of(strictly, rest))));
+        }
+        return Objects.requireNonNull(rest);
+    }
+
+    Ranks ranks(FieldPath field) {
+        return new Ranks(field, layoutOf(field).distance(field.value().offset()));
+    }
+
+    private StateLayout layoutOf(FieldPath field) {
+        return field.isOfElements() ? IN_ONE_PIECE : layout;
+    }
+
+    private Filter compare(FieldPath field, Operator operator, List<? extends @Nullable Object> values) {
+        StateLayout place = layoutOf(field);
+        int offset = field.value().offset();
+        return switch (field.kind()) {
+            case DECIMAL -> new DecimalFilter(offset, operator, values);
+            case INSTANT, DURATION, UUID -> new PairFilter(field.kind(), place.distance(offset),
+                    place.distance(offset + Long.BYTES), operator, values);
+            case TEXT, STRING -> operator == Operator.LIKE || operator == Operator.LIKE_IGNORING_CASE
+                    ? new LikeFilter(new TextView(field, place), String.valueOf(values.getFirst()),
+                            operator == Operator.LIKE_IGNORING_CASE)
+                    : new TextFilter(new TextView(field, place), operator, values);
+            default -> new RankFilter(ranks(field), operator, values);
+        };
+    }
+}

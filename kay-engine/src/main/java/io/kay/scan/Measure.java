@@ -1,0 +1,142 @@
+package io.kay.scan;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.query.FieldPath;
+import io.kay.query.InvalidQueryException;
+import io.kay.query.Summary;
+import io.kay.state.DecimalWords;
+import io.kay.state.FieldKind;
+import io.kay.state.RowAlarm;
+
+/** Count, sum, minimum and maximum of one field in one group. One thread at a time. */
+final class Measure {
+
+    private final FieldPath field;
+    private long count;
+    private @Nullable Object min;
+    private @Nullable Object max;
+
+    /** The extremes of the ranks, or of the unscaled values since the scale last changed. */
+    private long lowest = Long.MAX_VALUE;
+    private long highest = Long.MIN_VALUE;
+
+    /** An exact sum is {@code exact + unscaled / 10^scale}. Durations count in seconds. */
+    private BigDecimal exact = BigDecimal.ZERO;
+    private long unscaled;
+    private int scale;
+    private final DoubleSummaryStatistics real = new DoubleSummaryStatistics();
+
+    Measure(FieldPath field) {
+        this.field = field;
+    }
+
+    /** Adds a row by its rank. */
+    void add(Batch batch, int row, long rank) {
+        switch (field.kind()) {
+            case BYTE, SHORT, INT, LONG, DECIMAL -> addExact(rank);
+            case FLOAT, DOUBLE -> real.accept(Ranks.toDouble(rank));
+            default -> {
+                if (rank == RowAlarm.NEVER && field.kind() == FieldKind.ALARM) {
+                    return;
+                }
+            }
+        }
+        count++;
+        if (rank < lowest || rank > highest) {
+            lowest = Math.min(lowest, rank);
+            highest = Math.max(highest, rank);
+            include(batch.value(field, row));
+        }
+    }
+
+    /** Adds a row whose field has no rank. */
+    void add(Batch batch, int row) {
+        long word = field.kind() == FieldKind.DECIMAL
+                ? batch.tails.decimalWord(batch.chunk, row, field.stored().offset())
+                : DecimalWords.NONE;
+        if (DecimalWords.isPacked(word)) {
+            if (DecimalWords.scale(word) != scale) {
+                carry();
+                scale = DecimalWords.scale(word);
+                lowest = Long.MAX_VALUE;
+                highest = Long.MIN_VALUE;
+            }
+            add(batch, row, DecimalWords.unscaled(word));
+            return;
+        }
+        Object value = batch.value(field, row);
+        count++;
+        include(value);
+        if (value instanceof BigDecimal decimal) {
+            exact = exact.add(decimal);
+        } else if (value instanceof Duration duration) {
+            exact = exact.add(Values.seconds(duration.toSeconds(), duration.toNanosPart()));
+        }
+    }
+
+    private void addExact(long value) {
+        long sum = unscaled + value;
+        if (((unscaled ^ sum) & (value ^ sum)) < 0) { // it overflows
+            carry();
+        }
+        unscaled += value;
+    }
+
+    private void carry() {
+        exact = exact.add(BigDecimal.valueOf(unscaled, scale));
+        unscaled = 0;
+    }
+
+    private void include(@Nullable Object value) {
+        if (value != null) {
+            min = min == null || Values.compare(field, value, min) < 0 ? value : min;
+            max = max == null || Values.compare(field, value, max) > 0 ? value : max;
+        }
+    }
+
+    /** What {@link #merge} takes. */
+    List<@Nullable Object> state() {
+        carry();
+        return Arrays.<@Nullable Object>asList(count, exact, real.getSum(), min, max);
+    }
+
+    void merge(List<?> state) {
+        count += (Long) state.get(0);
+        exact = exact.add((BigDecimal) state.get(1));
+        real.accept((Double) state.get(2));
+        include(state.get(3));
+        include(state.get(4));
+    }
+
+    Summary<Object, Object> summary() {
+        carry();
+        BigDecimal mean = exact.divide(BigDecimal.valueOf(Math.max(1, count)), MathContext.DECIMAL128);
+        return switch (field.kind()) {
+            case BYTE, SHORT, INT, LONG, DECIMAL -> summary(exact, mean);
+            case FLOAT, DOUBLE -> summary(real.getSum(), real.getSum() / count);
+            case DURATION -> summary(duration(exact), duration(mean));
+            default -> summary(null, null);
+        };
+    }
+
+    private Summary<Object, Object> summary(@Nullable Object sum, @Nullable Object mean) {
+        return new Summary<>(count, sum, count == 0 ? null : mean, min, max);
+    }
+
+    private Duration duration(BigDecimal seconds) {
+        if (seconds.toBigInteger().bitLength() >= Long.SIZE) {
+            throw new InvalidQueryException("The sum of " + field.name() + " is too long for a Duration; exclude the"
+                    + " longest by a condition", field.name());
+        }
+        return Duration.ofSeconds(seconds.longValue(),
+                seconds.remainder(BigDecimal.ONE).movePointRight(Values.NANOS_DIGITS).longValue());
+    }
+}

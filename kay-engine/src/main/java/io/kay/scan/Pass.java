@@ -1,0 +1,276 @@
+package io.kay.scan;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.PanickedException;
+import io.kay.door.OutputGate;
+import io.kay.guard.UserCode;
+import io.kay.route.Operation;
+import io.kay.route.RegisteredType;
+import io.kay.store.SlotCursor;
+import io.kay.turn.Partition;
+
+/**
+ * Runs a plan over the partitions of this domain.
+ *
+ * <p>First a marker goes through each inbox, so that earlier messages are handled. Then one reader for each worker
+ * takes partition after partition. It reads in slices, one in each turn, so a message waits for at most one. The result
+ * leaves when the commits of all that was read are durable.
+ */
+final class Pass {
+
+    /** About the time of an ask. */
+    private static final long SHORTEST_SLICE_NANOS = 8_000;
+    private static final long LONGEST_SLICE_NANOS = 1_000_000;
+    /** Between long turns, all slices together take up to this fraction of a turn. Else they would starve. */
+    private static final int SHARE = 4;
+    /** Ends a slice in a simulation too, where no time passes. No batch is faster. */
+    private static final long BATCH_NANOS = 250;
+    private static final int FIRST_BATCH = 16;
+    private static final Duration START_POLL = Duration.ofMillis(20);
+
+    private final QueryHost host;
+    private final RegisteredType<?> type;
+    private final Filters filters;
+    private final Plan plan;
+    private final @Nullable List<Long> ids;
+    private final SlotCursor from;
+    private final List<Partition> partitions;
+    private final List<Reader> readers = new ArrayList<>();
+    private final CompletableFuture<Partial> result;
+
+    // Volatile updates. Whoever counts the last partition as finished sees what all readers wrote.
+    private final AtomicInteger marked = new AtomicInteger();
+    private final AtomicInteger taken = new AtomicInteger();
+    private final AtomicInteger finished = new AtomicInteger();
+    private final AtomicLong commit = new AtomicLong(OutputGate.NO_COMMIT);
+    private SlotCursor next = SlotCursor.END;
+
+    Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan) {
+        this.host = host;
+        this.type = type;
+        this.filters = filters;
+        this.plan = plan;
+        this.ids = plan.ids(filters.schema()).orElse(null);
+        List<Partition> all = host.partitions.of(type);
+        boolean walks = plan.kind() == Plan.Kind.WALK;
+        this.from = walks && !plan.after().isEmpty()
+                ? SlotCursor.decode((Long) Objects.requireNonNull(plan.after().getFirst()), all.size())
+                : SlotCursor.START;
+        this.partitions = walks ? List.of(all.get(from.partition()))
+                : all.stream().filter(partition -> ids == null || !idsIn(partition).isEmpty()).toList();
+        while (readers.size() < Math.min(host.workers, partitions.size())) {
+            readers.add(new Reader());
+        }
+        this.result = host.result(type, plan.scope().timeout(),
+                () -> finished.get() == partitions.size() ? "It waits for a commit"
+                        : host.results.diagnosis().of(type.mailboxes()));
+    }
+
+    CompletableFuture<Partial> start() {
+        begin();
+        return result;
+    }
+
+    private void begin() {
+        if (result.isDone()) {
+            return;
+        }
+        if (partitions.isEmpty()) {
+            host.callbacks.run(this::finish);
+        } else if (plan.scope().inspecting()) {
+            readers.forEach(Reader::takePartition);
+        } else if (host.isStarting()) {
+            host.timers.after(START_POLL, this::begin);
+        } else {
+            PanickedException paused = host.panics.reasonNowOrLater(address(), result, this::fail);
+            if (paused != null) {
+                fail(paused);
+                return;
+            }
+            for (Partition partition : partitions) {
+                partition.mailbox().executeSoon(() -> sendMarker(partition), result::completeExceptionally);
+            }
+        }
+    }
+
+    private long address() {
+        return host.registry.here(type.type()).bits();
+    }
+
+    private List<Long> idsIn(Partition partition) {
+        return Objects.requireNonNull(ids).stream().filter(id -> partition.equals(host.partitions.of(id))).toList();
+    }
+
+    private Sink sink() {
+        return plan.kind() == Plan.Kind.GROUPS ? new GroupSink(filters, plan) : new TopSink(filters, plan);
+    }
+
+    /** The owner sends it, so that it follows the messages of all threads, and no caller waits for room. */
+    private void sendMarker(Partition partition) {
+        try {
+            partition.fetchFromIngress();
+            host.ingress.post(partition.mailbox(), new Marker());
+        } catch (OutOfMemoryError e) {
+            fail(e);
+        }
+    }
+
+    private void fail(Throwable reason) {
+        host.callbacks.run(() -> release(null, reason, OutputGate.NO_COMMIT));
+    }
+
+    /** Not on a worker: sorting may take long, and so may the continuations. */
+    private void finish() {
+        UserCode.Outcome<Partial> merged = UserCode.call(
+                () -> new Partial(readers.stream().mapToLong(reader -> reader.matches).sum(),
+                        sink().merge(readers.stream().flatMap(reader -> reader.sink.tuples())), next.encoded()));
+        release(merged.value(), merged.failure(), commit.get());
+    }
+
+    private void release(@Nullable Partial found, @Nullable Throwable failure, long needed) {
+        if (plan.scope().inspecting()) {
+            UserCode.complete(result, new UserCode.Outcome<>(found, failure));
+        } else {
+            host.results.release(result, found, failure, needed);
+        }
+    }
+
+    private final class Marker implements Operation {
+
+        @Override
+        public void run() {
+            if (marked.incrementAndGet() == partitions.size()) {
+                readers.forEach(Reader::takePartition);
+            }
+        }
+
+        @Override
+        public boolean onlyReads() {
+            return true;
+        }
+
+        @Override
+        public void abandon(Throwable reason) {
+            result.completeExceptionally(reason);
+        }
+    }
+
+    /** Used by one slice at a time; the queues of tasks order them. */
+    private final class Reader {
+
+        private final Filter filter = filters.of(plan.scope().where());
+        private final Sink sink = sink();
+        private final Batch batch = new Batch();
+        private final int[] rows = new int[Batch.ROWS];
+        private @Nullable RowSource source;
+        private int batchRows = FIRST_BATCH;
+        private long matches;
+        private long waitingSince;
+
+        void takePartition() {
+            int index = taken.getAndIncrement();
+            source = null;
+            if (index < partitions.size()) {
+                schedule(partitions.get(index));
+            }
+        }
+
+        private void schedule(Partition partition) {
+            waitingSince = host.time.nanoTime();
+            partition.mailbox().executeSoon(() -> run(partition), result::completeExceptionally);
+        }
+
+        private void run(Partition partition) {
+            try {
+                if (source == null) {
+                    source = open(partition);
+                }
+                if (result.isDone()) {
+                    source.close();
+                    return;
+                }
+                requireNonePaused(partition);
+                if (slice(source)) {
+                    partition.turn().runner().waits(); // an asker may need this processor
+                    schedule(partition);
+                } else {
+                    leave(partition, source);
+                }
+            } catch (Throwable thrown) { // any of them: a query must not panic the system
+                if (source != null) {
+                    source.close();
+                }
+                partition.turn().completions().afterTurn(() -> fail(thrown));
+            }
+        }
+
+        private RowSource open(Partition partition) {
+            if (plan.kind() == Plan.Kind.WALK) {
+                return new RowSource.Walk(partition.store(), from.slot());
+            }
+            return ids != null ? new RowSource.Listed(partition.store(), idsIn(partition))
+                    : new RowSource.Sweep(partition.store(), newestFirst());
+        }
+
+        /** Enough to fill the sink also if only some match. */
+        private int newestFirst() {
+            return plan.kind() == Plan.Kind.TOP && !plan.keys().isEmpty() ? plan.limit() + Batch.ROWS / 2 : 0;
+        }
+
+        /** A paused instance may be half written, and a retry would take that back. */
+        private void requireNonePaused(Partition partition) {
+            if (!plan.scope().inspecting()) {
+                PanickedException reason = partition.isPaused() ? host.panics.reason(address())
+                        : partition.turn().paused().reasonOfAny(ids);
+                if (reason != null) {
+                    throw reason;
+                }
+            }
+        }
+
+        /** Returns whether rows are left. */
+        private boolean slice(RowSource unread) {
+            long now = host.time.nanoTime();
+            long left = Math.clamp((now - waitingSince) / SHARE / host.load(), SHORTEST_SLICE_NANOS,
+                    LONGEST_SLICE_NANOS);
+            while (left > 0) {
+                int count = unread.next(batch, rows, batchRows);
+                if (count == RowSource.END) {
+                    return false;
+                }
+                int matching = filter.select(batch, rows, count);
+                matches += matching;
+                unread.matched(batch, rows, matching);
+                sink.accept(batch, rows, matching);
+                long took = host.time.nanoTime() - now;
+                now += took;
+                left -= Math.max(took, BATCH_NANOS);
+                batchRows = Math.clamp(took > SHORTEST_SLICE_NANOS ? batchRows / 2 : 2L * batchRows, 1, Batch.ROWS);
+            }
+            return true;
+        }
+
+        private void leave(Partition partition, RowSource read) {
+            read.close();
+            if (read instanceof RowSource.Walk walk) {
+                next = walk.after(from.partition(), type.mailboxes().size());
+            }
+            partition.turn().completions().afterTurn(() -> {
+                commit.accumulateAndGet(partition.turn().mark().commit(), Math::max);
+                if (finished.incrementAndGet() == partitions.size()) {
+                    host.callbacks.run(Pass.this::finish);
+                }
+            });
+            takePartition();
+        }
+    }
+}

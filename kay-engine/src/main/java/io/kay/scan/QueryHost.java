@@ -1,0 +1,84 @@
+package io.kay.scan;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+
+import io.kay.InspectionException;
+import io.kay.door.Ingress;
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.Callbacks;
+import io.kay.lifecycle.LifeCycle;
+import io.kay.lifecycle.TimeSource;
+import io.kay.panic.Panics;
+import io.kay.reply.Results;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.timer.Timers;
+import io.kay.turn.Partitions;
+
+/** What queries use of their domain. It ends those that take too long, or outlive the system. Any thread. */
+public final class QueryHost {
+
+    final Registry registry;
+    final Partitions partitions;
+    final Ingress ingress;
+    final Panics panics;
+    final Results results;
+    final Callbacks callbacks;
+    final Timers timers;
+    final TimeSource time;
+    final int workers;
+    private final LifeCycle lifeCycle;
+    private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+
+    public QueryHost(Partitions partitions, Ingress ingress, Panics panics, Results results, Callbacks callbacks,
+            Timers timers, LifeCycle lifeCycle, TimeSource time, int workers) {
+        this.registry = ingress.routing().registry();
+        this.partitions = partitions;
+        this.ingress = ingress;
+        this.panics = panics;
+        this.results = results;
+        this.callbacks = callbacks;
+        this.timers = timers;
+        this.lifeCycle = lifeCycle;
+        this.time = time;
+        this.workers = workers;
+    }
+
+    /** A result that fails after a time, and then says what it waited for. */
+    <T> CompletableFuture<T> result(RegisteredType<?> type, Duration timeout, Supplier<String> missing) {
+        CompletableFuture<T> result = results.of("a query of " + type.name(), type.mailboxes());
+        open.add(result);
+        Future<?> timer = timers.cancellable(timeout, () -> callbacks.fail(result, new InspectionException(
+                "The query of " + type.name() + " did not end within " + timeout
+                        + "; try again, or allow it more time. " + missing.get())));
+        UserCode.whenDone(result, (_, _) -> {
+            open.remove(result);
+            timer.cancel(false);
+        });
+        if (lifeCycle.isStopped()) { // abandonAll may have come first
+            result.completeExceptionally(lifeCycle.stopped());
+        }
+        return result;
+    }
+
+    /** Whether the instances may still lack what the journal has. */
+    boolean isStarting() {
+        return lifeCycle.phase().compareTo(LifeCycle.Phase.RUNNING) < 0;
+    }
+
+    /** At least the number of passes under way, and at least 1. */
+    int load() {
+        return Math.max(1, open.size());
+    }
+
+    /** Abandons all queries, after the system has stopped. */
+    public void abandonAll(Throwable reason, List<Runnable> abandonments) {
+        open.forEach(result -> abandonments.add(() -> result.completeExceptionally(reason)));
+    }
+}

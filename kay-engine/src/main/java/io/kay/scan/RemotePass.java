@@ -1,0 +1,69 @@
+package io.kay.scan;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.InspectionException;
+import io.kay.guard.UserCode;
+import io.kay.link.DomainCallException;
+import io.kay.link.DomainCalls;
+import io.kay.route.OtherDomains;
+import io.kay.route.RegisteredType;
+
+/** Has another domain run a plan. A query only reads, so it is repeated while that domain moves or fails over. */
+final class RemotePass {
+
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private final QueryHost host;
+    private final DomainCalls calls;
+    private final int domain;
+    private final byte[] request;
+    private final Duration timeout;
+    private final CompletableFuture<Partial> result;
+    /** Volatile: written by a link's thread, read by the clock's. */
+    private volatile String lastFailure = "";
+
+    RemotePass(QueryHost host, DomainCalls calls, RegisteredType<?> type, int domain, byte[] request,
+            Duration timeout) {
+        this.host = host;
+        this.calls = calls;
+        this.domain = domain;
+        this.request = request;
+        this.timeout = timeout;
+        this.result = host.result(type, timeout, () -> "Domain " + domain + " has not answered" + lastFailure);
+    }
+
+    CompletableFuture<Partial> start() {
+        call();
+        return result;
+    }
+
+    private void call() {
+        if (host.registry.others().place(domain) == OtherDomains.UNKNOWN) {
+            host.callbacks.fail(result, new InspectionException("Domain " + domain + " is not part of this system, or"
+                    + " has ended; query all domains, or one that runs"));
+        } else if (!result.isDone()) {
+            UserCode.whenDone(calls.call(domain, QueryProtocol.SERVICE, request, timeout),
+                    (response, failure) -> host.callbacks.run(() -> answered(response, failure)));
+        }
+    }
+
+    private void answered(byte @Nullable [] response, @Nullable Throwable failure) {
+        UserCode.Outcome<Partial> outcome = response != null
+                ? UserCode.call(() -> QueryProtocol.partial(domain, response))
+                : new UserCode.Outcome<>(null, failure instanceof CompletionException ? failure.getCause() : failure);
+        if (!(outcome.failure() instanceof DomainCallException unanswered)) {
+            UserCode.complete(result, outcome);
+        } else if (unanswered.reason() == DomainCallException.Reason.UNSUPPORTED) {
+            result.completeExceptionally(
+                    new InspectionException("Domain " + domain + " cannot run the query: " + unanswered.getMessage()));
+        } else {
+            lastFailure = ": " + unanswered.getMessage();
+            host.timers.after(PAUSE, this::call);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.kay.scan;
+
+import java.util.Iterator;
+import java.util.List;
+
+import io.kay.state.FieldKind;
+import io.kay.state.StateField;
+import io.kay.store.InstanceStore;
+import io.kay.store.SlotCursor;
+import io.kay.store.UnreadRows;
+
+/** Brings the rows of one partition in batches, over several turns. Owner only. */
+abstract class RowSource {
+
+    static final int END = -1;
+
+    final InstanceStore store;
+
+    private RowSource(InstanceStore store) {
+        this.store = store;
+    }
+
+    /** Selects the next rows, and returns their number, which may be 0; or {@link #END}. */
+    abstract int next(Batch batch, int[] rows, int most);
+
+    /** Learns which rows of the last batch match. */
+    void matched(Batch batch, int[] rows, int count) {}
+
+    void close() {}
+
+    final int select(Batch batch, int[] rows, int first, int count) {
+        batch.chunk = store.chunk(first);
+        batch.tails = store.tails();
+        int offset = Math.toIntExact(store.offset(first));
+        int step = store.layout().step();
+        for (int i = 0; i < count; i++) {
+            rows[i] = offset + i * step;
+        }
+        return count;
+    }
+
+    /** All rows as they lie. The newest come first: if values grow with the births, the best are then known at once. */
+    static final class Sweep extends RowSource {
+
+        private final UnreadRows unread;
+        private int newest;
+
+        Sweep(InstanceStore store, int newestFirst) {
+            super(store);
+            unread = store.beginReading();
+            newest = Math.max(0, store.count() - newestFirst);
+        }
+
+        @Override
+        int next(Batch batch, int[] rows, int most) {
+            boolean ahead = newest < store.count();
+            int first = ahead ? newest : unread.first();
+            if (first < 0) {
+                return END;
+            }
+            int count = unread.take(first, Math.min(most, store.contiguous(first)));
+            newest = ahead && count > 0 ? first + count : Integer.MAX_VALUE;
+            return select(batch, rows, first, count);
+        }
+
+        @Override
+        void close() {
+            store.endReading(unread);
+        }
+    }
+
+    /** The rows of some ids. */
+    static final class Listed extends RowSource {
+
+        private final Iterator<Long> ids;
+
+        Listed(InstanceStore store, List<Long> ids) {
+            super(store);
+            this.ids = ids.iterator();
+        }
+
+        @Override
+        int next(Batch batch, int[] rows, int most) {
+            if (!ids.hasNext()) {
+                return END;
+            }
+            int row = store.find(ids.next());
+            return row == InstanceStore.NONE ? 0 : select(batch, rows, row, 1);
+        }
+    }
+
+    /** One page of matches in the order of slots. Those never move, so a number says where the next page begins. */
+    static final class Walk extends RowSource {
+
+        private static final int PAGE_ROWS = 2000;
+        private static final int PAGE_BYTES = 1 << 20;
+        /** A page ends between two batches, so they are small. */
+        private static final int STEP = 32;
+
+        private int slot;
+        private int matches;
+        private long bytes;
+        private final List<StateField> growing;
+        private boolean atEnd;
+
+        Walk(InstanceStore store, int slot) {
+            super(store);
+            this.slot = slot;
+            this.growing = store.layout()
+                    .fields()
+                    .stream()
+                    .filter(field -> field.hasTail() && field.kind() != FieldKind.DECIMAL && !field.isHidden())
+                    .toList();
+        }
+
+        @Override
+        int next(Batch batch, int[] rows, int most) {
+            atEnd = slot >= store.slotLimit();
+            if (atEnd || matches >= PAGE_ROWS || bytes >= PAGE_BYTES) {
+                return END;
+            }
+            int end = Math.min(store.slotLimit(), slot + Math.min(most, STEP));
+            int count = 0;
+            for (; slot < end; slot++) {
+                int row = store.rowOfSlot(slot);
+                if (row == InstanceStore.NONE) {
+                    continue;
+                }
+                if (count == 0) {
+                    count = select(batch, rows, row, 1);
+                } else if (store.chunk(row).equals(batch.chunk)) {
+                    rows[count++] = Math.toIntExact(store.offset(row));
+                } else {
+                    break;
+                }
+            }
+            return count;
+        }
+
+        @Override
+        void matched(Batch batch, int[] rows, int count) {
+            matches += count;
+            bytes += (long) count * store.layout().stride();
+            for (StateField field : growing) {
+                for (int i = 0; i < count; i++) {
+                    bytes += (long) batch.tails.count(batch.chunk, rows[i], field) * field.elementBytes();
+                }
+            }
+        }
+
+        SlotCursor after(int partition, int partitions) {
+            if (!atEnd) {
+                return new SlotCursor(partition, slot);
+            }
+            return partition + 1 < partitions ? new SlotCursor(partition + 1, 0) : SlotCursor.END;
+        }
+    }
+}

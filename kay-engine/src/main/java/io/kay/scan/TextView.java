@@ -1,0 +1,74 @@
+package io.kay.scan;
+
+import java.lang.foreign.MemorySegment;
+
+import io.kay.query.FieldPath;
+import io.kay.state.FieldAccess;
+import io.kay.state.FieldKind;
+import io.kay.state.RowAccess;
+import io.kay.state.StateLayout;
+
+/** A window on a text field that moves from row to row. One thread at a time. */
+final class TextView {
+
+    private final FieldPath field;
+    private final StateLayout layout;
+    private final boolean bounded;
+
+    private MemorySegment memory = MemorySegment.NULL;
+    private long start;
+    private int length;
+    private boolean wide;
+
+    TextView(FieldPath field, StateLayout layout) {
+        this.field = field;
+        this.layout = layout;
+        this.bounded = field.kind() == FieldKind.TEXT;
+    }
+
+    /** Moves to a row, an element, or the entry of a slotted page, and returns the length of the text. */
+    int moveTo(Batch batch, int row) {
+        MemorySegment chunk = batch.chunk;
+        if (bounded) {
+            open(chunk, row);
+            length = chunk.get(RowAccess.INT, row + layout.distance(field.value().offset()));
+        } else if (field.isOfElements()) {
+            boolean key = field.part() == FieldPath.Part.KEYS;
+            open(chunk, FieldAccess.partStart(chunk, row, key));
+            decode(FieldAccess.partBytes(chunk, row, key));
+        } else {
+            int bytes = batch.tails.count(chunk, row, field.stored());
+            if (bytes > 0) {
+                open(FieldAccess.tail(batch.tails, chunk, row, field.stored()),
+                        FieldAccess.start(batch.tails, chunk, row, field.stored()));
+            }
+            decode(bytes);
+        }
+        return length;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // spares the collector's write barrier
+    private void open(MemorySegment chunk, long at) {
+        if (memory != chunk) {
+            memory = chunk;
+        }
+        start = at;
+    }
+
+    private void decode(int bytes) {
+        wide = bytes > 0 && FieldAccess.isWide(memory.get(RowAccess.BYTE, start));
+        length = wide ? bytes / Character.BYTES : Math.max(0, bytes - 1);
+    }
+
+    char charAt(int index) {
+        if (bounded) {
+            return memory.get(RowAccess.CHAR,
+                    start + layout.distance(field.value().offset() + Integer.BYTES + index * Character.BYTES));
+        }
+        return (char) (wide ? (byteAt(2 * index) << Byte.SIZE) | byteAt(2 * index + 1) : byteAt(index));
+    }
+
+    private int byteAt(int index) {
+        return Byte.toUnsignedInt(memory.get(RowAccess.BYTE, start + 1 + index));
+    }
+}

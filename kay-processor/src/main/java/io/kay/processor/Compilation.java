@@ -182,6 +182,7 @@ final class Compilation {
         }
         if (model.isPresent() && haveCodecs(model.get()) && diagnostics.count() == before) {
             write(new DefinitionWriter(mirrors, model.get()).write(textLimits), type);
+            write(new FieldsWriter(mirrors, model.get()).write(), type);
             pagePermissions.print(model.get());
         }
     }

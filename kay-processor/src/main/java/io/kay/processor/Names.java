@@ -85,7 +85,7 @@ final class Names {
     static final ClassName MAP = ClassName.get(Map.class);
     static final ClassName OPTIONAL = ClassName.get(Optional.class);
 
-    private static final Pattern GENERATED_NAME = Pattern.compile(".*__(Codecs?|BrowserCodec|ActorType|ActorTrait)");
+    private static final Pattern GENERATED_NAME = Pattern.compile(".*__(Codecs?|BrowserCodec|ActorType|ActorTrait|Fields)");
 
     private Names() {}
 
@@ -103,6 +103,11 @@ final class Names {
     /** The definition of an actor type: {@code p.Outer.Car} has {@code p.Outer_Car__ActorType}. */
     static ClassName definition(ClassName actorType) {
         return generated(actorType, "__ActorType");
+    }
+
+    /** The constants for queries: {@code p.Car} has {@code p.Car__Fields}. */
+    static ClassName fields(ClassName actorType) {
+        return generated(actorType, "__Fields");
     }
 
     /** The definition of a trait that lives in pages: {@code p.Watcher} has {@code p.Watcher__ActorTrait}. */

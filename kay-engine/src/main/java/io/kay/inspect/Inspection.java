@@ -324,6 +324,18 @@ public final class Inspection {
         return begun;
     }
 
+    /** Has the owner of a partition read its rows between two turns. */
+    <V> CompletableFuture<V> read(ActorTypeDefinition<?> type, int partition, Function<Partition, V> looking) {
+        Partition owner = partitions.of(registered(type)).get(partition);
+        CompletableFuture<V> seen = result("a look at the slots of " + type.name(), owner);
+        look(owner, seen, looking);
+        return seen;
+    }
+
+    long nanoTime() {
+        return time.nanoTime();
+    }
+
     /**
      * The queued messages of a partition, read by its owner between two turns.
      *

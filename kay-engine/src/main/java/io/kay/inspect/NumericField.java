@@ -39,7 +39,7 @@ record NumericField(String name, FieldKind kind, int offset, long distance) {
         return numeric.isEmpty() ? "it has no numeric fields" : "its numeric fields are " + numeric;
     }
 
-    private static boolean isNumeric(StateField field) {
+    static boolean isNumeric(StateField field) {
         return switch (field.kind()) {
             case BYTE, SHORT, INT, LONG, FLOAT, DOUBLE, DECIMAL -> true;
             default -> false;

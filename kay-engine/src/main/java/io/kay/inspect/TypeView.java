@@ -43,7 +43,12 @@ public record TypeView(String name, String className, List<String> traits, List<
 
         static final Counters NONE = new Counters(0, 0, 0, Duration.ZERO, 0, 0, 0, 0, 0, 0, 0, Duration.ZERO);
 
-        Counters plus(Counters other) {
+        /**
+         * {@return the sums, and the higher age}
+         *
+         * @param other those of another partition or domain
+         */
+        public Counters plus(Counters other) {
             return new Counters(instances + other.instances, inboxMessages + other.inboxMessages,
                     inboxBytes + other.inboxBytes,
                     oldestMessageAge.compareTo(other.oldestMessageAge) > 0 ? oldestMessageAge : other.oldestMessageAge,

@@ -183,8 +183,8 @@ class ClusterOperatorTests {
                 assertThat(all.toString()).doesNotContain("secret");
             }
         });
-        answers(act(panic, "skip-message"), 404, "send the request to city-1");
-        answers(second.post(panic, "{\"action\": \"skip-message\"}"), 200, "skip-message");
+        answers(act(panic, "skip-message"), 200, "skip-message");
+        answers(second.post(panic, "{\"action\": \"skip-message\"}"), 404, "no unresolved panic");
         eventually(() -> assertThat(text(second.json("/actuator/health"), "/status")).isEqualTo("UP"));
     }
 

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
@@ -23,6 +25,7 @@ import io.kay.cluster.ClusterTable;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.guard.Durations;
+import io.kay.inspect.SystemView;
 
 /** Shows and changes a cluster for {@link KayEndpoint}. Only applications in a cluster have one. */
 public final class ClusterOperations {
@@ -124,6 +127,25 @@ public final class ClusterOperations {
     DeadLettersDescriptor deadLetters(int domain, int limit, DeadLettersDescriptor sampled) {
         List<DeadLettersDescriptor.Letter> last = deadLetters.of(domain).stream().limit(limit).toList();
         return new DeadLettersDescriptor(sampled.total(), sampled.notCounted(), sampled.groups(), last);
+    }
+
+    boolean hasFronts() {
+        return clustered.table().hasFronts();
+    }
+
+    List<SystemView> localViews() {
+        return clustered.systems().stream().map(system -> system.inspector().system()).toList();
+    }
+
+    String machine() {
+        return clustered.machine();
+    }
+
+    /** The machine of one domain, or for null of each, by their numbers. */
+    SortedMap<Integer, String> owners(@Nullable Integer only) {
+        SortedMap<Integer, String> owners = new TreeMap<>();
+        (only == null ? domains() : List.of(views.require(only))).forEach(one -> owners.put(one.number(), one.owner()));
+        return owners;
     }
 
     List<ClusterDomain> domains() {

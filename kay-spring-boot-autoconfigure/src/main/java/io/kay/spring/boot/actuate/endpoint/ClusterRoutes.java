@@ -6,6 +6,7 @@ import java.util.List;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 import io.kay.Id;
+import io.kay.cluster.ClusterDomain;
 
 /** Leads a request that reads to the domains that it concerns, on whatever machine. */
 record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
@@ -24,7 +25,7 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
                 ofDomain(new ViewRequest(number, path.subList(3, path.size()), query, viewer));
             case Target.OfAll() -> ofAll(path.subList(1, path.size()), query, viewer);
             case Target.Panics() -> new OwnPanics(own.panics(viewer.shown()).panics(), cluster.views()
-                    .many(cluster.otherDomains(), domain -> new ViewRequest(domain, path, query, viewer),
+                    .many(elsewhere(), domain -> new ViewRequest(domain, path, query, viewer),
                             DomainViews.BRIEFLY));
             case Target.Instance(String type, String id) -> ofInstance(type, id, path, query, viewer);
             case Target.Watch(String type, String id) -> ofInstance(type, id, path, query, viewer);
@@ -36,7 +37,23 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
                                 viewer))
                         : own.instanceWithKey(type, key, viewer.shown());
             }
+            case Target each when own.isFront() && needsDomain(each) -> ofAll(path, query, viewer);
             default -> SystemRoutes.read(own, target, query, viewer.shown());
+        };
+    }
+
+    /** A front lists the panics of its pod as its own. */
+    private List<ClusterDomain> elsewhere() {
+        return cluster.otherDomains().stream().filter(one -> !own.isFront() || !cluster.runsHere(one.number())).toList();
+    }
+
+    /** Whether the answer of a front would be empty. */
+    private static boolean needsDomain(Target target) {
+        return switch (target) {
+            case Target.Root _,Target.Types _,Target.Type _,Target.Panic _,Target.Pages _ -> false;
+            case Target.Timers _,Target.Timer _,Target.Cluster _,Target.Machine _,Target.Voters _ -> false;
+            case Target.Nothing _,Target.NothingOfType _ -> false;
+            default -> true;
         };
     }
 
@@ -71,6 +88,9 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
                     "A cursor belongs to one domain; use it at cluster/domains/{number}/types/{type}/instances"
                             + " or cluster/domains/{number}/timers");
         }
+        if (own.isFront() && parse(path) instanceof Target.Pages) {
+            return cluster.views().ofFronts(front -> new ViewRequest(front, path, query, viewer));
+        }
         return cluster.views()
                 .many(cluster.domains(), domain -> new ViewRequest(domain, path, query, viewer), timeout(path, query));
     }
@@ -80,6 +100,8 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
             return own.domain(request.domain()).system(show);
         }
         return switch (parse(request.path())) {
+            case Target.Pages() when request.domain() == own.instanceOperations().system().domain() ->
+                own.pages(request.query().limitNumber());
             case Target.Counts() -> cluster.counts(request.domain());
             case Target.DeadLetters() -> cluster.deadLetters(request.domain(), limit(request.query()),
                     own.domain(request.domain()).samples().deadLetters(null, show));

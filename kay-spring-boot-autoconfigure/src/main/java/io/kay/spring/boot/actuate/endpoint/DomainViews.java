@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -15,6 +18,8 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusteredSystem;
+import io.kay.cluster.DomainListener;
+import io.kay.engine.Engine;
 
 /** Gets views of domains from the machines that run them. Any thread. */
 final class DomainViews {
@@ -30,10 +35,49 @@ final class DomainViews {
     }
 
     /** Begins to answer all machines, this one included. */
-    void serve(Function<ViewRequest, OperationResponseBody> server) {
+    void serve(Function<ViewRequest, OperationResponseBody> server,
+            Function<ChangeRequest, OperationResponseBody> changer) {
         if (ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", DomainViews.class.getClassLoader())) {
-            remote = new RemoteViews(clustered.machine(), clustered.network(), server);
+            RemoteViews views = new RemoteViews(clustered.machine(),
+                    clustered.table().hasFronts() ? null : clustered.network(), clustered.system().gate().calls(), server);
+            offer(RemoteViews.VIEWS, (_, request) -> views.serve(request));
+            offer(RemoteViews.CHANGES, (_, request) -> RemoteViews.change(request, changer));
+            remote = views;
         }
+    }
+
+    /** Lets each domain of this machine answer calls, also those that come later. The server may block. */
+    void offer(String service, BiFunction<Engine, byte[], byte[]> server) {
+        DomainListener serving = new DomainListener() {
+            @Override
+            public void started(Engine system) {
+                system.gate()
+                        .calls()
+                        .serve(service, request -> CompletableFuture.completedFuture(server.apply(system, request)));
+            }
+        };
+        serving.started(clustered.system()); // no listener hears of a front
+        clustered.addDomainListener(serving);
+    }
+
+    /** Calls a service. It waits for a domain that moves, but not for one without a machine. */
+    CompletableFuture<byte[]> call(int number, String service, byte[] request, Duration timeout) {
+        Optional<String> obstacle = require(number).state() == ClusterDomain.State.MOVING ? Optional.empty()
+                : clustered.table().whyNotRunning(number);
+        return obstacle.isPresent() ? CompletableFuture.failedFuture(KayEndpointException.unavailable(obstacle.get()))
+                : clustered.system().gate().calls().call(number, service, request, timeout);
+    }
+
+    /** Has the machine of a domain change it, and returns its answer or a {@link ProblemDescriptor}. */
+    OperationResponseBody change(ChangeRequest request, Duration timeout) {
+        if (remote == null) {
+            throw KayEndpointException.unavailable(needsJackson(require(request.domain()).owner()));
+        }
+        return RemoteViews.read(call(request.domain(), RemoteViews.CHANGES, Json.of(request), timeout));
+    }
+
+    private static String needsJackson(String machine) {
+        return "Asking " + machine + " needs tools.jackson.core:jackson-databind; add that dependency";
     }
 
     /** The view, or a {@link ProblemDescriptor}. */
@@ -43,8 +87,31 @@ final class DomainViews {
 
     /** Asks the domains at once, so that the timeout holds for all together. */
     DomainsDescriptor many(List<ClusterDomain> domains, IntFunction<ViewRequest> request, Duration timeout) {
-        Map<ClusterDomain, Supplier<OperationResponseBody>> asked = new LinkedHashMap<>();
-        domains.forEach(domain -> asked.put(domain, ask(domain, request.apply(domain.number()), timeout)));
+        Map<Asked, Supplier<OperationResponseBody>> asked = new LinkedHashMap<>();
+        domains.forEach(domain -> asked.put(new Asked(domain.number(), domain.owner()),
+                ask(domain, request.apply(domain.number()), timeout)));
+        return gather(asked);
+    }
+
+    /** Asks the front of each pod. */
+    DomainsDescriptor ofFronts(IntFunction<ViewRequest> request) {
+        RemoteViews machines = remote;
+        if (machines == null) {
+            throw KayEndpointException.unavailable(needsJackson("other pods"));
+        }
+        Map<Asked, Supplier<OperationResponseBody>> asked = new LinkedHashMap<>();
+        clustered.table().pods().fronts().forEach((number, front) -> {
+            if (front.isHeld()) {
+                asked.put(new Asked(number, front.machine()),
+                        machines.ask(front.machine(), request.apply(number), BRIEFLY));
+            }
+        });
+        return gather(asked);
+    }
+
+    private record Asked(int number, String owner) {}
+
+    private static DomainsDescriptor gather(Map<Asked, Supplier<OperationResponseBody>> asked) {
         List<Map<String, Object>> views = new ArrayList<>();
         List<DomainsDescriptor.Unanswered> unanswered = new ArrayList<>();
         asked.forEach((domain, answer) -> {
@@ -76,8 +143,7 @@ final class DomainViews {
         if (domain.isRunning() && machines != null) {
             return machines.ask(domain.owner(), request, timeout);
         }
-        String reason = domain.isRunning()
-                ? "Asking " + domain.owner() + " needs tools.jackson.core:jackson-databind; add that dependency"
+        String reason = domain.isRunning() ? needsJackson(domain.owner())
                 : clustered.table().whyNotRunning(domain.number()).orElse("The domain has just changed; ask again");
         return () -> ProblemDescriptor.of(KayEndpointException.unavailable(reason));
     }

@@ -16,6 +16,7 @@ import io.kay.Id;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.InstancePage;
 import io.kay.inspect.InstanceWatch;
+import io.kay.inspect.RowReader;
 import io.kay.inspect.WatchedMessage;
 import io.kay.web.KeyAddressConverter;
 
@@ -48,6 +49,15 @@ record InstanceOperations(ActorSystem system, Inspector inspector, KeyAddressCon
     private Optional<InstanceDescriptor> find(String type, Id<?> id, boolean showUnsanitized) {
         return waiting.await(inspector.instance(id))
                 .map(instance -> sanitizer.describe(type, instance, showUnsanitized));
+    }
+
+    InstanceDescriptor inSlot(String type, String slot, boolean showUnsanitized) {
+        if (!slot.matches("[0-9]{1,9}")) {
+            throw new IllegalArgumentException("slot must be the third number of an id");
+        }
+        return waiting.await(new RowReader(inspector, type).inSlot(Integer.parseInt(slot)))
+                .map(instance -> sanitizer.describe(type, instance, showUnsanitized))
+                .orElseThrow(KayEndpointException::dead);
     }
 
     Id<?> idWithKey(String type, String text) {
@@ -97,7 +107,7 @@ record InstanceOperations(ActorSystem system, Inspector inspector, KeyAddressCon
         return new WatchDescriptor(type, id.toString(), String.valueOf(watch.end()), messages);
     }
 
-    private Id<?> id(String type, String text) {
+    Id<?> id(String type, String text) {
         Id<?> id = Id.parse(text);
         if (id.isNone() || id.isAll() || !belongsTo(type, id)) {
             throw KayEndpointException.dead();
@@ -109,7 +119,7 @@ record InstanceOperations(ActorSystem system, Inspector inspector, KeyAddressCon
         return handles(type).anyMatch(handle -> isOneOf(handle, id));
     }
 
-    private Stream<Actors<?>> handles(String type) {
+    Stream<Actors<?>> handles(String type) {
         return system.types().stream().filter(handle -> handle.name().equals(type));
     }
 

@@ -51,6 +51,7 @@ public class KayEndpoint {
     private final Show showValues;
     private final Function<Engine, KayEndpoint> others;
     private final @Nullable ClusterOperations cluster;
+    private final @Nullable ConnectedPages pages;
     private final Duration timeout;
 
     /**
@@ -76,6 +77,17 @@ public class KayEndpoint {
      */
     public KayEndpoint(ActorSystem system, Inspector inspector, Iterable<SanitizingFunction> sanitizingFunctions,
             Show showValues, Duration timeout, KeyAddressConverter keys, @Nullable ClusterOperations cluster) {
+        this(system, inspector, sanitizingFunctions, showValues, timeout, keys, cluster, null);
+    }
+
+    /**
+     * Creates an endpoint that also shows the pages of browsers.
+     *
+     * @param pages those of the system; null if it has none
+     */
+    public KayEndpoint(ActorSystem system, Inspector inspector, Iterable<SanitizingFunction> sanitizingFunctions,
+            Show showValues, Duration timeout, KeyAddressConverter keys, @Nullable ClusterOperations cluster,
+            @Nullable ConnectedPages pages) {
         Waiting waiting = new Waiting(Durations.requirePositive("timeout", timeout));
         this.inspector = inspector;
         this.sanitizer = new StateSanitizer(sanitizingFunctions);
@@ -87,7 +99,8 @@ public class KayEndpoint {
         this.samples = new SampleOperations(inspector, sanitizer, waiting);
         this.showValues = showValues;
         this.others = other -> new KayEndpoint(other, other.inspector(), sanitizingFunctions, showValues, timeout,
-                keys, null);
+                keys, null, other.inspector().equals(inspector) ? pages : null);
+        this.pages = pages;
         this.cluster = cluster;
         this.timeout = timeout;
     }
@@ -100,7 +113,7 @@ public class KayEndpoint {
 
     /** The system with its types, workers and panics. */
     public SystemDescriptor system(boolean showUnsanitized) {
-        SystemView view = inspector.system();
+        SystemView view = view();
         Instant started = view.state() == SystemView.State.NEW ? null : view.started();
         return new SystemDescriptor(view.name(), view.state().name(), started, view.allocatedBytes(),
                 view.deadToNobody(),
@@ -111,7 +124,7 @@ public class KayEndpoint {
 
     /** All actor types. */
     public TypesDescriptor types() {
-        return new TypesDescriptor(summaries(inspector.types()));
+        return new TypesDescriptor(summaries(isFront() ? view().types() : inspector.types()));
     }
 
     /** An actor type with its partitions. */
@@ -264,6 +277,19 @@ public class KayEndpoint {
         return others.apply(requireCluster().system(number));
     }
 
+    KayEndpoint of(Engine system) {
+        return others.apply(system);
+    }
+
+    InstanceOperations instanceOperations() {
+        return instances;
+    }
+
+    ConnectedPages.Descriptor pages(@Nullable Integer limit) {
+        int most = NumberParameter.LIMIT.orDefault(limit, DEFAULT_LIMIT);
+        return pages == null ? ConnectedPages.Descriptor.NONE : pages.describe(most);
+    }
+
     Id<?> idWithKey(String type, String key) {
         return instances.idWithKey(requireType(type).name(), key);
     }
@@ -274,6 +300,14 @@ public class KayEndpoint {
 
     Duration timeout() {
         return timeout;
+    }
+
+    private SystemView view() {
+        return isFront() ? PodView.of(inspector.system(), requireCluster().localViews()) : inspector.system();
+    }
+
+    boolean isFront() {
+        return cluster != null && cluster.hasFronts();
     }
 
     boolean isClustered() {
@@ -288,7 +322,8 @@ public class KayEndpoint {
     }
 
     TypeView requireType(String name) {
-        return inspector.type(name)
+        return (isFront() ? view().types().stream().filter(type -> type.name().equals(name)).findFirst()
+                : inspector.type(name))
                 .orElseThrow(() -> KayEndpointException.notFound("There is no actor type with this name"));
     }
 

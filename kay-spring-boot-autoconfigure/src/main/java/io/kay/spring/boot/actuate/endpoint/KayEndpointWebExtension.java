@@ -41,9 +41,10 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * POST at {@code /cluster/domains/1} takes a {@code machine} to move it to, or the {@code action} give-up; at
  * {@code /cluster/machines/city-1} the action remove or drain; at {@code /cluster/voters/a,b,c} the action change</li>
  * <li>{@code /cluster/domains/1}, and below it all of the above, {@code /counts} and {@code /dead-letters}: the same for
- * any domain. Only the machine that runs it accepts a POST below it</li>
+ * any domain</li>
  * <li>{@code /cluster/panics}, {@code /cluster/dead-letters}, {@code /cluster/snapshots}, {@code /cluster/types},
- * {@code /cluster/timers}, {@code /cluster/types/Car} and its {@code /instances}: that view of each domain</li>
+ * {@code /cluster/timers}, {@code /cluster/types/Car} and its {@code /instances}, and so on: that view of each domain</li>
+ * <li>what {@link KayDataRoutes} serves</li>
  * </ul>
  * A request that cannot be answered gets a status and, as JSON, a {@code title} and a {@code detail}. Values are shown
  * only to authorized users.
@@ -56,6 +57,7 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
     private final KayEndpoint delegate;
     private final Show showValues;
     private final Set<String> roles;
+    private final boolean writable;
 
     /**
      * Creates the extension of an endpoint.
@@ -63,6 +65,16 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
      * @param roles roles that are authorized to see values; if empty, all authenticated users are
      */
     public KayEndpointWebExtension(KayEndpoint delegate, Show showValues, Set<String> roles) {
+        this(delegate, showValues, roles, false);
+    }
+
+    /**
+     * Creates the extension of an endpoint in a cluster.
+     *
+     * @param writable whether the endpoints of other machines may change the domains of this one
+     */
+    public KayEndpointWebExtension(KayEndpoint delegate, Show showValues, Set<String> roles, boolean writable) {
+        this.writable = writable;
         this.delegate = delegate;
         this.showValues = showValues;
         this.roles = Set.copyOf(roles);
@@ -75,8 +87,19 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             ClusterOperations cluster = delegate.requireCluster();
             ClusterRoutes routes = new ClusterRoutes(delegate, cluster);
             cluster.views()
-                    .serve(request -> attempt(() -> routes.answer(request, request.viewer().sees(showValues, roles))));
+                    .serve(request -> attempt(() -> routes.answer(request, request.viewer().sees(showValues, roles))),
+                            request -> attempt(() -> changeForAnother(request)));
         }
+    }
+
+    private OperationResponseBody changeForAnother(ChangeRequest request) {
+        if (!writable) {
+            throw KayEndpointException.forbidden(delegate.requireCluster().machine() + " runs this domain and allows no"
+                    + " changes. Set management.endpoint.kay.access=unrestricted there");
+        }
+        return PanicAuditListener.callAs(request.principal(),
+                () -> write(delegate.domain(request.domain()), Target.parse(request.path().toArray(String[]::new)),
+                        new Change(request.action(), request.type(), request.exception(), null)));
     }
 
     /** The system. */
@@ -107,7 +130,16 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String action, @Nullable String type,
             @Nullable String exception, @Nullable String machine) {
         Principal principal = securityContext.getPrincipal();
-        return respond(() -> PanicAuditListener.callAs(principal == null ? "" : principal.getName(),
+        String user = principal == null ? "" : principal.getName();
+        if (Target.parse(path) instanceof Target.OfDomain(int domain, Target _) && delegate.isClustered()
+                && !delegate.requireCluster().runsHere(domain)) {
+            var request =
+                    new ChangeRequest(domain, List.of(path).subList(3, path.length), action, type, exception, user);
+            return respond(() -> delegate.requireCluster()
+                    .views()
+                    .change(request, delegate.timeout().plus(DomainViews.BRIEFLY)));
+        }
+        return respond(() -> PanicAuditListener.callAs(user,
                 () -> write(delegate, Target.parse(path), new Change(action, type, exception, machine))));
     }
 
@@ -148,6 +180,7 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
         return new WebEndpointResponse<>(body, switch (body) {
             case ProblemDescriptor problem -> problem.status();
             case SnapshotUnderWayDescriptor _ -> STATUS_ACCEPTED;
+            case RemoteViews.View view when view.keySet().equals(Set.of("underWay")) -> STATUS_ACCEPTED;
             case null, default -> WebEndpointResponse.STATUS_OK;
         });
     }

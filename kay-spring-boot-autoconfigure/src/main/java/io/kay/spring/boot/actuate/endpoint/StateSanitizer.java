@@ -37,10 +37,34 @@ final class StateSanitizer {
 
     private final Sanitizer sanitizer;
     /** Whether a function has thrown. Set by the thread of any request. */
-    private final AtomicBoolean failed = new AtomicBoolean();
+    private final AtomicBoolean failed;
+    private final boolean hasFunctions;
+    private final boolean shortens;
 
     StateSanitizer(Iterable<SanitizingFunction> functions) {
-        this.sanitizer = new Sanitizer(functions);
+        this(new Sanitizer(functions), new AtomicBoolean(), functions.iterator().hasNext(), true);
+    }
+
+    private StateSanitizer(Sanitizer sanitizer, AtomicBoolean failed, boolean hasFunctions, boolean shortens) {
+        this.sanitizer = sanitizer;
+        this.failed = failed;
+        this.hasFunctions = hasFunctions;
+        this.shortens = shortens;
+    }
+
+    /** The same, but it shows large values whole. */
+    StateSanitizer whole() {
+        return new StateSanitizer(sanitizer, failed, hasFunctions, false);
+    }
+
+    boolean hasFunctions() {
+        return hasFunctions;
+    }
+
+    /** Whether a function changes a value, or any part of it. */
+    boolean changes(String key, @Nullable Object value) {
+        return hasFunctions && !Objects.equals(sanitize(key, value, true),
+                new StateSanitizer(new Sanitizer(), failed, false, shortens).sanitize(key, value, true));
     }
 
     InstanceDescriptor describe(String type, Instance<?> instance, boolean showValues) {
@@ -176,9 +200,9 @@ final class StateSanitizer {
 
     @Nullable
     Object sanitize(String key, @Nullable Object value, boolean showValues) {
-        return switch (excerpt(value)) {
+        return switch (shortens ? excerpt(value) : value) {
             case Excerpt beginning -> beginning(key, beginning, showValues);
-            case SortedMap<?, ?> entries when hidesKeys(key, entries, showValues) -> SanitizableData.SANITIZED_VALUE;
+            case Map<?, ?> entries when hidesKeys(key, entries, showValues) -> SanitizableData.SANITIZED_VALUE;
             case Map<?, ?> nested -> sanitize(key, nested, showValues);
             case List<?> elements -> elements.stream().map(element -> sanitize(key, element, showValues)).toList();
             case Id<?> id -> sanitized(key, id.toString(), showValues);
@@ -188,9 +212,13 @@ final class StateSanitizer {
         };
     }
 
-    /** Unlike the names in a record, the keys of a map in state are the application's data. */
+    /** Unlike the names in a record, the keys of a map are the application's data. */
     private boolean hidesKeys(String key, Map<?, ?> entries, boolean showValues) {
-        return entries.keySet().stream().anyMatch(name -> !name.equals(sanitized(key, name, showValues)));
+        boolean isMap = entries instanceof SortedMap || entries instanceof MessageComponents.Entries;
+        return entries.keySet()
+                .stream()
+                .anyMatch(name -> (isMap || !(name instanceof String))
+                        && !name.equals(sanitized(key, name, showValues)));
     }
 
     /** If a function throws, the value is masked, as it may be confidential. */

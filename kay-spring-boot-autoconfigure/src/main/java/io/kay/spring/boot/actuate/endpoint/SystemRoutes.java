@@ -13,7 +13,10 @@ final class SystemRoutes {
         }
         return switch (target) {
             case Target.Types() -> delegate.types();
-            case Target.Type(String type) -> delegate.type(type);
+            case Target.Type(String type) -> TypeWithFields.of(delegate, type, show);
+            case Target.Slot(String type, String slot) -> delegate.instanceOperations().inSlot(type, slot, show);
+            case Target.Root() -> delegate.system(show);
+            case Target.Pages() -> delegate.pages(query.limitNumber());
             case Target.Instances(String type) -> delegate.instances(type, query.cursor(), query.limitNumber(), show);
             case Target.Instance(String type, String id) -> delegate.instance(type, id, show);
             case Target.Keyed(String type, String key) -> delegate.instanceWithKey(type, key, show);
@@ -57,6 +60,8 @@ final class SystemRoutes {
     private static KayEndpointException nothingToRead() {
         return KayEndpointException.notFound("There is nothing at this path; try types, types/{type},"
                 + " types/{type}/instances, types/{type}/instances/{id}, types/{type}/instances/{id}/watch,"
+                + " types/{type}/find, types/{type}/groups/{field}, types/{type}/column/{field},"
+                + " types/{type}/export.csv, types/{type}/export.jsonl, pages,"
                 + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field}, timers,"
                 + " due, rates, flow, handlers, types/{type}/handlers, dead-letters,"
                 + " types/{type}/partitions/{n}/queue, panics, panics/{number}, snapshots, snapshots/{name}, cluster,"

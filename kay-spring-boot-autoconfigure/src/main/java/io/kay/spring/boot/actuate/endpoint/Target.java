@@ -23,6 +23,13 @@ sealed interface Target {
     /** The instance with a key. */
     record Keyed(String type, String key) implements OfType {}
 
+    record Slot(String type, String slot) implements OfType {}
+
+    record Pages() implements Target {}
+
+    /** The system itself, where a path cannot be empty. */
+    record Root() implements Target {}
+
     record Watch(String type, String id) implements OfType {}
 
     record Statistics(String type, String field) implements OfType {}
@@ -108,6 +115,8 @@ sealed interface Target {
             case "flow" -> path.length == 1 ? new Flow() : new Nothing();
             case "handlers" -> path.length == 1 ? new Handlers() : new Nothing();
             case "due" -> path.length == 1 ? new Due() : new Nothing();
+            case "system" -> path.length == 1 ? new Root() : new Nothing();
+            case "pages" -> path.length == 1 ? new Pages() : new Nothing();
             case "counts" -> path.length == 1 ? new Counts() : new Nothing();
             case "dead-letters" -> path.length == 1 ? new DeadLetters() : new Nothing();
             case "cluster" -> path.length == 1 ? new Cluster() : ofCluster(path);
@@ -123,11 +132,8 @@ sealed interface Target {
             return new Voters(path[2]);
         }
         if (!path[1].equals("domains")) {
-            return switch (parse(Arrays.copyOfRange(path, 1, path.length))) {
-                case Types _,Type _,Instances _,Panics _,DeadLetters _,Snapshots _,Timers _ -> new OfAll();
-                case Rates _,Flow _,Handlers _,HandlersOfType _,Due _ -> new OfAll();
-                default -> new Nothing();
-            };
+            Target each = path[1].equals("cluster") ? new Nothing() : parse(Arrays.copyOfRange(path, 1, path.length));
+            return each instanceof Nothing || each instanceof NothingOfType ? new Nothing() : new OfAll();
         }
         if (path.length < 3 || !path[2].matches("0|[1-9][0-9]{0,3}")) {
             return new Nothing();
@@ -148,6 +154,7 @@ sealed interface Target {
             case "instances/4/" -> new Instance(type, which);
             case "instances/5/watch" -> new Watch(type, which);
             case "handlers/3/" -> new HandlersOfType(type);
+            case "slots/4/" -> new Slot(type, which);
             case "keys/4/" -> new Keyed(type, which);
             case "statistics/4/" -> new Statistics(type, which);
             case "top/4/" -> new Top(type, which);

@@ -15,6 +15,12 @@ import io.kay.guard.Durations;
 /** Waits on the caller's thread for a limited time, and reports failures as {@link KayEndpointException}s. */
 record Waiting(Duration timeout) {
 
+    /** Keeps the interrupt for the thread's owner. */
+    static KayEndpointException interrupted() {
+        Thread.currentThread().interrupt();
+        return KayEndpointException.unavailable("The request was interrupted");
+    }
+
     <T> T await(CompletableFuture<T> future) {
         return await(future, timeout);
     }
@@ -36,8 +42,7 @@ record Waiting(Duration timeout) {
             throw KayEndpointException.unavailable(String.valueOf(e.getMessage()));
         } catch (InterruptedException _) {
             future.cancel(false);
-            Thread.currentThread().interrupt();
-            throw KayEndpointException.unavailable("The request was interrupted");
+            throw interrupted();
         } catch (ExecutionException e) {
             throw switch (e.getCause()) {
                 case IllegalArgumentException wrong -> new IllegalArgumentException(wrong.getMessage(), wrong);

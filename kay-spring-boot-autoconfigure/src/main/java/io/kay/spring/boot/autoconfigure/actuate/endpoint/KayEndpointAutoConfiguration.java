@@ -3,7 +3,9 @@ package io.kay.spring.boot.autoconfigure.actuate.endpoint;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -20,15 +22,19 @@ import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
 import io.kay.spring.boot.actuate.endpoint.ClusterOperations;
+import io.kay.spring.boot.actuate.endpoint.ConnectedPages;
+import io.kay.spring.boot.actuate.endpoint.KayDataRoutes;
 import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointJmxExtension;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
 import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
+import io.kay.spring.boot.browser.BrowserSessions;
 import io.kay.web.KeyAddressConverter;
 
 /** Auto-configuration for {@link KayEndpoint}. */
-@AutoConfiguration(after = KayAutoConfiguration.class)
+@AutoConfiguration(after = {KayAutoConfiguration.class, KayBrowserAutoConfiguration.class})
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 @ConditionalOnAvailableEndpoint(KayEndpoint.class)
 @ConditionalOnBean({Engine.class, Inspector.class})
@@ -41,18 +47,33 @@ public final class KayEndpointAutoConfiguration {
     @ConditionalOnMissingBean
     KayEndpoint kayEndpoint(Engine engine, Inspector inspector, KayEndpointProperties properties,
             ObjectProvider<SanitizingFunction> sanitizingFunctions, ObjectProvider<KeyAddressConverter> keys,
-            ObjectProvider<ClusterOperations> cluster) {
+            ObjectProvider<ClusterOperations> cluster, ObjectProvider<ConnectedPages> pages) {
         return new KayEndpoint(engine, inspector, sanitizingFunctions.orderedStream().toList(),
                 properties.showValues(), properties.timeout(), keys.getIfAvailable(KeyAddressConverter::new),
-                cluster.getIfAvailable());
+                cluster.getIfAvailable(), pages.getIfAvailable());
     }
 
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnBean(KayEndpoint.class)
     @ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
-    KayEndpointWebExtension kayEndpointWebExtension(KayEndpoint endpoint, KayEndpointProperties properties) {
-        return new KayEndpointWebExtension(endpoint, properties.showValues(), properties.roles());
+    KayEndpointWebExtension kayEndpointWebExtension(KayEndpoint endpoint, KayEndpointProperties properties,
+            ObjectProvider<EndpointAccessResolver> access) {
+        return new KayEndpointWebExtension(endpoint, properties.showValues(), properties.roles(), isWritable(access));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnBean(KayEndpointWebExtension.class)
+    @ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
+    KayDataRoutes kayDataRoutes(KayEndpoint endpoint, KayEndpointProperties properties,
+            ObjectProvider<EndpointAccessResolver> access) {
+        return new KayDataRoutes(endpoint, properties.showValues(), properties.roles(), isWritable(access));
+    }
+
+    private static boolean isWritable(ObjectProvider<EndpointAccessResolver> access) {
+        return access.getIfAvailable() instanceof EndpointAccessResolver resolver
+                && resolver.accessFor(EndpointId.of("kay"), Access.READ_ONLY) == Access.UNRESTRICTED;
     }
 
     @Bean
@@ -68,6 +89,17 @@ public final class KayEndpointAutoConfiguration {
     @ConditionalOnAvailableEndpoint(exposure = EndpointExposure.JMX)
     KayEndpointJmxExtension kayEndpointJmxExtension(KayEndpoint endpoint, KayEndpointProperties properties) {
         return new KayEndpointJmxExtension(endpoint, properties.showValues());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnBooleanProperty("kay.browser.enabled")
+    static class WithPages {
+
+        @Bean
+        @ConditionalOnBean(BrowserSessions.class)
+        ConnectedPages kayConnectedPages(BrowserSessions sessions) {
+            return new ConnectedPages(sessions);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -1,0 +1,155 @@
+package io.kay.inspect;
+
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.scan.RowFilter;
+import io.kay.state.FieldKind;
+import io.kay.state.RowAccess;
+import io.kay.state.StateField;
+import io.kay.state.StateLayout;
+import io.kay.state.StateReader;
+import io.kay.state.Tails;
+
+/**
+ * Collects one byte for each slot of an actor type, 0 where nobody lives. Blocks of slots without an instance are left
+ * out, as each crash leaves a hole of a million slots or more. One thread at a time; see {@link RowReader#sweep}.
+ *
+ * <p>Internal: not for applications.
+ */
+@SuppressWarnings("doclint:missing")
+public final class ColumnSweep {
+
+    /** As many as a spawner takes at once. */
+    private static final int BLOCK = 256;
+    private static final int STEPS = 254;
+
+    private final @Nullable NumericField field;
+    private final @Nullable RowFilter filter;
+    /** Where the nanoseconds of a time are. */
+    private final long nanosDistance;
+    private final double from;
+    private final double scale;
+    private byte[][] blocks = new byte[0][];
+    private long instances;
+    private long nanos;
+    private double lowest = Double.POSITIVE_INFINITY;
+    private double highest = Double.NEGATIVE_INFINITY;
+
+    ColumnSweep(StateLayout layout, @Nullable StateField shown, @Nullable RowFilter filter, double from, double to) {
+        this.filter = filter;
+        boolean ranged = shown != null && hasRange(shown);
+        this.field = shown == null ? null
+                : new NumericField(shown.name(), shown.kind(), shown.offset(), layout.distance(shown.offset()));
+        this.nanosDistance = shown == null ? 0 : layout.distance(shown.offset() + Long.BYTES);
+        this.from = ranged ? from : 0;
+        this.scale = !ranged ? 1 : to > from ? STEPS / (to - from) : 0;
+    }
+
+    /** Whether a field has statistics. */
+    public static boolean isNumeric(StateField field) {
+        return NumericField.isNumeric(field);
+    }
+
+    /** Whether the bytes of a field divide a range of values. */
+    public static boolean hasRange(StateField field) {
+        return switch (field.kind()) {
+            case INSTANT, DURATION, LOCAL_DATE, ALARM -> true;
+            default -> isNumeric(field);
+        };
+    }
+
+    /** Whether a field has a column. */
+    public static boolean supports(StateField field) {
+        return hasRange(field) || field.kind() == FieldKind.ENUM || field.kind() == FieldKind.BOOLEAN;
+    }
+
+    /** Without a field, the byte tells whether the instance matches the filter. */
+    void add(MemorySegment chunk, long row, Tails tails) {
+        double value = field != null ? read(field, chunk, row, tails)
+                : filter != null && filter.test(chunk, row, tails) ? 1 : 0;
+        if ((value < lowest || value > highest) && Double.isFinite(value)) {
+            lowest = Math.min(lowest, value);
+            highest = Math.max(highest, value);
+        }
+        int slot = Id.slot(StateReader.id(chunk, row));
+        block(slot / BLOCK)[slot % BLOCK] = (byte) (1 + Math.clamp((int) ((value - from) * scale + 0.5), 0, STEPS));
+        instances++;
+    }
+
+    private double read(NumericField shown, MemorySegment chunk, long row, Tails tails) {
+        long at = row + shown.distance();
+        return switch (shown.kind()) {
+            case BOOLEAN -> RowAccess.getBoolean(chunk, at) ? 1 : 0;
+            case ENUM -> Short.toUnsignedInt(chunk.get(RowAccess.SHORT, at));
+            case INSTANT, DURATION ->
+                chunk.get(RowAccess.LONG, at) + chunk.get(RowAccess.INT, row + nanosDistance) / 1e9;
+            case LOCAL_DATE -> chunk.get(RowAccess.LONG, at) * 86_400.0;
+            case ALARM -> chunk.get(RowAccess.LONG, at) == 0 ? Double.NaN : chunk.get(RowAccess.LONG, at) / 1e6;
+            default -> shown.read(chunk, row, tails);
+        };
+    }
+
+    private byte[] block(int number) {
+        if (number >= blocks.length) {
+            blocks = Arrays.copyOf(blocks, 2 * number + 1);
+        }
+        byte[] block = blocks[number];
+        if (block == null) {
+            block = new byte[BLOCK];
+            blocks[number] = block;
+        }
+        return block;
+    }
+
+    void took(long time) {
+        nanos += time;
+    }
+
+    /** The time that workers have spent on it. */
+    public long nanos() {
+        return nanos;
+    }
+
+    public long instances() {
+        return instances;
+    }
+
+    /** The lowest finite value; above {@link #highest} if there is none. */
+    public double lowest() {
+        return lowest;
+    }
+
+    public double highest() {
+        return highest;
+    }
+
+    /** The slots of {@link #bytes}, as pairs of a first slot and a length. */
+    public List<List<Integer>> runs() {
+        List<List<Integer>> runs = new ArrayList<>();
+        int first = 0;
+        for (int number = 0; number <= blocks.length; number++) {
+            if (number == blocks.length || blocks[number] == null) {
+                if (number > first) {
+                    runs.add(List.of(first * BLOCK, (number - first) * BLOCK));
+                }
+                first = number + 1;
+            }
+        }
+        return runs;
+    }
+
+    public byte[] bytes() {
+        List<byte[]> used = Arrays.stream(blocks).filter(Objects::nonNull).toList();
+        ByteBuffer all = ByteBuffer.allocate(used.size() * BLOCK);
+        used.forEach(all::put);
+        return all.array();
+    }
+}

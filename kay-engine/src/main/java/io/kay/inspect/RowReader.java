@@ -1,0 +1,112 @@
+package io.kay.inspect;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Instance;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.query.Condition;
+import io.kay.scan.RowFilter;
+import io.kay.state.StateField;
+import io.kay.store.InstanceStore;
+import io.kay.store.SlotCursor;
+import io.kay.store.SlotScan;
+
+/**
+ * Reads the instances of one actor type by slot, between turns, also while the system is panicked. Any thread.
+ *
+ * <p>Internal: not for applications.
+ */
+@SuppressWarnings("doclint:missing")
+public final class RowReader {
+
+    /** Each slice waits for a turn, so shorter ones would make a picture of a busy system late. */
+    private static final long SLICE_NANOS = 1_000_000;
+    /** Instances between two clock reads. */
+    private static final int STEP = 256;
+
+    private final Inspection inspection;
+    private final ActorTypeDefinition<?> type;
+    private final int partitions;
+
+    /**
+     * Reads nothing yet.
+     *
+     * @throws IllegalArgumentException if there is no such type
+     */
+    public RowReader(Inspector inspector, String name) {
+        inspection = inspector.inspection();
+        type = inspection.types()
+                .stream()
+                .filter(known -> known.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("No actor type is named " + name));
+        partitions = inspection.partitions(type).size();
+    }
+
+    /** The fields that the application has declared. */
+    public List<StateField> fields() {
+        return type.layout().fields().stream().filter(field -> !field.isHidden()).toList();
+    }
+
+    /**
+     * The field of a column.
+     *
+     * @throws IllegalArgumentException if there is none of this name
+     */
+    public StateField withColumn(String name) {
+        List<StateField> possible = fields().stream().filter(ColumnSweep::supports).toList();
+        return possible.stream()
+                .filter(field -> field.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(type.name() + " has no column " + name
+                        + "; its numbers, times, enums and booleans are "
+                        + possible.stream().map(StateField::name).toList()));
+    }
+
+    /** Prepares a sweep whose bytes 1 to 255 are the values in a range, or ordinals plus one. */
+    public ColumnSweep column(String field, double from, double to) {
+        return new ColumnSweep(type.layout(), withColumn(field), null, from, to);
+    }
+
+    /** Prepares a sweep whose byte is 2 for a match, and 1 for any other instance. */
+    public ColumnSweep population(@Nullable Condition<?> matches) {
+        return new ColumnSweep(type.layout(), null, matches == null ? null : new RowFilter(type, matches), 0, 0);
+    }
+
+    /**
+     * Adds the next slice of instances to a sweep.
+     *
+     * @param cursor as in {@link io.kay.AnswerPage}
+     * @return the next cursor
+     */
+    public CompletableFuture<Long> sweep(ColumnSweep sweep, long cursor) {
+        SlotCursor from = SlotCursor.decode(cursor, partitions);
+        return inspection.read(type, from.partition(), owner -> {
+            long start = inspection.nanoTime();
+            InstanceStore store = owner.store();
+            SlotScan slots = new SlotScan(store, from.slot());
+            int seen = 0;
+            for (int row = slots.next(); row != InstanceStore.NONE; row = slots.next()) {
+                sweep.add(store.chunk(row), store.offset(row), store.tails());
+                if (++seen % STEP == 0 && inspection.nanoTime() - start >= SLICE_NANOS) {
+                    break;
+                }
+            }
+            sweep.took(inspection.nanoTime() - start);
+            return slots.cursor(from, partitions).encoded();
+        });
+    }
+
+    /** The instance in a slot, which must not be negative. */
+    public CompletableFuture<Optional<Instance<?>>> inSlot(int slot) {
+        return inspection.read(type, slot % partitions, owner -> {
+            int local = slot / partitions;
+            int row = local < owner.store().slotLimit() ? owner.store().rowOfSlot(local) : InstanceStore.NONE;
+            return row == InstanceStore.NONE ? Optional.empty() : Optional.of(owner.image(row));
+        });
+    }
+}

@@ -1,0 +1,182 @@
+package io.kay.spring.boot.actuate.endpoint;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.Show;
+import org.springframework.context.SmartLifecycle;
+
+import io.kay.Id;
+import io.kay.inspect.ColumnSweep;
+import io.kay.inspect.RowReader;
+
+/**
+ * The routes of {@link KayEndpoint} that read whole populations: queries, columns, streams and exports. An operation of
+ * an endpoint cannot stream, so {@link WebMvcDataMapping} and {@link WebFluxDataMapping} serve them, below the
+ * endpoint's path. Needs Jackson 3. Any thread.
+ */
+public final class KayDataRoutes implements SmartInitializingSingleton, SmartLifecycle {
+
+    /** What a caller may do, who answers, and the number of each type in ids. */
+    record AccessDescriptor(boolean values, boolean write, int domain, @Nullable String machine,
+            Map<String, Integer> types) {}
+
+    private final KayEndpoint own;
+    private final Show showValues;
+    private final Set<String> roles;
+    private final boolean writable;
+    private final DomainService service;
+    private final SharedSweeps<Picture> pictures = new SharedSweeps<>(System::nanoTime, Picture::nanos, Picture::size);
+    private final SharedSweeps<byte[]> results = new SharedSweeps<>(System::nanoTime, _ -> 0, json -> json.length);
+    private final OpenStreams streams = new OpenStreams(this::isRunning);
+    /** Volatile: set by the thread that stops the application, read by streams. */
+    private volatile boolean stopped;
+
+    /**
+     * Creates the routes of an endpoint.
+     *
+     * @param endpoint that of this machine
+     * @param showValues when to show values of state
+     * @param roles roles that are authorized to see values; if empty, all authenticated users are
+     * @param writable whether the endpoint's access is unrestricted
+     */
+    public KayDataRoutes(KayEndpoint endpoint, Show showValues, Set<String> roles, boolean writable) {
+        this.own = endpoint;
+        this.showValues = showValues;
+        this.roles = Set.copyOf(roles);
+        this.writable = writable;
+        this.service = new DomainService(endpoint, viewer -> viewer.sees(showValues, roles));
+    }
+
+    /** In a cluster, begins to answer the other machines. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (own.isClustered()) {
+            own.requireCluster().views().offer(DomainService.NAME, service::serve);
+        }
+    }
+
+    @Override
+    public void start() {
+        stopped = false;
+    }
+
+    /** Ends the streams, before the web server begins to wait for its requests. */
+    @Override
+    public void stop() {
+        stopped = true;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !stopped;
+    }
+
+    int openStreams() {
+        return streams.count();
+    }
+
+    /** Waits for the first part of the answer. The caller must close its body. */
+    StreamedAnswer answer(DataTarget target, Parameters parameters, SecurityContext user) {
+        try {
+            return route(target, parameters, Viewer.of(user, showValues, roles));
+        } catch (KayEndpointException e) {
+            return StreamedAnswer.json(ProblemDescriptor.of(e));
+        } catch (IllegalArgumentException e) {
+            return StreamedAnswer.json(ProblemDescriptor.of(e));
+        }
+    }
+
+    private StreamedAnswer route(DataTarget target, Parameters parameters, Viewer viewer) {
+        if (target.route() != DataTarget.Route.ACCESS) {
+            own.requireType(target.type());
+        }
+        List<DomainClient> domains = domains(target, viewer);
+        QueryOperations queries = new QueryOperations(own.instanceOperations(), domains, target, parameters);
+        return switch (target.route()) {
+            case ACCESS -> StreamedAnswer.json(new AccessDescriptor(viewer.shown(), writable, ownDomain(),
+                    own.isClustered() ? own.requireCluster().machine() : null, typeNumbers()));
+            case FIND -> result(queries, queries::find);
+            case GROUPS -> result(queries, queries::groups);
+            case COLUMN -> StreamedAnswer.whole(200, "application/octet-stream",
+                    picture(domains, column(target, parameters, parameters.flag("shared", true))).encode());
+            case COLUMN_EVENTS -> {
+                Picture.Request column = column(target, parameters, true);
+                yield streams.events(new ColumnStream(() -> picture(domains(target, viewer), column),
+                        parameters.number("interval", 1, 60, 1)));
+            }
+            case INSTANCE_EVENTS -> watch(domains, target.type(), Id.parse(String.valueOf(target.name())));
+            case KEY_EVENTS ->
+                watch(domains, target.type(), own.idWithKey(target.type(), String.valueOf(target.name())));
+            case CSV -> export(queries, parameters.flag("raw", false) ? ExportFormat.RAW_CSV : ExportFormat.CSV);
+            case JSON_LINES -> export(queries, ExportFormat.JSON_LINES);
+        };
+    }
+
+    private StreamedAnswer result(QueryOperations request, Supplier<Object> query) {
+        return StreamedAnswer.whole(200, "application/json",
+                results.get(request, request.parameters().flag("shared", false), _ -> Json.of(query.get())));
+    }
+
+    private Map<String, Integer> typeNumbers() {
+        Map<String, Integer> numbers = new TreeMap<>();
+        own.instanceOperations().system().types().forEach(type -> numbers.put(type.name(), Id.type(type.all().bits())));
+        return numbers;
+    }
+
+    private int ownDomain() {
+        return own.instanceOperations().system().domain();
+    }
+
+    private List<DomainClient> domains(DataTarget target, Viewer viewer) {
+        if (!own.isClustered() && target.domain() == null) {
+            return List.of(new DomainClient(service, ownDomain(), null, viewer));
+        }
+        return own.requireCluster()
+                .owners(target.domain())
+                .entrySet()
+                .stream()
+                .map(domain -> new DomainClient(service, domain.getKey(), domain.getValue(), viewer))
+                .toList();
+    }
+
+    private Picture.Request column(DataTarget target, Parameters parameters, boolean shared) {
+        String field = target.field();
+        String where = parameters.text("where");
+        RowReader reader = new RowReader(own.instanceOperations().inspector(), target.type());
+        var _ = QueryOperations.query(own.instanceOperations(), target.type(), where); // tells the place of a mistake
+        if (field != null && where != null) {
+            throw new IllegalArgumentException("A column shows a field or the matches of where; leave one of them out");
+        }
+        Double from = parameters.finite("from");
+        Double to = parameters.finite("to");
+        if (from != null && to != null && from > to) {
+            throw new IllegalArgumentException("from must not be above to");
+        }
+        return new Picture.Request(target.type(), field, where,
+                field != null && ColumnSweep.hasRange(reader.withColumn(field)), from, to, shared);
+    }
+
+    /** The domains name the viewer, so only those with the same rights share a picture. */
+    private Picture picture(List<DomainClient> domains, Picture.Request request) {
+        return pictures.get(List.of(domains, request), request.shared(),
+                before -> Picture.take(domains, request, before));
+    }
+
+    private StreamedAnswer watch(List<DomainClient> domains, String type, Id<?> id) {
+        return streams.events(new WatchStream(domains.stream()
+                .filter(one -> one.domain() == Id.domain(id.bits()))
+                .findFirst()
+                .orElseThrow(KayEndpointException::dead), type, id));
+    }
+
+    private StreamedAnswer export(QueryOperations queries, ExportFormat format) {
+        return streams.export(queries.target().type(), format, queries.export(format));
+    }
+}

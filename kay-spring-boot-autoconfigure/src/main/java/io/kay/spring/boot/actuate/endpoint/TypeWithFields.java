@@ -1,0 +1,44 @@
+package io.kay.spring.boot.actuate.endpoint;
+
+import java.util.List;
+import java.util.Set;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
+import io.kay.inspect.ColumnSweep;
+import io.kay.inspect.RowReader;
+import io.kay.state.FieldKind;
+import io.kay.state.StateField;
+
+/** An actor type, with its fields as objects. */
+record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields) implements OperationResponseBody {
+
+    /**
+     * One field.
+     *
+     * @param column whether it has a column
+     * @param masked whether it is masked for the viewer
+     * @param constants those of an enum
+     * @param componentOf the record that it is a part of
+     */
+    record Field(String name, String kind, boolean numeric, boolean column, boolean masked,
+            @Nullable List<String> constants, @Nullable String componentOf) {}
+
+    static TypeWithFields of(KayEndpoint domain, String type, boolean show) {
+        InstanceOperations instances = domain.instanceOperations();
+        Set<String> masked = new FieldMasks(instances, type, show).byName();
+        return new TypeWithFields(domain.type(type), new RowReader(instances.inspector(), type).fields()
+                .stream()
+                .map(field -> describe(field, masked.contains(field.name())))
+                .toList());
+    }
+
+    private static Field describe(StateField field, boolean masked) {
+        int dot = field.name().lastIndexOf('.');
+        return new Field(field.name(), field.kind().name(), ColumnSweep.isNumeric(field), ColumnSweep.supports(field),
+                masked, field.kind() == FieldKind.ENUM ? field.constants() : null,
+                dot < 0 ? null : field.name().substring(0, dot));
+    }
+}

@@ -105,9 +105,11 @@ abstract class Twins implements Actor<Twins> {
     private void write(Random random) {
         for (int left = random.nextInt(4); left > 0; left--) {
             assertThat(amount()).hasToString(amountTwin());
-            BigDecimal number = DecimalWordsTest.number(random);
-            amount(number);
-            amountTwin(number.toString());
+            if (random.nextInt(3) == 0) { // often only the essential message writes what a retry must undo
+                BigDecimal number = DecimalWordsTest.number(random);
+                amount(number);
+                amountTwin(number.toString());
+            }
             long step = random.nextLong();
             edit(new Random(step), ints(), longs(), doubles(), ids(), stops());
             edit(new Random(step), intsTwin(), longsTwin(), doublesTwin(), idsTwin(), stopsTwin());

@@ -545,12 +545,11 @@ public final class ActorSystemBuilder {
         }
         if (store != null) {
             RemoteStart remote = new RemoteStart(execution, types, snapshots);
+            Engine trial = remote.read(settings(true), store.prefetch(domain));
             if (dryRun) {
-                return remote.read(settings, store.prefetch(domain));
+                return trial;
             }
-            if (store.domains().contains(domain)) { // a version that cannot run must not depose one that does
-                remote.read(settings(true), store.prefetch(domain)).close();
-            }
+            trial.close(); // a version that cannot run has not deposed one that does
             return remote.resume(settings, store.claim(domain, 0));
         }
         if (snapshots == null) {

@@ -55,7 +55,7 @@ public final class DomainFiles {
      */
     public static List<Path> directories(Path root) {
         List<Path> folders = StateLocation.domainFolders(root);
-        if (folders.size() < 2 || StateLocation.hasState(root)) {
+        if (folders.isEmpty() || StateLocation.hasState(root) || Files.exists(root.resolve(StateLocation.IMPORTING))) {
             Path only = StateLocation.find(root);
             return StateLocation.hasState(only) ? List.of(only) : List.of();
         }
@@ -75,6 +75,9 @@ public final class DomainFiles {
         if (!found.keySet().containsAll(living)) {
             throw new SnapshotException(root + " belongs to a cluster with the domains " + living + ", but has only "
                     + found.keySet() + ". Copy the folders domain-N of all machines there");
+        }
+        if (living.size() == 1) {
+            return List.of(StateLocation.find(root)); // refuses a label that cannot tell whether there are others
         }
         return living.stream().map(found::get).toList();
     }

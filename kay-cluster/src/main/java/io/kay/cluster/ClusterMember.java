@@ -327,7 +327,8 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     public void close(boolean saved) {
         timer.shutdownNow();
         try {
-            await(membership.leave(saved), LEAVE);
+            // A pod without a leader has no database, so there is no election to wait for.
+            await(membership.leave(saved), table().hasFronts() && leader().isEmpty() ? 0 : LEAVE);
         } catch (ClusterException e) {
             LOG.warn("{} leaves, but the others may notice it only later: {}", self.name(), e.getMessage());
         }

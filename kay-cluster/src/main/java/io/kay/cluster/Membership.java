@@ -145,6 +145,10 @@ final class Membership {
         if (!obstacle.isEmpty()) {
             return new ClusterException(Reason.MAJORITY, obstacle, null);
         }
+        if (table().hasFronts()) {
+            return new ClusterException(Reason.MAJORITY,
+                    "The database does not answer " + self.name() + " in time. Check it, and the way to it", null);
+        }
         List<String> voters = voters();
         List<String> seen = consensus.reachable().stream().map(Peer::name).sorted().toList();
         List<String> missing = voters.stream().filter(voter -> !seen.contains(voter)).toList();

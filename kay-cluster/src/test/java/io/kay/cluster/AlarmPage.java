@@ -15,6 +15,8 @@ import io.kay.message.MessageType;
 /** A page without a browser that notes what its alarms are told. */
 final class AlarmPage implements Guest.Receiver {
 
+    static final String DISMISSED = "dismissed";
+
     final List<Object> heard = new CopyOnWriteArrayList<>();
 
     AlarmPage(Engine system) {
@@ -36,5 +38,10 @@ final class AlarmPage implements Guest.Receiver {
     @Override
     public void answer(long number, byte outcome, Block block, int at, int bytes) {
         heard.add(number);
+    }
+
+    @Override
+    public void dismissed() {
+        heard.add(DISMISSED);
     }
 }

@@ -315,6 +315,11 @@ public final class Ingress {
         confirmations.expectFrom(streams);
     }
 
+    /** The same for a front, which only other domains confirm. */
+    public void confirmBy(DomainStreams streams) {
+        confirmations.expectFrom(streams);
+    }
+
     /** Ends the journal while no thread appends to it. Commits acknowledge from now on. */
     public void endJournal(Runnable closing) {
         outboxes[0].lock.lock();

@@ -65,6 +65,7 @@ public final class Front extends Engine {
         super(parts);
         timers = new FrontTimers(parts.timers, localTimers);
         parts.registry.fronts().expect();
+        parts.ingress.confirmBy(streams());
         streams().expectGaps();
         guests().ifPresent(pages -> pages.succeed(Objects.requireNonNull(parts.settings.identity()).incarnation()));
     }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
@@ -17,11 +18,16 @@ import org.springframework.boot.ssl.SslBundles;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusteredSystem;
+import io.kay.cluster.Consensus;
 import io.kay.cluster.Discovery;
+import io.kay.cluster.FixedDomains;
 import io.kay.cluster.Recovery;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.jdbc.JdbcConsensus;
+import io.kay.jdbc.JdbcStore;
 import io.kay.link.DomainIdentity;
+import io.kay.remote.DomainStore;
 import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
 
 /** Joins the cluster that the properties describe. */
@@ -40,7 +46,8 @@ final class ClusterJoining {
         this.deadLetters = deadLetters;
     }
 
-    ClusteredSystem join(ObjectProvider<SslBundles> bundles, ObjectProvider<DataSource> dataSource) {
+    ClusteredSystem join(ObjectProvider<SslBundles> bundles, ObjectProvider<DataSource> dataSource,
+            @Nullable DomainStore store) {
         if (properties.snapshot().dryRun()) {
             throw new ClusterStartException("A machine of a cluster cannot make a dry run, as joining is a change.",
                     "Set kay.cluster.enabled to false for it, and kay.snapshot.directory to that of one domain.");
@@ -52,6 +59,9 @@ final class ClusterJoining {
                 discovery(voters, dataSource), certificates(bundles), cluster.directory(), cluster.joinTimeout(),
                 cluster.detection(), cluster.patience(), cluster.failover(), cluster.snapshotInterval(),
                 cluster.recovery());
+        if (store != null || cluster.domains() != null) {
+            return joinAsPod(settings, store);
+        }
         try {
             return ClusteredSystem.join(settings, factory.builder(null).actorTypes(), factory.inBrowser(),
                     Optional.ofNullable(properties.snapshot().directory()), properties.shutdown().drainTimeout(),
@@ -59,6 +69,43 @@ final class ClusterJoining {
         } catch (ClusterException e) {
             throw explained(e);
         }
+    }
+
+    private ClusteredSystem joinAsPod(ClusterSettings settings, @Nullable DomainStore store) {
+        Integer count = cluster.domains();
+        if (store == null) {
+            throw new ClusterStartException("kay.cluster.domains is " + count + ", but no database keeps the domains.",
+                    "Set kay.store.type to jdbc, or remove kay.cluster.domains.");
+        }
+        if (count == null) {
+            throw new ClusterStartException("A cluster with kay.store.type=jdbc needs a fixed number of domains.",
+                    "Set kay.cluster.domains to the most machines that will ever share the work, such as 8.");
+        }
+        try {
+            return ClusteredSystem.join(settings, factory.builder(null).actorTypes(), factory.inBrowser(),
+                    properties.shutdown().drainTimeout(),
+                    new FixedDomains(count, store, InDatabase.consensus(store, settings), this::builderOnStore));
+        } catch (ClusterException e) {
+            throw explainedForPod(e);
+        }
+    }
+
+    /** Apart, as kay-jdbc is optional. */
+    private static final class InDatabase {
+
+        static LongFunction<Consensus> consensus(DomainStore store, ClusterSettings settings) {
+            return incarnation -> new JdbcConsensus((JdbcStore) store, settings, incarnation);
+        }
+    }
+
+    private synchronized ActorSystemBuilder builderOnStore(int domain) {
+        ActorSystemBuilder builder = factory.builder(Path.of("")); // a store replaces the directory with its cache
+        return deadLetters == null ? builder : builder.deadLetters(deadLetters.begin(domain));
+    }
+
+    static ClusterStartException explainedForPod(ClusterException failure) {
+        return new ClusterStartException(String.valueOf(failure.getMessage()),
+                "Follow the description above, and start again.", failure);
     }
 
     private Engine build(DomainIdentity identity, Optional<Path> directory) {

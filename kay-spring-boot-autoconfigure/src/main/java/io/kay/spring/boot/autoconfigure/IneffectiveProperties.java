@@ -79,7 +79,11 @@ final class IneffectiveProperties {
         for (String number : List.of("kay.domain", "kay.machine")) {
             report(number, "in a cluster, which numbers its domains itself. Remove it");
         }
-        if (isOn("kay.cluster.failover", false) && properties.snapshot().directory() == null) {
+        if (!text("kay.cluster.domains").isEmpty()) {
+            for (String name : List.of("failover", "directory", "accept-loss")) {
+                report("kay.cluster." + name, "with kay.cluster.domains, which always resume from the database. Remove it");
+            }
+        } else if (isOn("kay.cluster.failover", false) && properties.snapshot().directory() == null) {
             report("kay.cluster.failover", "without state to resume. Set kay.snapshot.directory to a directory that"
                     + " all machines share");
         }

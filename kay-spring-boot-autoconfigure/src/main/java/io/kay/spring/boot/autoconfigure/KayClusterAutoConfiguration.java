@@ -2,6 +2,7 @@ package io.kay.spring.boot.autoconfigure;
 
 import javax.sql.DataSource;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -20,6 +21,7 @@ import io.kay.ActorSystem;
 import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
+import io.kay.remote.DomainStore;
 import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
 
 /**
@@ -41,9 +43,9 @@ public final class KayClusterAutoConfiguration {
         @Bean(destroyMethod = "close")
         ClusteredSystem kayClusteredSystem(KayClusterProperties cluster, KayProperties properties,
                 ActorSystemFactory factory, ObjectProvider<SslBundles> bundles, ObjectProvider<DataSource> dataSource,
-                ObjectProvider<RecentDeadLetters> deadLetters) {
+                ObjectProvider<RecentDeadLetters> deadLetters, @Nullable DomainStore store) {
             return new ClusterJoining(cluster, properties, factory, deadLetters.getIfAvailable())
-                    .join(bundles, dataSource);
+                    .join(bundles, dataSource, store);
         }
 
         @Bean(name = KayAutoConfiguration.SYSTEM_BEAN_NAME, destroyMethod = "close")

@@ -11,6 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
+import io.kay.cluster.FixedDomains;
 import io.kay.cluster.Recovery;
 
 /**
@@ -38,6 +39,8 @@ import io.kay.cluster.Recovery;
  *     cluster went back, all machines must be started again.
  * @param acceptLoss Token from a refused start. With it, the machine starts although state is missing or older than the
  *     cluster knows. It accepts that one loss only.
+ * @param domains Number of domains that spread over the machines, 1 to 62. Needed with kay.store.type=jdbc, and fixed
+ *     at the first start.
  */
 @ConfigurationProperties("kay.cluster")
 record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValue("kay") String name,
@@ -47,7 +50,7 @@ record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValu
         @DefaultValue("60s") Duration joinTimeout, @DefaultValue("8s") Duration detection,
         @DefaultValue("2s") Duration patience, @DefaultValue("false") boolean failover,
         @DefaultValue("0") Duration snapshotInterval, @DefaultValue("domain") Recovery recovery,
-        @Nullable String acceptLoss) implements Validator {
+        @Nullable String acceptLoss, @Nullable Integer domains) implements Validator {
 
     private static final int MAX_PORT = 65_534;
     private static final int MOST_VOTERS = 5;
@@ -70,8 +73,15 @@ record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValu
         ranges.check("name", !name.isBlank(), "must not be blank");
         ranges.check("machine", machine == null || machine.matches(MACHINE),
                 "must be 1 to 100 letters, digits, dots, hyphens and underscores");
+        if (domains != null) {
+            String unset = "must not be set with kay.cluster.domains: ";
+            ranges.check("domains", domains >= 1 && domains <= FixedDomains.MAX, "must be 1 to " + FixedDomains.MAX);
+            ranges.check("voters", voters.isEmpty(), unset + "the database decides");
+            ranges.check("discovery", discovery.isEmpty(), unset + "machines find each other in the database");
+            ranges.check("snapshot-interval", snapshotInterval.isZero(), unset + "back the database up instead");
+        }
         ranges.check("voters", voters.isEmpty() || isOddNumberOfNames(), "must be 1, 3 or 5 different machines");
-        ranges.check("voters", !voters.isEmpty() || discovery.isEmpty(),
+        ranges.check("voters", !voters.isEmpty() || discovery.isEmpty() || domains != null,
                 "must name the 1, 3 or 5 machines that decide, as there are others to discover");
         ranges.check("host", !host.isBlank(), "must not be blank");
         ranges.check("port", port >= 1 && port <= MAX_PORT, "must be 1 to " + MAX_PORT);

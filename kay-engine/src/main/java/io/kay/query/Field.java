@@ -102,7 +102,7 @@ public class Field<A, V> {
      * @param highest included
      */
     public final Condition<A> between(V lowest, V highest) {
-        return atLeast(lowest).and(atMost(highest));
+        return Condition.of(name, Operator.BETWEEN, lowest, highest);
     }
 
     /** {@return the condition that an alarm is not set, or an id is that of nobody} Other state is never null. */

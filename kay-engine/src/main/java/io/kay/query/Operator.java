@@ -12,6 +12,8 @@ public enum Operator {
     GREATER,
     /** Not below a value. */
     AT_LEAST,
+    /** Neither below a first value nor above a second. */
+    BETWEEN,
     /** A text has a part, a list an element, or a map a key. */
     CONTAINS,
     /** A text fits a pattern: {@code %} is any text, {@code _} any char, and a backslash escapes. */

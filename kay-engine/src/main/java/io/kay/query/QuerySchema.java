@@ -207,8 +207,13 @@ public final class QuerySchema {
 
     private <A> Condition<A> comparison(FieldPath field, Operator operator, List<Object> values) {
         String name = field.name();
-        int needed = operator == Operator.EMPTY || operator == Operator.NULL ? 0 : 1;
-        if (operator != Operator.IN && values.size() != needed) {
+        int needed = switch (operator) {
+            case EMPTY, NULL -> 0;
+            case BETWEEN -> 2;
+            case IN -> values.size();
+            default -> 1;
+        };
+        if (values.size() != needed) {
             throw new InvalidQueryException(
                     name + " is compared with " + values.size() + " values; " + operator + " takes " + needed, name);
         }

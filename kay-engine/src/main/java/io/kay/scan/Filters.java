@@ -74,6 +74,10 @@ record Filters(QuerySchema schema, StateLayout layout) {
     }
 
     private Filter compare(FieldPath field, Operator operator, List<? extends @Nullable Object> values) {
+        if (operator == Operator.BETWEEN && !Ranks.existFor(field)) {
+            return Filter.allOf(List.of(compare(field, Operator.AT_LEAST, values.subList(0, 1)),
+                    compare(field, Operator.AT_MOST, values.subList(1, 2))));
+        }
         StateLayout place = layoutOf(field);
         int offset = field.value().offset();
         return switch (field.kind()) {

@@ -28,7 +28,7 @@ final class LongSet {
     }
 
     static LongSet of(Operator operator, List<BigDecimal> values) {
-        if (values.size() != 1) {
+        if (operator == Operator.IN && values.size() != 1) {
             return new LongSet(0, 0, values.stream()
                     .map(value -> of(Operator.IN, List.of(value)))
                     .filter(single -> single.members == null)
@@ -36,9 +36,8 @@ final class LongSet {
                     .sorted()
                     .toArray());
         }
-        BigDecimal near = values.getFirst().max(MIN.subtract(BigDecimal.ONE)).min(MAX.add(BigDecimal.ONE));
-        BigDecimal floor = near.setScale(0, RoundingMode.FLOOR);
-        BigDecimal ceiling = near.setScale(0, RoundingMode.CEILING);
+        BigDecimal floor = whole(values.getLast(), RoundingMode.FLOOR);
+        BigDecimal ceiling = whole(values.getFirst(), RoundingMode.CEILING);
         return switch (operator) {
             case LESS -> range(MIN, ceiling.subtract(BigDecimal.ONE));
             case AT_MOST -> range(MIN, floor);
@@ -46,6 +45,10 @@ final class LongSet {
             case AT_LEAST -> range(ceiling, MAX);
             default -> range(ceiling, floor);
         };
+    }
+
+    private static BigDecimal whole(BigDecimal value, RoundingMode rounding) {
+        return value.max(MIN.subtract(BigDecimal.ONE)).min(MAX.add(BigDecimal.ONE)).setScale(0, rounding);
     }
 
     private static LongSet range(BigDecimal from, BigDecimal to) {

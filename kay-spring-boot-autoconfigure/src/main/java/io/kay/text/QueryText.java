@@ -143,18 +143,17 @@ public final class QueryText {
             case "ilike" -> compare(field, Operator.LIKE_IGNORING_CASE, value);
             case "startswith" -> checked(field, Operator.LIKE, value, Operator.escape(literal(field, value)) + "%");
             case "endswith" -> checked(field, Operator.LIKE, value, "%" + Operator.escape(literal(field, value)));
-            case "between" -> this.<A>compare(field, Operator.AT_LEAST, token(right.getChild(0)))
-                    .and(compare(field, Operator.AT_MOST, token(right.getChild(1))));
-            case "in" -> in(field, right);
+            case "between" -> several(field, Operator.BETWEEN, right);
+            case "in" -> several(field, Operator.IN, right);
             default -> equality(field, word, value);
         };
         return word.contains("not") || word.equals("!=") || word.equals("<>") ? condition.not() : condition;
     }
 
-    private <A> Condition<A> in(FieldPath field, SpelNode list) {
+    private <A> Condition<A> several(FieldPath field, Operator operator, SpelNode list) {
         List<Token> values = IntStream.range(0, list.getChildCount()).mapToObj(i -> token(list.getChild(i))).toList();
         values.forEach(value -> compare(field, Operator.IN, value)); // for the position of a wrong one
-        return checked(field, Operator.IN, token(list), values.stream().map(Token::value).toArray());
+        return checked(field, operator, token(list), values.stream().map(Token::value).toArray());
     }
 
     private <A> Condition<A> equality(FieldPath field, String word, Token value) {

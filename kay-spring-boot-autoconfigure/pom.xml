@@ -155,6 +155,11 @@
         </dependency>
         <dependency>
             <groupId>org.springframework.data</groupId>
+            <artifactId>spring-data-commons</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.data</groupId>
             <artifactId>spring-data-jdbc</artifactId>
             <optional>true</optional>
         </dependency>
@@ -254,6 +259,11 @@
                     <groupId>io.kay</groupId>
                     <artifactId>kay-processor</artifactId>
                     <type>pom</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
+                    <artifactId>kay-test</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

@@ -32,6 +32,7 @@ import io.kay.RequestConflictException;
 import io.kay.SendInterruptedException;
 import io.kay.SnapshotException;
 import io.kay.UnknownMessageException;
+import io.kay.query.InvalidQueryException;
 
 /**
  * Maps kay's exceptions to problem details for clients. Exception messages are not sent: they may name classes, code
@@ -49,6 +50,10 @@ final class Problems {
         return switch (unwrapped(thrown)) {
             case KayException ours -> withEffect(of(ours), ours.mayTakeEffect());
             case InvalidIdException refusal -> invalid(refusal);
+            case InvalidQueryException refusal when refusal.position() > 0 -> invalid(refusal);
+            case InvalidQueryException refusal -> // its text lists fields that the application may not want to show
+                problem(HttpStatus.BAD_REQUEST, refusal.field() == null ? "The query is not valid."
+                        : "The query is not valid for the field '" + refusal.field() + "'.");
             case LimitExceededException refusal -> invalid(refusal);
             case IdempotencyKeyException refusal -> refusal.getBody();
             case BindingResult binding -> refusedAddress(binding);

@@ -1,0 +1,118 @@
+package io.kay.repository;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.stream.Stream;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.data.repository.query.parser.Part;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ObjectUtils;
+
+import io.kay.KeyAddress;
+import io.kay.query.Condition;
+import io.kay.query.FieldPath;
+import io.kay.query.Operator;
+import io.kay.query.QuerySchema;
+import io.kay.state.FieldKind;
+
+/** One comparison in the name of a method, such as {@code PriceLessThan}. */
+final class Criterion {
+
+    private final Part.Type keyword;
+    private final FieldPath field;
+    private final Operator operator;
+    private final boolean ignoresCase;
+    /** Whether {@code Containing} means an element instead of a part of a text. */
+    private final boolean ofMembers;
+
+    /** Takes the types of its parameters, and checks them. */
+    Criterion(QuerySchema schema, String name, Part part, Iterator<ResolvableType> parameters) {
+        keyword = part.getType();
+        ofMembers = schema.path(name).part() == FieldPath.Part.COLLECTION && part.getNumberOfArguments() > 0;
+        field = ofMembers ? schema.members(schema.path(name)) : schema.path(name);
+        operator = operator();
+        ignoresCase = part.shouldIgnoreCase() == Part.IgnoreCaseType.ALWAYS
+                || (part.shouldIgnoreCase() == Part.IgnoreCaseType.WHEN_POSSIBLE && field.isText()
+                        && part.getNumberOfArguments() > 0);
+        if (ignoresCase && operator != Operator.IN && operator != Operator.LIKE) {
+            throw new IllegalArgumentException("IgnoreCase does not go with " + keyword + " of " + name + "; remove it");
+        }
+        if (!field.isText() && (ignoresCase || operator == Operator.LIKE)) {
+            throw new IllegalArgumentException(name + " is not a text; compare it by Is, LessThan, Between or In");
+        }
+        schema.checked(part.getNumberOfArguments() == 0 ? bind(Collections.emptyIterator())
+                : Condition.of(field.name(), Operator.IN));
+        for (int i = 0; i < part.getNumberOfArguments(); i++) {
+            check(parameters.next());
+        }
+    }
+
+    private Operator operator() {
+        return switch (keyword) {
+            case SIMPLE_PROPERTY, NEGATING_SIMPLE_PROPERTY, IN, NOT_IN, TRUE, FALSE -> Operator.IN;
+            case LESS_THAN, BEFORE -> Operator.LESS;
+            case LESS_THAN_EQUAL -> Operator.AT_MOST;
+            case GREATER_THAN, AFTER -> Operator.GREATER;
+            case GREATER_THAN_EQUAL -> Operator.AT_LEAST;
+            case BETWEEN -> Operator.BETWEEN;
+            case CONTAINING, NOT_CONTAINING -> ofMembers ? Operator.IN : Operator.LIKE;
+            case LIKE, NOT_LIKE, STARTING_WITH, ENDING_WITH -> Operator.LIKE;
+            case IS_EMPTY, IS_NOT_EMPTY -> Operator.EMPTY;
+            case IS_NULL, IS_NOT_NULL -> Operator.NULL;
+            default -> throw new IllegalArgumentException("The keyword " + keyword.getKeywords() + " of " + field.name()
+                    + " is not supported; use Like, Between, In or IsNotNull");
+        };
+    }
+
+    private void check(ResolvableType parameter) {
+        ResolvableType value = parameter;
+        if (keyword == Part.Type.IN || keyword == Part.Type.NOT_IN) {
+            value = parameter.isArray() ? parameter.getComponentType() : parameter.asCollection().getGeneric(0);
+        }
+        Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(value.toClass());
+        boolean fits = type == field.type() || (type == KeyAddress.class && operator == Operator.IN && !ignoresCase)
+                || (Number.class.isAssignableFrom(type) && Number.class.isAssignableFrom(field.type()))
+                || (type.isEnum() && Stream.of(type.getEnumConstants())
+                        .allMatch(constant -> field.value().constants().contains(((Enum<?>) constant).name())));
+        if (!fits) {
+            throw new IllegalArgumentException("The parameter for " + field.name() + " is " + parameter
+                    + "; declare it as " + (value.equals(parameter) ? "" : "a collection of ")
+                    + (field.kind() == FieldKind.ENUM ? "its enum" : field.type().getSimpleName()));
+        }
+    }
+
+    /** Takes its arguments. */
+    <A> Condition<A> bind(Iterator<Object> arguments) {
+        Object[] values = switch (keyword) {
+            case IS_EMPTY, IS_NOT_EMPTY, IS_NULL, IS_NOT_NULL -> new Object[0];
+            case TRUE, FALSE -> new Object[] {keyword == Part.Type.TRUE};
+            case BETWEEN -> new Object[] {arguments.next(), arguments.next()};
+            case IN, NOT_IN -> elements(arguments.next());
+            default -> new Object[] {arguments.next()};
+        };
+        Condition<A> condition = ignoresCase || operator == Operator.LIKE
+                ? new Condition.AnyOf<>(Stream.of(values).map(text -> this.<A>like((String) text)).toList())
+                : Condition.of(field.name(), operator, values);
+        return switch (keyword) {
+            case NEGATING_SIMPLE_PROPERTY, NOT_IN, NOT_LIKE, NOT_CONTAINING, IS_NOT_EMPTY, IS_NOT_NULL ->
+                condition.not();
+            default -> condition;
+        };
+    }
+
+    private static Object[] elements(Object many) {
+        return many instanceof Collection<?> collection ? collection.toArray() : ObjectUtils.toObjectArray(many);
+    }
+
+    private <A> Condition<A> like(String text) {
+        String literal = Operator.escape(text);
+        return Condition.of(field.name(), ignoresCase ? Operator.LIKE_IGNORING_CASE : Operator.LIKE, switch (keyword) {
+            case LIKE, NOT_LIKE -> text;
+            case STARTING_WITH -> literal + "%";
+            case ENDING_WITH -> "%" + literal;
+            default -> operator == Operator.IN ? literal : "%" + literal + "%";
+        });
+    }
+}

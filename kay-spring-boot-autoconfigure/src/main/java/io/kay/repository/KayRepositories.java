@@ -1,0 +1,81 @@
+package io.kay.repository;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.core.ResolvableType;
+import org.springframework.data.projection.DefaultMethodInvokingMethodInterceptor;
+import org.springframework.util.ReflectionUtils;
+
+import io.kay.ActorSystem;
+import io.kay.Actors;
+import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.query.Query;
+
+/** Makes repositories. Spring Boot calls it for each one that it finds; so can a test, with the test kit's system. */
+public final class KayRepositories {
+
+    private KayRepositories() {}
+
+    /**
+     * {@return the implementation of a repository, for any thread}
+     *
+     * @param <R> the repository
+     * @param system has its actor type
+     * @param repository an interface that extends {@link KayRepository} or {@link ReactiveKayRepository}
+     * @throws InvalidRepositoryException if one of its methods cannot be derived
+     */
+    public static <R> R create(ActorSystem system, Class<R> repository) {
+        Class<?> base = KayRepository.class.isAssignableFrom(repository) ? KayRepository.class
+                : ReactiveKayRepository.class;
+        Class<?> type = ResolvableType.forClass(repository).as(base).resolveGeneric(0);
+        if (type == null) {
+            throw new InvalidRepositoryException(repository.getName(), new IllegalArgumentException("It names no actor"
+                    + " type; extend KayRepository<Product, String>, or mark it @NoRepositoryBean"));
+        }
+        return create(system.actors(type), repository);
+    }
+
+    private static <A, R> R create(Actors<A> actors, Class<R> repository) {
+        Query<A> all = Query.from(actors);
+        MethodNames names = new MethodNames(all.schema(), ActorTypeDefinitions.of(actors.type()).key());
+        Map<Method, Function<Object[], @Nullable Object>> methods = new HashMap<>();
+        for (Method method : repository.getMethods()) {
+            try {
+                if (method.getName().equals("query") && method.getParameterCount() == 0) {
+                    methods.put(method, _ -> all);
+                } else if (Modifier.isAbstract(method.getModifiers())) {
+                    DerivedQuery<A> query = new DerivedQuery<>(actors, names, method, repository);
+                    methods.put(method,
+                            new RepositoryMethod<>(query, ResolvableType.forMethodReturnType(method, repository))::call);
+                }
+            } catch (IllegalArgumentException e) {
+                throw new InvalidRepositoryException(repository.getName() + "." + method.getName(), e);
+            }
+        }
+        ProxyFactory proxy = new ProxyFactory(repository, new DefaultMethodInvokingMethodInterceptor());
+        proxy.addAdvice((MethodInterceptor) call -> ReflectionUtils.isToStringMethod(call.getMethod())
+                ? repository.getName()
+                : Objects.requireNonNull(methods.get(call.getMethod()))
+                        .apply(Stream.of(call.getArguments())
+                                .map(argument -> required(argument, call.getMethod()))
+                                .toArray()));
+        return repository.cast(proxy.getProxy(repository.getClassLoader()));
+    }
+
+    private static Object required(@Nullable Object argument, Method method) {
+        if (argument == null) {
+            throw new IllegalArgumentException("An argument of " + method.getName() + " is null, which state never is;"
+                    + " give a value, Pageable.unpaged() or Sort.unsorted(), or use IsNull");
+        }
+        return argument;
+    }
+}

@@ -1,0 +1,189 @@
+package io.kay.repository;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.dao.IncorrectResultSizeDataAccessException;
+import org.springframework.data.domain.Limit;
+import org.springframework.data.domain.Page;
+import org.springframework.data.domain.PageImpl;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.Slice;
+import org.springframework.data.domain.SliceImpl;
+import org.springframework.data.util.Streamable;
+import org.springframework.util.ClassUtils;
+
+import io.kay.query.Matches;
+import io.kay.query.Ordering;
+import io.kay.query.Query;
+import io.kay.query.QueryCursor;
+import io.kay.query.QuerySchema;
+
+/** Runs a derived query, and gives its result the type that the method returns. Any thread. */
+final class RepositoryMethod<A> {
+
+    private static final String MONO = "reactor.core.publisher.Mono";
+    private static final String FLUX = "reactor.core.publisher.Flux";
+    private static final Set<Class<?>> MANY = Set.of(List.class, Collection.class, Iterable.class, Set.class,
+            Streamable.class, Page.class, Slice.class);
+    private static final Set<Class<?>> FUTURES = Set.of(CompletableFuture.class, CompletionStage.class, Future.class);
+
+    private final DerivedQuery<A> derived;
+    private final Class<?> returned;
+    /** What is returned, without a future or a {@code Mono} around it. */
+    private final Class<?> result;
+    private final Class<?> element;
+    private final Map<Class<?>, RowMapper> mappers = new ConcurrentHashMap<>();
+
+    RepositoryMethod(DerivedQuery<A> derived, ResolvableType type) {
+        this.derived = derived;
+        returned = type.toClass();
+        ResolvableType inner = FUTURES.contains(returned) || returned.getName().equals(MONO) ? type.getGeneric(0) : type;
+        result = ClassUtils.resolvePrimitiveIfNecessary(inner.toClass());
+        element = MANY.contains(result) || result == Optional.class || returned == Stream.class
+                || returned.getName().equals(FLUX) ? inner.getGeneric(0).toClass() : result;
+        if (derived.tree().isCountProjection()) {
+            require(result == Long.class || result == Integer.class, "It counts; return long");
+        } else if (derived.tree().isExistsProjection()) {
+            require(result == Boolean.class, "It asks whether an instance exists; return boolean");
+        } else if (!derived.takes(Class.class)) {
+            mappers.put(element, RowMapper.of(derived.schema(), element));
+        }
+        require(!Slice.class.isAssignableFrom(result) || derived.takes(Pageable.class),
+                "It returns a " + result.getSimpleName() + "; add a Pageable parameter");
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    @Nullable
+    Object call(Object[] arguments) {
+        Call call = new Call(arguments);
+        if (returned.getName().equals(MONO)) {
+            return Publishers.mono(call::run);
+        } else if (returned.getName().equals(FLUX)) {
+            return Publishers.flux(call::streamed, call.mapper());
+        } else if (returned == Stream.class) {
+            return Stream.iterate(await(call.streamed()).cursor(), QueryCursor::hasNext, UnaryOperator.identity())
+                    .flatMap(pages -> call.mapper().read(await(pages.next())).stream());
+        }
+        return FUTURES.contains(returned) ? call.run() : await(call.run());
+    }
+
+    private static <T> T await(CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** One call. As in Spring Data, its pages lie within the limit of {@code Top} or {@code Limit}. */
+    private final class Call {
+
+        private final Object[] arguments;
+        private final Pageable pageable;
+        private final long most;
+        private final long skip;
+        private final long limit;
+
+        Call(Object[] arguments) {
+            this.arguments = arguments;
+            pageable = DerivedQuery.argument(arguments, Pageable.class).orElse(Pageable.unpaged());
+            most = Math.min(max(derived.tree().getResultLimit()),
+                    max(DerivedQuery.argument(arguments, Limit.class).orElse(Limit.unlimited())));
+            skip = pageable.isPaged() ? pageable.getOffset() : 0;
+            limit = pageable.isPaged() ? Math.clamp(most - skip, 0, pageable.getPageSize()) : most;
+        }
+
+        private static long max(Limit limit) {
+            return limit.isLimited() ? limit.max() : Long.MAX_VALUE;
+        }
+
+        RowMapper mapper() {
+            Class<?> type = DerivedQuery.argument(arguments, Class.class).orElse(element);
+            return mappers.computeIfAbsent(type, _ -> RowMapper.of(derived.schema(), type));
+        }
+
+        private Query<A> rows(Query<A> query) {
+            return query.select(mapper().fields()).skip(skip).limit(limit);
+        }
+
+        /** With a limit, a stream has the same rows as a list. */
+        CompletableFuture<Query<A>> streamed() {
+            return derived.bind(arguments)
+                    .thenApply(query -> limit == Long.MAX_VALUE ? rows(query)
+                            : rows(query).orderBy(new Ordering<>(QuerySchema.INSTANCE_ID, false)));
+        }
+
+        /** The future stays one of the system, which refuses to be awaited in a handler, and drives a test kit. */
+        CompletableFuture<?> run() {
+            CompletableFuture<Query<A>> bound = derived.bind(arguments);
+            return bound.state() == Future.State.SUCCESS ? run(bound.resultNow()) : bound.thenCompose(this::run);
+        }
+
+        private CompletableFuture<Object> run(Query<A> query) {
+            if (derived.tree().isExistsProjection()) {
+                return query.count().thenApply(count -> count > 0);
+            } else if (derived.tree().isCountProjection()) {
+                return query.count().thenApply(count -> result == Long.class ? count : (Object) Math.toIntExact(count));
+            }
+            return MANY.contains(result) ? rows(query).page().thenApply(this::many)
+                    : rows(query).limit(Math.min(limit, 2)).page().thenApply(this::one);
+        }
+
+        private Object many(Matches<A> found) {
+            List<Object> content = mapper().read(found.rows());
+            long total = Math.min(found.total(), most);
+            if (result == Page.class) {
+                return new PageImpl<>(content, pageable, total);
+            } else if (result == Slice.class) {
+                return new SliceImpl<>(content, pageable, skip + content.size() < total);
+            } else if (result == Streamable.class) {
+                return Streamable.of(content);
+            }
+            return result == Set.class ? new LinkedHashSet<>(content) : content;
+        }
+
+        private @Nullable Object one(Matches<A> found) {
+            if (found.rows().size() > 1) {
+                throw Ambiguity.of(found.total() + " instances of " + derived.schema().type() + " match, but the method"
+                        + " returns one; return a List, or use findFirstBy");
+            }
+            Optional<Object> only = found.rows().stream().findFirst().map(mapper().reader());
+            return result == Optional.class ? only : only.orElse(null);
+        }
+    }
+
+    /** Spring Data's exception for too many results lies in spring-tx, which spring-data-commons does not bring. */
+    private static final class Ambiguity {
+
+        static RuntimeException of(String message) {
+            return ClassUtils.isPresent("org.springframework.dao.IncorrectResultSizeDataAccessException",
+                    Ambiguity.class.getClassLoader()) ? WithSpringTx.of(message) : new IllegalStateException(message);
+        }
+
+        private static final class WithSpringTx {
+
+            static RuntimeException of(String message) {
+                return new IncorrectResultSizeDataAccessException(message, 1);
+            }
+        }
+    }
+}

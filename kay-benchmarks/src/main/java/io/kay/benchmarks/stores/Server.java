@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** The server of a database: a process that ends with this one, however this one ends. */
@@ -88,6 +89,19 @@ final class Server implements AutoCloseable {
                 Thread.sleep(PAUSE_MILLIS);
             }
         }
+    }
+
+    /** CPU time of all its processes, also of those that have ended. Linux counts it in hundredths of a second. */
+    long cpuNanos() {
+        return process.descendants().mapToLong(child -> {
+            try {
+                String stat = Files.readString(Path.of("/proc/" + child.pid() + "/stat"));
+                String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+                return Arrays.stream(fields, 11, 15).mapToLong(Long::parseLong).sum() * 10_000_000; // utime to cstime
+            } catch (IOException _) {
+                return 0; // it has just ended
+            }
+        }).sum();
     }
 
     @Override

@@ -1,0 +1,94 @@
+package io.kay.benchmarks.stores;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import org.postgresql.ds.PGSimpleDataSource;
+
+import io.kay.SnapshotSettings;
+import io.kay.benchmarks.harness.Outcome;
+import io.kay.benchmarks.harness.Scale;
+import io.kay.benchmarks.harness.Scenario;
+import io.kay.benchmarks.kay.Kay;
+import io.kay.benchmarks.snapshot.Copy;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.jdbc.JdbcStore;
+import io.kay.jdbc.JdbcStoreSettings;
+
+/** A temporary directory with a PostgreSQL of its own. It closes what a measurement opens there. */
+final class Site implements Closeable {
+
+    final Path directory = Files.createTempDirectory("kay-postgres");
+    final PostgresStore database = PostgresStore.open(directory, true);
+    private final List<Runnable> closings = new ArrayList<>();
+
+    /** A scenario that needs one. */
+    interface Use extends Scenario {
+
+        Outcome run(Site site, Scale scale) throws Exception;
+
+        @Override
+        default Outcome run(Scale scale) throws Exception {
+            try (Site site = new Site()) {
+                return run(site, scale);
+            }
+        }
+
+        @Override
+        default Optional<String> missing() {
+            return Program.POSTGRES.missing();
+        }
+    }
+
+    private Site() throws IOException, InterruptedException, SQLException {
+        database.server().await(database::connection).close();
+    }
+
+    /** One with an empty cache. */
+    JdbcStore store(int domains) throws IOException {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(database.url());
+        JdbcStore store = JdbcStore.open(source, JdbcStoreSettings.of("benchmark")
+                .domains(domains)
+                .timeout(Kay.PATIENCE)
+                .cache(Files.createTempDirectory(directory, "cache")));
+        closings.add(store::close);
+        return store;
+    }
+
+    /** For gauges, without a snapshot at the stop. */
+    static ActorSystemBuilder builder(Path state) {
+        return Kay.builder(Gauge.class).snapshots(SnapshotSettings.in(state).keep(1).onShutdown(false));
+    }
+
+    Engine start(ActorSystemBuilder builder) {
+        Engine engine = builder.start();
+        closings.add(engine::close);
+        return engine;
+    }
+
+    /** Of this process and the server, with threads that have ended. */
+    long cpuNanos() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos() + serverNanos();
+    }
+
+    long serverNanos() {
+        return database.server().cpuNanos();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (database) {
+            closings.reversed().forEach(Runnable::run);
+        } finally {
+            Copy.remove(directory);
+        }
+    }
+}

@@ -12,7 +12,6 @@ import io.kay.annotation.Spawn;
 @ActorType
 abstract class Body implements Actor<Body> {
 
-    /** Bytes of state. */
     protected abstract double position();
 
     protected abstract void position(double metres);

@@ -11,7 +11,6 @@ import io.kay.annotation.Spawn;
 @ActorType
 abstract class WideBody implements Actor<WideBody> {
 
-    /** Bytes of state. */
     protected abstract double position();
 
     protected abstract void position(double metres);

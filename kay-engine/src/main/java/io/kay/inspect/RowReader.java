@@ -6,7 +6,9 @@ import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
 import io.kay.Instance;
+import io.kay.KeyAddress;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.query.Condition;
 import io.kay.scan.RowFilter;
@@ -99,6 +101,11 @@ public final class RowReader {
             sweep.took(inspection.nanoTime() - start);
             return slots.cursor(from, partitions).encoded();
         });
+    }
+
+    /** The instance of this domain with a key. It overtakes queued messages. */
+    public <A> CompletableFuture<Optional<Id<A>>> withKey(KeyAddress<A> key) {
+        return inspection.find(key);
     }
 
     /** The instance in a slot, which must not be negative. */

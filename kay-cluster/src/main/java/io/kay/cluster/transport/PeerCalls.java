@@ -124,7 +124,10 @@ final class PeerCalls {
         arriving = new ByteArrayOutputStream();
         if (piece.kind() == REQUEST) {
             serve(piece.number(), ByteBuffer.wrap(whole));
-        } else if (open.remove(piece.number()) instanceof CompletableFuture<byte[]> response) {
+            return;
+        }
+        CompletableFuture<byte[]> response = open.remove(piece.number());
+        if (response != null) {
             CallRouter.THREADS.execute(() -> complete(response, piece.kind(), whole));
         }
     }

@@ -109,7 +109,8 @@ final class Session implements AutoCloseable {
         try {
             long now = System.nanoTime();
             addHeartbeats(writer, now);
-            if (calls.next() instanceof CallPiece piece) {
+            CallPiece piece = calls.next();
+            if (piece != null) {
                 writer.add(piece);
             }
             if (exchange.withholds() && now - nextRoom >= 0) {

@@ -37,7 +37,8 @@ record DomainClient(DomainService local, int domain, @Nullable String machine, V
                         own.timeout().plus(DomainViews.BRIEFLY));
         return () -> {
             Packet<DomainService.Outcome> answer = Packet.decode(RemoteViews.await(call), DomainService.Outcome.class);
-            if (answer.header().problem() instanceof ProblemDescriptor problem) {
+            ProblemDescriptor problem = answer.header().problem();
+            if (problem != null) {
                 throw problem.toException();
             }
             return new Packet<>(Json.MAPPER.convertValue(answer.header().header(), header), answer.bytes());

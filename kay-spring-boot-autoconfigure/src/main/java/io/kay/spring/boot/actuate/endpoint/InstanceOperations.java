@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.Id;
+import io.kay.KeyAddress;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.InstancePage;
 import io.kay.inspect.InstanceWatch;
@@ -61,9 +62,15 @@ record InstanceOperations(ActorSystem system, Inspector inspector, KeyAddressCon
     }
 
     Id<?> idWithKey(String type, String text) {
-        return handles(type).findFirst()
-                .<Id<?>>flatMap(handle -> waiting.await(system.find(keys.parse(handle.type(), text))))
-                .orElseThrow(() -> KayEndpointException.notFound("No instance has this key"));
+        return waiting.await(system.find(key(type, text))).orElseThrow(InstanceOperations::unknownKey);
+    }
+
+    KeyAddress<?> key(String type, String text) {
+        return keys.parse(handles(type).findFirst().orElseThrow(InstanceOperations::unknownKey).type(), text);
+    }
+
+    static KayEndpointException unknownKey() {
+        return KayEndpointException.notFound("No instance has this key");
     }
 
     InstanceDescriptor withKey(String type, String text, boolean showUnsanitized) {

@@ -291,7 +291,8 @@ public class KayEndpoint {
     }
 
     Id<?> idWithKey(String type, String key) {
-        return instances.idWithKey(requireType(type).name(), key);
+        String name = requireType(type).name();
+        return cluster == null ? instances.idWithKey(name, key) : KeySearch.find(instances, cluster, name, key);
     }
 
     SampleOperations samples() {

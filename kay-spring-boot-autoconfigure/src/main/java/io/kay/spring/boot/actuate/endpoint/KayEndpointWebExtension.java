@@ -89,6 +89,9 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             cluster.views()
                     .serve(request -> attempt(() -> routes.answer(request, request.viewer().sees(showValues, roles))),
                             request -> attempt(() -> changeForAnother(request)));
+            cluster.views()
+                    .offer(KeySearch.NAME,
+                            (system, key) -> KeySearch.serve(delegate.of(system).instanceOperations(), key));
         }
     }
 

@@ -46,7 +46,8 @@ final class OpenWatches {
     }
 
     private void renew(UUID name) {
-        if (open.get(name) instanceof Open known && known.polled.getAndSet(false)) {
+        Open known = open.get(name);
+        if (known != null && known.polled.getAndSet(false)) {
             CompletableFuture.delayedExecutor(LEASE_SECONDS, TimeUnit.SECONDS, Runnable::run)
                     .execute(() -> renew(name));
         } else {
@@ -94,7 +95,8 @@ final class OpenWatches {
     }
 
     void end(UUID name) {
-        if (open.remove(name) instanceof Open known) {
+        Open known = open.remove(name);
+        if (known != null) {
             known.watch.close();
         }
     }

@@ -117,12 +117,13 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
 
     private Query<?> matches(int seconds) {
         Query<?> query = query(instances, target.type(), parameters.text("where")).within(within(seconds));
-        return target.domain() instanceof Integer one ? query.in(one) : query;
+        return target.domain() == null ? query : query.in(target.domain());
     }
 
     private Query<?> rows(int seconds) {
         Query<?> query = matches(seconds);
-        if (parameters.text("fields") instanceof String fields) {
+        String fields = parameters.text("fields");
+        if (fields != null) {
             boolean declared = query.schema().stored().contains("id");
             query = query.select(Stream.of(fields.split(",", -1))
                     .map(String::strip)
@@ -133,7 +134,7 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
                 throw new IllegalArgumentException("fields must name whole fields, which are " + stored);
             }
         }
-        return parameters.text("order") instanceof String order ? QueryText.orderBy(query, order) : query;
+        return QueryText.orderBy(query, parameters.text("order"));
     }
 
     /** The chosen time, or else these seconds, or for 0 the endpoint's timeout. */

@@ -72,8 +72,8 @@ public final class KayEndpointAutoConfiguration {
     }
 
     private static boolean isWritable(ObjectProvider<EndpointAccessResolver> access) {
-        return access.getIfAvailable() instanceof EndpointAccessResolver resolver
-                && resolver.accessFor(EndpointId.of("kay"), Access.READ_ONLY) == Access.UNRESTRICTED;
+        EndpointAccessResolver resolver = access.getIfAvailable();
+        return resolver != null && resolver.accessFor(EndpointId.of("kay"), Access.READ_ONLY) == Access.UNRESTRICTED;
     }
 
     @Bean

@@ -27,6 +27,8 @@ import io.kay.cluster.OperatorEntry.Assign;
 import io.kay.cluster.OperatorEntry.ChangeVoters;
 import io.kay.cluster.OperatorEntry.Drain;
 import io.kay.cluster.OperatorEntry.GiveUp;
+import io.kay.cluster.PodEntry.DeadLinks;
+import io.kay.cluster.PodEntry.Enter;
 import io.kay.cluster.hosting.LabelFile;
 import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFacts.Knowledge;
@@ -56,6 +58,13 @@ class ClusterFormatsTest {
                     new ChangeVoters(List.of("a"), List.of("b")), new Drain("c"), new GiveUp(30, 31)))
             .toList();
 
+    private static final List<ClusterEntry> OF_PODS = List.of(
+            new Enter("a", 32, "host", 7400, NUMBERS, new TreeMap<>(Map.of(3, 1, 4, 2)), 33, false),
+            new Enter("b", 34, "other", 7401, NUMBERS, new TreeMap<>(Map.of(3, 1, 4, 2)), 35, false),
+            new ClusterEntry.Remove("b", 34, false),
+            new Enter("b", 34, "other", 7401, NUMBERS, new TreeMap<>(Map.of(3, 1, 4, 2)), 35, true),
+            new DeadLinks("a", 32, List.of("b")));
+
     @TempDir private Path directory;
 
     private static ClusterTable table() {
@@ -70,8 +79,8 @@ class ClusterFormatsTest {
     }
 
     /** In hexadecimal, one in a line: the table, then the entries. */
-    private static List<String> written() {
-        return Stream.concat(Stream.of(ClusterCodec.write(table())), ENTRIES.stream().map(ClusterCodec::write))
+    private static List<String> written(ClusterTable table, List<ClusterEntry> entries) {
+        return Stream.concat(Stream.of(ClusterCodec.write(table)), entries.stream().map(ClusterCodec::write))
                 .map(HexFormat.of()::formatHex)
                 .toList();
     }
@@ -103,16 +112,35 @@ class ClusterFormatsTest {
         LabelFile.write(LABEL, directory);
 
         assertThat(Files.readAllLines(ROOT.resolve("table-" + ClusterCodec.VERSION + ".txt"))).as(ADVICE)
-                .isEqualTo(written());
+                .isEqualTo(written(table(), ENTRIES));
         assertThat(properties(ROOT.resolve("label-" + LabelFile.VERSION))).as(ADVICE)
                 .isEqualTo(properties(directory));
-        assertThat(ENTRIES.stream().map(entry -> entry.getClass().getName())).as(ADVICE)
+        assertThat(Stream.concat(ENTRIES.stream(), OF_PODS.stream()).map(entry -> entry.getClass().getName())).as(ADVICE)
                 .containsAll(kinds(ClusterEntry.class).map(Class::getName).toList());
+    }
+
+    private static ClusterTable tableOfPods() {
+        ClusterTable table = ClusterTable.EMPTY;
+        for (ClusterEntry entry : OF_PODS) {
+            table = table.apply(entry).table();
+        }
+        return table;
+    }
+
+    @Test
+    void theTableAndTheEntriesOfPodsKeepTheirBytes() throws IOException {
+        List<String> lines = Files.readAllLines(ROOT.resolve("pods-3.txt"));
+        List<byte[]> samples = lines.stream().map(HexFormat.of()::parseHex).toList();
+
+        assertThat(ClusterCodec.table(samples.getFirst())).isEqualTo(tableOfPods());
+        assertThat(samples.stream().skip(1).map(ClusterCodec::entry)).containsExactlyElementsOf(OF_PODS);
+        assertThat(lines).as(ADVICE).isEqualTo(written(tableOfPods(), OF_PODS));
     }
 
     /** Writes the files of the present versions. Run it in the directory of the module. */
     public static void main(String[] args) throws IOException {
         LabelFile.write(LABEL, ROOT.resolve("label-" + LabelFile.VERSION));
-        Files.write(ROOT.resolve("table-" + ClusterCodec.VERSION + ".txt"), written());
+        Files.write(ROOT.resolve("pods-" + ClusterCodec.VERSION + ".txt"), written(tableOfPods(), OF_PODS));
+        Files.write(ROOT.resolve("table-" + ClusterCodec.VERSION + ".txt"), written(table(), ENTRIES));
     }
 }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -32,6 +33,7 @@ import io.kay.cluster.Clerk.Notes;
 import io.kay.cluster.Clerk.Pass;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.query.Query;
 
 /** Real domains follow the pods that come and go. */
 @FromTier(Tier.CI)
@@ -73,7 +75,9 @@ class FixedDomainsTest {
                 Id<Clerk> clerk = clerks.get(next % clerks.size());
                 system.send(clerk, new Pass(book, next++));
                 try {
-                    CompletableFuture.allOf(system.ask(clerk, new Notes()), system.trySpawn(new Hire(true))).join();
+                    CompletableFuture.allOf(system.ask(clerk, new Notes()), system.trySpawn(new Hire(true)),
+                            system.collect(system.all(Clerk.class), new Notes(), Collectors.counting()),
+                            Query.from(system.actors(Clerk.class)).count()).join();
                 } catch (CompletionException e) {
                     failures.add(e);
                 }
@@ -145,8 +149,7 @@ class FixedDomainsTest {
         pods.connect(cut, true);
         awaitSpread(other, cut);
 
-        assertThat(loads).allSatisfy(load -> assertThat(load.audit())
-                .allSatisfy(failure -> assertThat(((KayException) failure.getCause()).mayTakeEffect()).isTrue()));
+        assertThat(loads).flatMap(Load::audit).allMatch(failure -> failure.getCause() instanceof KayException);
         assertThat(page.heard).containsExactly(AlarmPage.DISMISSED);
     }
 

@@ -35,6 +35,7 @@ import io.kay.cluster.Clerk.Ring;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.query.Query;
 
 /** All that an application does with its system works on a front, and nothing of it ends with the pod. */
 @FromTier(Tier.CI)
@@ -109,7 +110,7 @@ class FrontTest {
     void allMeansTheClusterAndHereThePod() {
         ActorSystem first = pods.start(2).system();
         List<Id<Clerk>> clerks = hire(first, 6);
-        ActorSystem second = pods.start(2).system();
+        Engine second = pods.start(2).system();
 
         second.send(second.all(Clerk.class), new Note());
         second.send(second.here(Clerk.class), new Note());
@@ -121,6 +122,8 @@ class FrontTest {
         eventually(() -> assertThat(second.actors(Clerk.class).count()).isEqualTo(3));
         assertThat(clerks).filteredOn(id -> second.actors(Clerk.class).inspect(id).join().isPresent()).hasSize(3);
         assertThat(second.snapshot().join().instances()).isEqualTo(3);
+        assertThat(Query.from(second.actors(Clerk.class)).count().join()).isEqualTo(6);
+        assertThatThrownBy(() -> second.inspector().instances("Clerk", null, 1)).hasMessageContaining("Use a query");
         List<Long> paged = new ArrayList<>();
         for (long cursor = AnswerPage.START; cursor != AnswerPage.END;) {
             AnswerPage<Long> page = first.askNext(first.all(Clerk.class), new Notes(), cursor, 2).join();

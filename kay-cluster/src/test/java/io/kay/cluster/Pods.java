@@ -21,7 +21,7 @@ import io.kay.route.GuestType;
 /** Pods in one process, with real systems and sockets, and a store and a consensus on the heap. One thread. */
 final class Pods implements AutoCloseable {
 
-    static final Duration TIMEOUT = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Passbooks.TIMEOUT;
 
     private static final List<GuestType> PAGES = List.of(GuestType.of(Alarm.class));
 

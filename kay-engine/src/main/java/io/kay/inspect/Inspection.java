@@ -187,6 +187,7 @@ public final class Inspection {
      * @return the image of the instance; empty if the id is dead
      */
     public <A> CompletableFuture<Optional<Instance<A>>> instance(Id<A> id) {
+        requireNoFront(id);
         Partition partition = partitions.of(id.bits());
         if (partition == null) {
             return CompletableFuture.completedFuture(Optional.empty());
@@ -266,6 +267,7 @@ public final class Inspection {
      * @throws IllegalArgumentException if the cursor does not belong to this type
      */
     CompletableFuture<AnswerPage<Instance<?>>> instances(ActorTypeDefinition<?> type, long cursor, int limit) {
+        requireNoFront();
         List<Partition> ofType = partitions.of(registered(type));
         SlotCursor from = SlotCursor.decode(cursor, ofType.size());
         if (from.equals(SlotCursor.END)) {
@@ -293,6 +295,7 @@ public final class Inspection {
      *     scans are under way or the time is over
      */
     <V> CompletableFuture<V> scan(ActorTypeDefinition<?> type, ScanVisitor<V> visitor, Duration within) {
+        requireNoFront();
         return scans.start(registered(type), visitor, within);
     }
 
@@ -305,6 +308,7 @@ public final class Inspection {
      *     if the instance is dead, with an {@link InspectionException} if too many instances are watched
      */
     CompletableFuture<Watch> watch(Id<?> id, Duration within, long messages, Runnable signal) {
+        requireNoFront(id);
         Partition partition = partitions.of(id.bits());
         if (partition == null) {
             return CompletableFuture.failedFuture(new NoSuchInstanceException("No instance has the id " + id));
@@ -368,5 +372,19 @@ public final class Inspection {
 
     Timers timers() {
         return timers;
+    }
+
+    /** An empty result would say that there are no instances. */
+    private void requireNoFront() {
+        if (registry.fronts().isSelf()) {
+            throw new InspectionException("With kay.cluster.domains, the application's own system has no instances."
+                    + " Use a query, or the inspectors of ClusteredSystem.systems()");
+        }
+    }
+
+    private void requireNoFront(Id<?> id) {
+        if (registry.isReachable(id.bits())) {
+            requireNoFront();
+        }
     }
 }

@@ -21,6 +21,7 @@ import io.kay.cluster.transport.Links;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.Front;
+import io.kay.guard.Durations;
 import io.kay.ingress.DomainGate;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.DomainIdentity;
@@ -32,6 +33,9 @@ final class StoreRuntime implements PodRuntime {
 
     /** For each wait in the pause of a move. Together they stay below the default timeout of asks. */
     private static final Duration GRACE = Duration.ofSeconds(1);
+    
+    /** Open questions get this part of the time for a handover, by default two seconds. */
+    private static final int QUIESCE_SHARE = 10;
     private static final long POLL_NANOS = 1_000_000;
 
     private final FixedDomains domains;
@@ -57,7 +61,8 @@ final class StoreRuntime implements PodRuntime {
         front = builder(lease.number(), lease.incarnation(), table).buildFront();
         frontsNeighbours = new Neighbours(front);
         front.gate().onStop(() -> {
-            await(() -> !front.gate().hasOpenQuestions() && front.streams().isDrained(table.domains().keySet()));
+            await(() -> !front.gate().hasOpenQuestions() && front.streams().isDrained(table.domains().keySet()),
+                    GRACE);
             links.remove(front.domain());
         });
         follow(table);
@@ -125,9 +130,9 @@ final class StoreRuntime implements PodRuntime {
         return result;
     }
 
-    private static void await(BooleanSupplier condition) {
+    private static void await(BooleanSupplier condition, Duration atMost) {
         long since = System.nanoTime();
-        while (!condition.getAsBoolean() && System.nanoTime() - since < GRACE.toNanos()) {
+        while (!condition.getAsBoolean() && System.nanoTime() - since < Durations.nanos(atMost)) {
             LockSupport.parkNanos(POLL_NANOS);
         }
     }
@@ -204,7 +209,7 @@ final class StoreRuntime implements PodRuntime {
                     snapshots.requireLast();
                 }
                 if (orderly) {
-                    await(this::quiesce);
+                    await(this::quiesce, drainTimeout.dividedBy(QUIESCE_SHARE));
                     system.streams().gate().refuse(system.gate().others());
                 }
                 return system.stop(!orderly ? Duration.ZERO : ending == Ending.MOVE ? GRACE : drainTimeout);
@@ -219,7 +224,7 @@ final class StoreRuntime implements PodRuntime {
             DomainGate gate = system.gate();
             boolean asks = gate.hasOpenQuestions();
             system.streams().gate().refuse(asks ? followed.pods().fronts().keySet() : gate.others());
-            return !asks && gate.isIdle() && !gate.hasOpenQuestions();
+            return gate.calls().drain() && !asks && gate.isIdle() && !gate.hasOpenQuestions();
         }
 
         /** The last snapshot has all unconfirmed frames, but callers get their answers sooner from here. */
@@ -227,7 +232,7 @@ final class StoreRuntime implements PodRuntime {
             synchronized (this) {
                 linked = true;
             }
-            await(() -> !orderly || system.streams().isDrained(servingFronts()));
+            await(() -> !orderly || system.streams().isDrained(servingFronts()), GRACE);
             links.remove(system.domain());
         }
 

@@ -84,6 +84,11 @@
                 </dependency>
                 <dependency>
                     <groupId>io.kay</groupId>
+                    <artifactId>kay-spring-boot-inspector</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
                     <artifactId>kay-spring-boot-starter-test</artifactId>
                     <scope>test</scope>
                 </dependency>

@@ -25,6 +25,7 @@ class ClusterTests extends InBrowser {
         return Town.start("kay.cluster.enabled=true", "kay.cluster.machine=" + machine, "kay.cluster.voters=west",
                 "kay.cluster.host=127.0.0.1", "kay.cluster.port=" + port, "kay.cluster.join-timeout=3m",
                 "kay.cluster.discovery.seeds=127.0.0.1:" + (seed + 1), "kay.cluster.directory=" + data.resolve(machine),
+                "kay.cluster.failover=true", "kay.cluster.detection=60s",
                 "kay.snapshot.directory=" + data.resolve("snapshots"));
     }
 
@@ -58,6 +59,15 @@ class ClusterTests extends InBrowser {
 
             browser.go("types/Car?domain=" + east.system().domain());
             browser.seesPictureOf("2 instances");
+
+            browser.go("types/Car?id=" + there);
+            browser.sees(card("Instance"), there + " on east");
+            east.context().close(); // hands its domain over
+            browser.sees(card("Instance"), there + " on west");
+            Browser.eventually(() -> {
+                west.system().send(there, new Car.Drive(3.5f));
+                assertThat(browser.text(card("Instance"))).contains("speed 3.5");
+            });
         }
     }
 }

@@ -32,5 +32,6 @@ abstract class InBrowser {
         browser.activate("Skip the message…");
         browser.activate("Skip the message");
         browser.sees("main", "No panic.");
+        Browser.eventually(() -> assertThat(browser.text("dialog")).isEmpty());
     }
 }

@@ -123,4 +123,12 @@ class PopulationTests extends InBrowser {
         browser.activate(last.toString());
         browser.sees(card("Instance"), "plate 999999");
     }
+
+    @Test
+    void aKeyThatNoPathCanHoldOpensToo() {
+        Id<Garage> garage = town.garage("O'Hara/5%");
+        browser.open(town.page("types/Garage"));
+        browser.enter("[name=instance]", "O'Hara/5%");
+        browser.sees(card("Instance"), garage.toString());
+    }
 }

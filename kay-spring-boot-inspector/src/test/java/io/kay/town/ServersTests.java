@@ -54,13 +54,14 @@ class ServersTests extends InBrowser {
                         OWN_PORT + "management.server.base-path=/ops management.endpoints.web.base-path=/"
                                 + " management.endpoints.web.path-mapping.kayui=see/it"
                                 + " management.endpoints.web.path-mapping.kay=data"),
+                argumentSet("MVC, servlet path", "/api/actuator/kayui", "spring.mvc.servlet.path=/api"),
                 argumentSet("WebFlux, own port", "/actuator/kayui", WEBFLUX + OWN_PORT));
     }
 
     static Stream<Arguments> secured() {
         return Stream.of(
-                argumentSet("MVC, context and servlet path", "/town/api/actuator/kayui", DefaultSecurity.class,
-                        "server.servlet.context-path=/town spring.mvc.servlet.path=/api"),
+                argumentSet("MVC, context path", "/town/actuator/kayui", DefaultSecurity.class,
+                        "server.servlet.context-path=/town"),
                 argumentSet("MVC, own port, token in a cookie", "/actuator/kayui", CookieSecurity.class, OWN_PORT),
                 argumentSet("WebFlux, base path", "/town/actuator/kayui", DefaultSecurity.class,
                         WEBFLUX + "spring.webflux.base-path=/town"));
@@ -68,7 +69,7 @@ class ServersTests extends InBrowser {
 
     @ParameterizedTest
     @MethodSource("open")
-    void itWorksOnAManagementPortWithItsHeaders(String path, String properties) throws Exception {
+    void itWorksAtActuatorsPortAndPathWithItsHeaders(String path, String properties) throws Exception {
         try (Town town = Town.start(properties.trim().split(" "))) {
             HttpResponse<String> script = get(town.url(path + "/main.js"), "Accept", "*/*");
             for (HttpResponse<String> file : List.of(script, get(town.url(path), "Accept", "*/*"))) {

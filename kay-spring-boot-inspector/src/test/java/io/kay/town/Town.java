@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
@@ -38,7 +38,7 @@ record Town(ConfigurableApplicationContext context) implements AutoCloseable {
         return new Town(new SpringApplicationBuilder(Application.class).sources(security.toArray(Class<?>[]::new))
                 .properties("spring.application.name=town", "spring.main.banner-mode=off", "logging.level.root=warn",
                         "server.address=127.0.0.1", "server.port=0", "server.shutdown=immediate", "kay.workers=2",
-                        "spring.autoconfigure.exclude=" + String.join(",", excluded),
+                        "kay.ask.timeout=60s", "spring.autoconfigure.exclude=" + String.join(",", excluded),
                         "management.endpoints.web.exposure.include=kay,kayui", "management.endpoint.kay.timeout=60s",
                         "management.endpoint.kay.show-values=always", "management.endpoint.kay.access=unrestricted")
                 .properties(properties)
@@ -73,7 +73,7 @@ record Town(ConfigurableApplicationContext context) implements AutoCloseable {
     /** A car that is alive at the return. */
     Id<Car> car(int plate) {
         Id<Car> car = cars().spawn(new Car.Start(plate));
-        system().ask(car, new Car.HowFast(), Duration.ofMinutes(1)).join();
+        system().ask(car, new Car.HowFast()).join();
         return car;
     }
 

@@ -72,10 +72,7 @@ export interface Panic {
 export interface Evidence { panic: Panic; before: State; after: State; stackTrace: string[] }
 export interface Snapshots {
     directory: string; underWay: boolean; failure?: string;
-    snapshots: {
-        name: string; time: string; instances: number; messages: number; bytes: number; written: number;
-        pauseMicros: number; durationMillis: number;
-    }[];
+    snapshots: { name: string; time: string; instances: number; messages: number; bytes: number }[];
     journal?: { records: number; bytes: number; syncs: number; problem?: string };
     commits?: {
         count: number; bytes: number; failures: number; waiting: number; meanPauseMillis: number;

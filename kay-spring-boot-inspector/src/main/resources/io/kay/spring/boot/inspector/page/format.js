@@ -1,5 +1,5 @@
 // Numbers, times and names as text.
-/** @import {Origin, Party} from "./answers.js" */
+/** @import {Field, Origin, Party} from "./answers.js" */
 
 const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const ROUGH = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
@@ -45,6 +45,12 @@ export const origin = ({ machine, domain }) => `${machine ? `${machine} · ` : "
 
 /** @param {Party} who */
 export const party = ({ kind, type, domain }) => kind === "DOMAIN" ? `domain ${domain}` : type ?? words(kind);
+
+/** The condition that a field has a value. @param {Field} field @param {unknown} wanted */
+export function condition({ name, kind }, wanted) {
+    const bare = typeof wanted !== "string" || /^(ENUM|BOOLEAN|LONG)$/.test(kind);
+    return `${name} = ${bare ? wanted : `'${wanted.replaceAll("'", "''")}'`}`;
+}
 
 /** Any value of a field or a message. @param {unknown} value @returns {string} */
 export function text(value) {

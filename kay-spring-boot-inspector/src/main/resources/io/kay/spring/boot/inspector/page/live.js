@@ -90,6 +90,7 @@ export function source(key, step) {
  * @param {Live<T>} live @param {AbortSignal} signal */
 async function repeat(step, live, signal) {
     do {
+        const first = !live.data;
         let seconds;
         try {
             seconds = await step(live, signal);
@@ -101,7 +102,11 @@ async function repeat(step, live, signal) {
             live.problem = Problem.of(failure);
             seconds = live.problem.status === 400 ? Infinity : 2;
         }
-        drawSoon();
+        if (first) {
+            draw(); // the next request may depend on this answer
+        } else {
+            drawSoon();
+        }
         if (seconds === Infinity) {
             return;
         }

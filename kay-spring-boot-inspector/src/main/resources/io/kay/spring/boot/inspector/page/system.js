@@ -61,8 +61,9 @@ export function series(measure, type) {
     const length = all.length && Math.min(...all.map(points => points.length));
     return Array.from({ length }, (_, second) => {
         const values = all.map(points => points[points.length - length + second]);
-        return measure === "oldestMillis" ? Math.max(...values)
-            : sum(values, value => value) / (measure === "share" ? domains.length : 1);
+        const total = measure === "oldestMillis" ? Math.max(...values) : sum(values, value => value);
+        // a long turn counts in the second in which it ends
+        return measure === "share" ? Math.min(1, total / domains.length) : total;
     });
 }
 

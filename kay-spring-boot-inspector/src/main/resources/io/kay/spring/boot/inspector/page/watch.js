@@ -109,8 +109,11 @@ export function watched(type) {
     if (!id && !key && !follow) {
         return undefined;
     }
+    // Servers and Spring Security refuse such a key in a path.
+    const keyField = /[/\\;%]|^\.+$/.test(key) && type.fields.find(field => field.name === type.key);
+    const where = keyField ? format.condition(keyField, key) : follow;
     return source(path(["watch", type.name], { id, key, follow }), async (live, signal) => {
-        const which = key ? ["keys", key] : ["instances", id || await onlyMatch(type, follow, signal)];
+        const which = key && !where ? ["keys", key] : ["instances", id || await onlyMatch(type, where, signal)];
         await listen(type, which, live, signal);
         return id && live.data?.died ? Infinity : 1;
     });

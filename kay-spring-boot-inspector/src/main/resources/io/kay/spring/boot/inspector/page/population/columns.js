@@ -9,7 +9,7 @@ import { Scale } from "./scale.js";
 /** @import {Live} from "../live.js" */
 
 /** The most that one column may take of a worker's time, and of the network in a second. */
-const WORKER_SHARE = 0.005;
+const WORKER_SHARE = 0.01;
 const BYTES_PER_SECOND = 600_000;
 const LONGEST_SECONDS = 16;
 
@@ -37,8 +37,9 @@ export function population(type) {
     const fields = type.fields.filter(field => field.column && !field.masked);
     /** @param {string} name */
     const chosen = name => fields.find(field => field.name === parameter(name));
+    // Measures and states show more than numbers, which often are only names.
     const telling = fields.findLast(field => /FLOAT|DOUBLE|DECIMAL/.test(field.kind))
-        ?? fields.find(field => field.name !== type.key);
+        ?? fields.find(field => field.constants) ?? fields.find(field => field.name !== type.key);
     const shown = [parameter("colour") ? chosen("colour") : telling, chosen("x"), chosen("x") && chosen("y")];
     const columns = shown.map((field, at) => field || at === 0 ? column(type, field) : {});
     const [colour, x, y] = columns.map(({ data }, at) => data && new Scale(shown[at], data));

@@ -79,7 +79,7 @@ export function sorted(column, by, aspect) {
  * dense. Where two meet, a match lies on top.
  * @param {Column} column @param {Scale} x @param {Scale} y @param {number} aspect @param {Uint8Array} [matches] */
 export function plotted(column, x, y, aspect, matches) {
-    const width = Math.max(128, Math.min(1280, widthFor(8 * instancesOf(column), aspect)));
+    const width = Math.max(128, Math.min(765, widthFor(instancesOf(column), aspect)));
     const height = Math.ceil(width / aspect);
     const grid = emptyGrid(width, height);
     const [xs, ys] = [aligned(x.column, column), aligned(y.column, column)];

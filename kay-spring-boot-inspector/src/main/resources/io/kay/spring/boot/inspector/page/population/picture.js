@@ -137,7 +137,7 @@ class Picture extends HTMLElement {
         context.imageSmoothingEnabled = dx * devicePixelRatio < 1;
         context.imageSmoothingQuality = "medium";
         context.drawImage(this.#image, x, y, dx * width, dy * height);
-        if (dx >= 7) {
+        if (dx >= 4) {
             const gap = Math.ceil(dx / 14);
             for (let at = x % dx; at < clientWidth; at += dx) {
                 context.clearRect(Math.round(at), 0, gap, clientHeight);
@@ -145,7 +145,8 @@ class Picture extends HTMLElement {
             for (let at = y % dy; at < clientHeight; at += dy) {
                 context.clearRect(0, Math.round(at), clientWidth, gap);
             }
-        } else {
+        }
+        if (dx < 7) {
             this.#ringed.forEach(cell => this.#ring(cell, css(MATCH_COLOUR), 3));
         }
         context.font = `11px ${getComputedStyle(this).fontFamily}`;

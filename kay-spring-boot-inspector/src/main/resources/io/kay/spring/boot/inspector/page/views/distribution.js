@@ -7,7 +7,7 @@ import { poll } from "../live.js";
 import { bar, card, empty, figures, loaded, select, table, value } from "../parts.js";
 import { css } from "../population/scale.js";
 import { sum, within } from "../system.js";
-import { equals, linkToMatches, QUERY_SECONDS } from "./find.js";
+import { linkToMatches, QUERY_SECONDS } from "./find.js";
 /** @import {Column, Groups, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {TableColumn} from "../parts.js" */
@@ -35,17 +35,17 @@ function countsOf(column) {
 }
 
 /** @param {Scale} scale @param {number} first byte @param {number} last byte */
-function condition(scale, first, last) {
+function conditionOf(scale, first, last) {
     const { field } = scale;
     if (field && scale.categories) {
-        return equals(field, scale.label(first));
+        return format.condition(field, scale.label(first));
     }
     if (!field?.numeric || scale.isTime || field.kind === "DURATION") {
         return undefined;
     }
     const [from, to] = scale.isWhole ? [scale.value(first), scale.value(last)]
         : [first - 0.5, last + 0.5].map(byte => Number(scale.value(byte).toPrecision(7)));
-    return from === to ? equals(field, from) : `${field.name} >= ${from} and ${field.name} <= ${to}`;
+    return from === to ? format.condition(field, from) : `${field.name} >= ${from} and ${field.name} <= ${to}`;
 }
 
 /** @param {Scale} scale @returns {Bucket[]} */
@@ -64,7 +64,7 @@ function bucketsOf(scale) {
             label: [...new Set([scale.label(first), scale.label(last)])].join(" to "),
             count: sum(bytes, byte => counts[byte]),
             colour: css(scale.colour(bytes.find(byte => counts[byte]) ?? first)),
-            where: condition(scale, first, last),
+            where: conditionOf(scale, first, last),
         };
     });
 }
@@ -110,9 +110,9 @@ export function groupsCard(type) {
     if (keys.length + numbers.length === 0) {
         return nothing;
     }
-    const by = keys.find(field => field.name === parameter("by"));
+    const by = keys.find(field => parameter("by") ? field.name === parameter("by") : /ENUM|BOOLEAN/.test(field.kind));
     const of = parameter("sum");
-    const tools = [select("by", "by", by?.name ?? "", [["", "none"], ...keys.map(field => field.name)]),
+    const tools = [select("by", "by", by?.name ?? "-", [["-", "none"], ...keys.map(field => field.name)]),
         select("sum", "sum", of, [["", "none"], ...numbers])];
     if (!by && !of) {
         return card("Groups", "", empty("Choose a field to count by, or one to add up."), tools);

@@ -24,18 +24,12 @@ const found = ({ name }) => poll(path([...within(), "types", name, "find"],
 /** @param {string} where */
 export const linkToMatches = where => linkWith({ where, offset: "" });
 
-/** The condition that a field has a value. @param {Field} field @param {unknown} wanted */
-export function equals({ name, kind }, wanted) {
-    const bare = typeof wanted !== "string" || /^(ENUM|BOOLEAN|LONG)$/.test(kind);
-    return `${name} = ${bare ? wanted : `'${wanted.replaceAll("'", "''")}'`}`;
-}
-
 /** @param {Field[]} fields */
 function example(fields) {
-    const number = fields.find(field => field.numeric);
+    const number = fields.find(field => /FLOAT|DOUBLE|DECIMAL/.test(field.kind)) ?? fields.find(field => field.numeric);
     const choice = fields.find(field => field.constants?.length);
-    return [number && `${number.name} > 10`, choice && equals(choice, choice.constants?.at(-1))]
-        .filter(Boolean).join(" and ");
+    return [number && `${number.name} > 10`, choice && format.condition(choice, choice.constants?.at(-1))]
+        .filter(Boolean).join(" and ") || "field = value";
 }
 
 /** @param {Type} type */
@@ -49,7 +43,7 @@ export function findForm(type) {
     const find = onSubmit(text => text === where ? refresh() : choose({ where: text, offset: "" }));
     return html`<form class="find" role="search" @submit=${find}>
         <label for="where">where</label>
-        <input id="where" .value=${where} placeholder=${example(type.fields.filter(field => !field.masked))}
+        <input id="where" .value=${where} placeholder="such as ${example(type.fields.filter(field => !field.masked))}"
             autocomplete="off" spellcheck="false" aria-keyshortcuts="/" aria-invalid=${problem?.status === 400}>
         <output>${where && data ? `${format.count(data.count)} ${data.count === 1 ? "match" : "matches"}` : ""}</output>
         ${where ? html`<a class="button" href=${linkToMatches("")}>Clear</a>` : nothing}

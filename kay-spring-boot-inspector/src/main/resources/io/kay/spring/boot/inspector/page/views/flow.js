@@ -8,7 +8,7 @@ import { counter, each, rowsOf, sum, typeNames } from "../system.js";
 /** @import {Each} from "../system.js" */
 /** @typedef {{x: number, y: number}} Point */
 
-const [WIDTH, HEIGHT] = [1200, 520];
+const [WIDTH, HEIGHT] = [1200, 540];
 const NODE = { x: 58, y: 22 }; // half its size
 const LATE_MILLIS = 500;
 
@@ -45,7 +45,7 @@ function graph(edges) {
     const names = [...new Set(edges.flatMap(ends))].sort().sort((a, b) => +types.includes(a) - +types.includes(b));
     const places = names.map((_, at) => {
         const angle = Math.PI + 2 * Math.PI * at / names.length;
-        return { x: WIDTH / 2 + 0.39 * WIDTH * Math.cos(angle), y: HEIGHT / 2 + 0.34 * HEIGHT * Math.sin(angle) };
+        return { x: WIDTH / 2 + 0.39 * WIDTH * Math.cos(angle), y: HEIGHT / 2 + 0.31 * HEIGHT * Math.sin(angle) };
     });
     const taken = [...places];
     const arrows = [...new Set(edges.filter(isChosen).map(edge => ends(edge).join()))].map(pair => {
@@ -77,14 +77,14 @@ function rim(centre, towards, margin = 3) {
 /** A cubic curve that bends to one side, and leaves the other to the way back. @param {Point} from @param {Point} to */
 function bow(from, to) {
     const [dx, dy] = [to.x - from.x, to.y - from.y];
-    const bend = 34 / Math.hypot(dx, dy);
+    const bend = 44 / Math.hypot(dx, dy);
     const [first, second] = [0.4, 0.6].map(at => ({ x: from.x + at * dx + bend * dy, y: from.y + at * dy - bend * dx }));
     return [rim(from, first), first, second, rim(to, second, 12)];
 }
 
 /** @param {Point} place */
 function loop(place) {
-    const y = place.y + (place.y > HEIGHT / 2 + 1 ? 80 : -80);
+    const y = place.y + (place.y > HEIGHT / 2 + 1 ? 100 : -100);
     const [first, second] = [{ x: place.x - 55, y }, { x: place.x + 55, y }];
     return [rim(place, first), first, second, rim(place, second, 12)];
 }
@@ -104,7 +104,7 @@ function arrow(bundle, curve, taken) {
     const angle = Math.atan2(curve[3].y - curve[2].y, curve[3].x - curve[2].x) * 180 / Math.PI;
     const width = Math.min(9, 1 + Math.log10(1 + perSecond) ** 2 / 4);
     const place = [0.5, 0.35, 0.65, 0.2, 0.8].map(at => along(curve, at))
-        .find(({ x, y }) => taken.every(other => Math.abs(other.x - x) > 115 || Math.abs(other.y - y) > 28));
+        .find(({ x, y }) => taken.every(other => Math.abs(other.x - x) > 135 || Math.abs(other.y - y) > 40));
     taken.push(...place ? [place] : []);
     return {
         line: svg`<g class="edge ${bundle.some(edge => (edge.oldestMillis ?? 0) > LATE_MILLIS) ? "late" : ""}">
@@ -113,7 +113,15 @@ function arrow(bundle, curve, taken) {
                 stroke-dasharray=${bundle.every(edge => edge.kind === "ANSWER") ? "6 5" : nothing}/>
             <polygon points="0,${-3 - width / 1.5} 11,0 0,${3 + width / 1.5}"
                 transform="translate(${rest[2]}) rotate(${angle})"/></g>`,
-        label: place && svg`<text class="label" x=${place.x} y=${place.y + 4}>${messages[0]}
-            ${messages.length > 1 ? `+${messages.length - 1}` : ""} <tspan>${format.short(perSecond)}/s</tspan></text>`,
+        label: place && caption(place, messages, perSecond),
     };
+}
+
+/** @param {Point} place @param {string[]} messages @param {number} perSecond */
+function caption({ x, y }, messages, perSecond) {
+    const names = messages.join(", ").length <= 21 ? messages.join(", ") : messages[0] + (messages[1] ? ", …" : "");
+    const width = 14 + 6.2 * Math.max(8, names.length);
+    return svg`<rect class="label" x=${x - width / 2} y=${y - 17} width=${width} height="34" rx="7"/>
+        <text x=${x} y=${y - 3}>${names}</text>
+        <text class="rate" x=${x} y=${y + 12}>${format.short(perSecond)}/s</text>`;
 }

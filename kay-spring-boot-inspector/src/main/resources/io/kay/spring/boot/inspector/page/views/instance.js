@@ -4,7 +4,6 @@ import * as format from "../format.js";
 import { html, nothing } from "../lit-html.js";
 import { badge, card, empty, loaded, sparkline, table, value } from "../parts.js";
 import { machineOf } from "../system.js";
-import { equals } from "./find.js";
 /** @import {Field, Handled, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {Watch} from "../watch.js" */
@@ -26,7 +25,7 @@ const whereabouts = id => machineOf(id) ? `${id} on ${machineOf(id)}` : id;
 /** @param {Type} type @param {Watch} watch */
 function state(type, { values, history, earlier }) {
     /** A field that changes has a line; one that does not may identify the instance. @param {Field} field */
-    const course = field => {
+    const trend = field => {
         const points = history.get(field.name) ?? [];
         if (new Set(points).size > 1) {
             return sparkline(points, Math.min(...points));
@@ -35,7 +34,7 @@ function state(type, { values, history, earlier }) {
             return nothing;
         }
         const now = values.get(field.name);
-        const which = type.key ? { key: String(now) } : { follow: equals(field, now) };
+        const which = type.key ? { key: String(now) } : { follow: format.condition(field, now) };
         return which.key === parameter("key") || which.follow === parameter("follow") ? badge("followed", "good")
             : html`<a class="hint" href=${linkToInstance(type.name, which)}
                 title="Go on with whichever instance has this ${field.name}, on any machine">follow</a>`;
@@ -43,7 +42,7 @@ function state(type, { values, history, earlier }) {
     return html`${earlier.length ? html`<p class="hint">was ${earlier.map(whereabouts).join(", ")}</p>` : nothing}
         ${table("State", type.fields, [
         ["field", ({ name }) => name], ["value", ({ name }) => value(values.get(name)), "number"],
-        ["course", course, "number"],
+        ["trend", trend, "number"],
     ], "It has no state.")}`;
 }
 

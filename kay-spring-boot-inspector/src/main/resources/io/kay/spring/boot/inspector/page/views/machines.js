@@ -1,12 +1,13 @@
-// The machines of a cluster with their domains and links, and the pages that are connected to this one.
+// The machines of a cluster with their domains and links, and the pages that are connected to them.
 import { linkTo } from "../address.js";
 import * as format from "../format.js";
 import { html, nothing } from "../lit-html.js";
 import { poll } from "../live.js";
-import { badge, card, empty, figures, heading, loaded, table, warning } from "../parts.js";
-import { isCluster, systems } from "../system.js";
+import { badge, card, figures, heading, loaded, table, warning } from "../parts.js";
+import { each, isCluster, sum, systems } from "../system.js";
 /** @import {Cluster, Pages} from "../answers.js" */
 /** @import {Live} from "../live.js" */
+/** @import {Each} from "../system.js" */
 
 export const machinesView = () => [
     heading("Machines", "and connected pages"),
@@ -20,7 +21,7 @@ export const machinesView = () => [
 
 /** @param {Cluster} all */
 function cluster(all) {
-    const names = new Set([...all.machines.map(each => each.name), ...all.missingVoters,
+    const names = new Set([...all.machines.map(one => one.name), ...all.missingVoters,
         ...all.domains.map(domain => domain.owner)]);
     return [
         warning(all.obstacle),
@@ -39,7 +40,7 @@ function cluster(all) {
 
 /** @param {Cluster} all @param {string} name */
 function machine(all, name) {
-    const member = all.machines.find(each => each.name === name);
+    const member = all.machines.find(one => one.name === name);
     const domains = all.domains.filter(domain => domain.owner === name);
     const state = member?.drain ?? member?.state;
     return card(name, member && `${member.host}:${member.port}`, [
@@ -58,12 +59,14 @@ function machine(all, name) {
 }
 
 function pages() {
-    /** @type {Live<Pages>} */
-    const live = poll("pages");
-    return card("Pages", live.data && `${format.count(live.data.connected)} run actors through this machine`,
-        live.problem?.status === 404 ? empty(live.problem.message) : loaded(live, data => table("Pages", data.pages, [
-            ["domain", page => page.domain],
-            ["since", page => format.time(page.since)],
+    /** @type {Each<Pages>} */
+    const live = each("pages", 2, "");
+    // each domain of a machine answers with the same pages
+    const machines = [...new Map(live.data?.map(answer => [answer.machine, answer])).values()];
+    const rows = machines.flatMap(answer => answer.pages.map(page => ({ ...page, machine: answer.machine })));
+    return card("Pages", `browsers that run actors: ${format.count(sum(machines, answer => answer.connected))}`,
+        loaded(live, () => table("Pages", rows, [
+            ["page", format.origin], ["since", page => format.time(page.since)],
             ["messages to it", page => format.count(page.traffic?.messagesSent), "number"],
             ["from it", page => format.count(page.traffic?.messagesReceived), "number"],
             ["queued", page => format.bytes(page.queuedBytes), "number"],

@@ -67,7 +67,7 @@ function evidence(panic) {
             ${access().data?.write ? html`<div class="actions">${ACTIONS.map(action => button(panic, action))}</div>`
             : html`<p class="hint">To resolve it from here, set
                 <code>management.endpoint.kay.access=unrestricted</code>.</p>`}`),
-        loaded(live, ({ before, after, stackTrace }) => html`<div class="pair">
+        loaded(live, ({ before, after, stackTrace }) => html`<div class="pair evidence">
             ${card("State", "around the handler", table("State", Object.keys({ ...before, ...after }), [
             ["field", name => name], ["before", name => value(before[name]), "number"],
             ["after", name => format.text(before[name]) === format.text(after[name]) ? value(after[name])

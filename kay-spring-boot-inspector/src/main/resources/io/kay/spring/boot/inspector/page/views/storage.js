@@ -43,9 +43,6 @@ function storageOf(domain) {
                 ["instances", row => format.count(row.instances), "number"],
                 ["messages", row => format.count(row.messages), "number"],
                 ["size", row => format.bytes(row.bytes), "number"],
-                ["written", row => format.bytes(row.written || undefined), "number"],
-                ["pause", row => format.millis(row.pauseMicros / 1000 || undefined), "number"],
-                ["took", row => format.millis(row.durationMillis || undefined), "number"],
             ], "There is no snapshot yet.")], domain.underWay ? badge("under way", "warn") : nothing),
     ];
 }

@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.concurrent.TimeUnit;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -76,6 +77,19 @@ class BrowserOperationsTests {
             assertThat(traffic.get("bytesReceived").asLong()).isEqualTo(16);
             assertThat(traffic.get("messagesSent").asLong()).isEqualTo(2); // the hello, and that it was refused
             assertThat(traffic.get("refused").get("forbidden").asLong()).isOne();
+        }
+    }
+
+    @Test
+    void theEndpointKayListsPagesWithoutTheirUsers() throws Exception {
+        URI address = URI.create(application.address().toString().replace("ws:", "http:"));
+        try (TestPage page = application.page("Grace", Watcher.class); HttpClient client = HttpClient.newHttpClient()) {
+            HttpRequest pages = HttpRequest.newBuilder(address.resolve("/actuator/kay/pages")).build();
+
+            await().atMost(1, TimeUnit.MINUTES)
+                    .untilAsserted(() -> assertThat(client.send(pages, BodyHandlers.ofString()).body())
+                            .contains("{\"domain\":" + page.domain + ",", "messagesSent")
+                            .doesNotContain("Grace", "address"));
         }
     }
 

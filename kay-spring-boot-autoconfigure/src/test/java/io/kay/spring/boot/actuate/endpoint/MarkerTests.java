@@ -1,0 +1,127 @@
+package io.kay.spring.boot.actuate.endpoint;
+
+import static io.kay.spring.boot.actuate.endpoint.EndpointClient.build;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.kay.ActorSystem;
+import io.kay.Id;
+import io.kay.city.RunningCity;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.vault.Safe;
+
+/** Puts a marker into every field, key and message, and looks for it in the answer of every route. */
+@FromTier(Tier.CI)
+@Timeout(300)
+class MarkerTests {
+
+    private static final String TEXT = "MARKER";
+    /** Too long for a counter or a time to contain it by chance. */
+    private static final int NUMBER = 1_987_654_321;
+    private static final Pattern MARKER = Pattern.compile(TEXT + "|1\\.?987654\\.?321");
+
+    private static final List<String> WITH_VALUES = List.of("system", "panics", "panics/1", "timers",
+            "timers/" + TEXT, "dead-letters", "types/Safe/instances", "types/Safe/instances/{id}",
+            "types/Safe/slots/{slot}", "types/Safe/keys/" + TEXT, "types/Safe/statistics/weight",
+            "types/Safe/partitions/0/queue", "types/Safe/find", "types/Safe/export.csv", "types/Safe/export.jsonl");
+    private static final List<String> STREAMS = List.of("types/Safe/instances/{id}/events",
+            "types/Safe/keys/" + TEXT + "/events", "types/Safe/column/-/events");
+    private static final String WATCH = "types/Safe/instances/{id}/watch?events=2&seconds=60";
+    private static final List<String> WITHOUT_VALUES = List.of("access", "pages", "types", "types/Safe", "rates", "flow",
+            "handlers", "types/Safe/handlers", "due", "snapshots", "types/Safe/groups", "types/Safe/column");
+    private static final List<String> REVEALING = List.of("top/weight", "column/weight", "column/check",
+            "column?where=weight > 1", "find?where=note = 'MARKER'", "find?where=note = 'other'", "find?order=name",
+            "find?where=size(tags) > 1", "groups/door", "groups?sum=worth", "groups?where=weight > 1",
+            "export.csv?where=weight > 1", "export.jsonl?order=weight");
+
+    /** Showing the values proves that the marker is where it is looked for. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theMarkerAppearsOnlyIfValuesAreShown(boolean shown, @TempDir Path directory) throws Exception {
+        try (RunningCity city = new RunningCity("kay.packages=io.kay.vault", "kay.workers=1", "kay.partitions=1",
+                "kay.snapshot.directory=" + directory,
+                "management.endpoint.kay.show-values=" + (shown ? "always" : "never"))) {
+            EndpointClient kay = new EndpointClient(city);
+            ActorSystem system = city.system();
+            Id<Safe> safe = build(city, TEXT, NUMBER);
+            UnaryOperator<String> at =
+                    path -> path.replace("{id}", safe.toString()).replace("{slot}", "" + Id.slot(safe.bits()));
+            Safe.Fill fill = new Safe.Fill(TEXT, NUMBER, Map.of(TEXT, NUMBER));
+            Map<String, String> answers = new LinkedHashMap<>();
+            for (String path : STREAMS.subList(0, 2)) {
+                try (var stream = kay.open(at.apply(path))) {
+                    answers.put(path, stream.event("instance").toString());
+                    system.send(safe, new Safe.Fill(TEXT + path, -NUMBER, fill.more()));
+                    system.send(safe, new Safe.Pass("no " + TEXT, NUMBER));
+                    answers.put(path + " changes", stream.event("message").toString());
+                    answers.put(path + " sent", stream.event("message").get("sent").toString());
+                }
+            }
+            FutureTask<String> watch = new FutureTask<>(() -> kay.text(at.apply(WATCH)));
+            Thread.startVirtualThread(watch);
+            await().forever().until(() -> {
+                system.send(safe, fill);
+                return watch.isDone();
+            });
+            answers.put(WATCH, watch.get());
+            system.timer(TEXT).sendAfter(Duration.ofDays(1), safe, fill);
+            await().forever().until(() -> kay.text("dead-letters").contains("Fill") && !system.timers().isEmpty());
+            system.send(safe, new Safe.Crack(TEXT));
+            await().forever().until(() -> !system.panics().isEmpty());
+            system.send(system.actors(Safe.class).key(TEXT), fill);
+            await().forever().until(() -> kay.text("types/Safe/partitions/0/queue").contains("Fill"));
+            for (String path : WITH_VALUES) {
+                answers.put(path, kay.text(at.apply(path)));
+            }
+
+            assertThat(answers).allSatisfy(
+                    (path, answer) -> assertThat(MARKER.matcher(answer).find()).as(path).isEqualTo(shown));
+            for (String path : WITHOUT_VALUES) {
+                assertThat(kay.text(path)).as(path).doesNotContainPattern(MARKER);
+            }
+            try (var stream = kay.open(STREAMS.getLast())) {
+                assertThat(stream.picture().of(safe)).isOne();
+            }
+            for (String path : REVEALING) {
+                assertThat(kay.answer("types/Safe/" + path)).as(path)
+                        .startsWith(shown ? "200" : "403")
+                        .matches(answer -> shown || !MARKER.matcher(answer).find());
+            }
+        }
+    }
+
+    /** Those of a cluster pass on the answers of the others, and a snapshot is an entry of the list of snapshots. */
+    @Test
+    void noRouteIsLeftOut() {
+        List<String[]> paths = Stream
+                .of(WITH_VALUES, STREAMS, WITHOUT_VALUES, List.of(WATCH, "types/Safe/" + REVEALING.getFirst()))
+                .flatMap(List::stream)
+                .map(path -> path.replaceAll("\\?.*", "").split("/", -1))
+                .toList();
+
+        assertThat(paths.stream().flatMap(path -> Stream.ofNullable(DataTarget.parse(List.of(path)))))
+                .map(DataTarget::route)
+                .contains(DataTarget.Route.values());
+        assertThat(Stream.of(Target.class.getDeclaredClasses())
+                .filter(kind -> kind.isRecord() && paths.stream().map(Target::parse).noneMatch(kind::isInstance))
+                .map(Class::getSimpleName))
+                .containsOnly("Cluster", "Machine", "Voters", "OfAll", "Counts", "Domain", "OfDomain", "Snapshot");
+    }
+}

@@ -3,6 +3,8 @@ package io.kay.jdbc;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
+import org.postgresql.util.ByteStreamWriter;
+
 import io.kay.SnapshotException;
 import io.kay.file.Checksum;
 
@@ -28,6 +30,13 @@ final class Body {
         byte[] body = new byte[HEADER + content.remaining()];
         ByteBuffer.wrap(body).putInt(0).put(VERSION).put(content.duplicate()).putInt(0, checksum(body));
         return body;
+    }
+
+    /** As a parameter of one statement, without a copy. */
+    static ByteStreamWriter around(ByteBuffer content) {
+        ByteBuffer header = ByteBuffer.allocate(HEADER).put(Integer.BYTES, VERSION);
+        header.putInt(0, Checksum.of(header.slice(Integer.BYTES, 1), content.duplicate()));
+        return ByteStreamWriter.of(header, content);
     }
 
     private static int checksum(byte[] body) {

@@ -1,7 +1,6 @@
 package io.kay.jdbc;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -38,7 +37,7 @@ final class Cache implements AutoCloseable {
     /** Those in which systems run. */
     private final Set<Path> inUse = ConcurrentHashMap.newKeySet();
     private final Map<Integer, LocalCopy> downloaded = new HashMap<>();
-    private final ByteBuffer buffer = ByteBuffer.allocate(FileList.PIECE_BYTES);
+    private final Pieces cutter = new Pieces();
 
     /**
      * A complete download.
@@ -112,7 +111,7 @@ final class Cache implements AutoCloseable {
             Path candidate = snapshot.resolve(file.name());
             if (Files.isRegularFile(candidate) && Files.isReadable(candidate) && Files.size(candidate) == file.size()) {
                 List<String> pieces = known.isUntouched(candidate) ? known.pieces(candidate) : null;
-                if (file.pieces().equals(pieces != null ? pieces : FileList.cut(candidate, buffer, (_, _) -> {}))) {
+                if (file.pieces().equals(pieces != null ? pieces : cutter.cut(candidate, (_, _) -> {}))) {
                     var _ = DISK.linkOrCopy(target, candidate);
                     return true;
                 }

@@ -28,6 +28,7 @@ final class Download {
     private final int domain;
     private final Disk disk;
     private final Path directory;
+    private final Pieces pieces = new Pieces();
 
     /** Gives a file its content without the database, if it can. */
     @FunctionalInterface
@@ -75,8 +76,8 @@ final class Download {
                 if (body.isEmpty()) {
                     throw Body.damaged(what + " is missing");
                 }
-                disk.write(channel, Body.open(body.getFirst(), what), at);
-                at += FileList.PIECE_BYTES;
+                disk.write(channel, pieces.unpack(Body.open(body.getFirst(), what)), at);
+                at += Pieces.BYTES;
             }
             if (channel.size() < file.size()) {
                 disk.write(channel, ByteBuffer.allocate(1), file.size() - 1);

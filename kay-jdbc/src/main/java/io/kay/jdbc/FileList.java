@@ -6,18 +6,14 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-
-import io.kay.file.Disk;
 
 /**
  * The files of a stored snapshot, each cut into pieces that are named by their SHA-256.
@@ -32,7 +28,6 @@ import io.kay.file.Disk;
 record FileList(String snapshot, List<File> files) {
 
     static final FileList EMPTY = new FileList("", List.of());
-    static final int PIECE_BYTES = 1 << 20;
 
     private static final int HASH_BYTES = 32;
 
@@ -48,29 +43,6 @@ record FileList(String snapshot, List<File> files) {
         String name() {
             return path.substring(path.lastIndexOf('/') + 1);
         }
-    }
-
-    @FunctionalInterface
-    interface PieceSink {
-        void accept(String hash, ByteBuffer piece) throws SQLException;
-    }
-
-    /** Reads a file piece by piece. A piece lacks its trailing zeros, which are most of a chunk with few instances. */
-    static List<String> cut(Path file, ByteBuffer buffer, PieceSink sink) throws IOException, SQLException {
-        List<String> hashes = new ArrayList<>();
-        try (FileChannel channel = FileChannel.open(file)) {
-            long size = channel.size();
-            for (long at = 0; at < size; at += PIECE_BYTES) {
-                int length = (int) Math.min(PIECE_BYTES, size - at);
-                Disk.read(channel, buffer.clear().limit(length), at);
-                while (length >= Long.BYTES && buffer.getLong(length - Long.BYTES) == 0) {
-                    length -= Long.BYTES;
-                }
-                hashes.add(hash(buffer.slice(0, length)));
-                sink.accept(hashes.getLast(), buffer.slice(0, length));
-            }
-        }
-        return hashes;
     }
 
     static String hash(ByteBuffer bytes) {
@@ -111,7 +83,7 @@ record FileList(String snapshot, List<File> files) {
             String path = inside(in.readUTF(), what);
             long size = in.readLong();
             List<String> pieces = new ArrayList<>();
-            for (long at = 0; at < size; at += PIECE_BYTES) {
+            for (long at = 0; at < size; at += Pieces.BYTES) {
                 pieces.add(HexFormat.of().formatHex(in.readNBytes(HASH_BYTES)));
             }
             files.add(new File(path, size, pieces));

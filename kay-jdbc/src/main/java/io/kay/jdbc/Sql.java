@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
+import org.postgresql.util.ByteStreamWriter;
 import org.postgresql.util.PSQLWarning;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -160,7 +161,12 @@ final class Sql {
     private static long bytes(Object[] values) {
         long sum = 0;
         for (Object value : values) {
-            sum += value instanceof byte[] one ? one.length : value instanceof byte[][] many ? bytes(many) : 0;
+            sum += switch (value) {
+                case byte[] one -> one.length;
+                case byte[][] many -> bytes(many);
+                case ByteStreamWriter stream -> stream.getLength();
+                case null, default -> 0;
+            };
         }
         return sum;
     }

@@ -20,7 +20,7 @@ final class Upload {
     private final int domain;
     private final long owner;
     private final Set<String> stored;
-    private final ByteBuffer buffer = ByteBuffer.allocate(FileList.PIECE_BYTES);
+    private final Pieces cutter = new Pieces();
 
     Upload(Sql sql, int domain, long owner) throws SQLException {
         this.sql = sql;
@@ -39,7 +39,7 @@ final class Upload {
         for (Path file : files) {
             List<String> pieces = known.pieces(file);
             if (pieces == null || !stored.containsAll(pieces)) {
-                pieces = FileList.cut(file, buffer, this::sendPiece);
+                pieces = cutter.cut(file, this::sendPiece);
             }
             String path = directory.relativize(file).toString().replace(file.getFileSystem().getSeparator(), "/");
             sent.add(new FileList.File(path, Files.size(file), pieces));
@@ -51,7 +51,7 @@ final class Upload {
         if (stored.add(hash) && !sql.exists("""
                 insert into kay_piece select domain, decode(?, 'hex'), ? from kay_domain
                 where domain = ? and owner = ? for share on conflict do nothing returning domain""",
-                hash, Body.of(piece), domain, owner)) {
+                hash, Body.around(piece), domain, owner)) {
             requireOwner();
         }
     }
@@ -84,7 +84,7 @@ final class Upload {
         }
         unnamed.removeAll(named);
         // The log grows to about the size of the state.
-        long bytes = Math.max(64L, named.size() + (long) unnamed.size()) * FileList.PIECE_BYTES;
+        long bytes = Math.max(64L, named.size() + (long) unnamed.size()) * Pieces.BYTES;
         var _ = sql.large(bytes, """
                 with pruned as (delete from kay_log where domain = ? and seq < ?)
                 delete from kay_piece where domain = ? and hash = any(?::bytea[])""", _ -> true, domain, seq, domain,

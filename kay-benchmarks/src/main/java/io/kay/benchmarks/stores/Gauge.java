@@ -1,5 +1,6 @@
 package io.kay.benchmarks.stores;
 
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,7 +39,7 @@ abstract class Gauge implements Actor<Gauge> {
 
     /** Returns how many there are. */
     static long changeAll(Engine engine, int round) {
-        return engine.collect(engine.all(Gauge.class), new Measured(new Reading(round, round, round)),
+        return engine.collect(engine.all(Gauge.class), new Measured(Reading.random(new SplittableRandom(round))),
                 Collectors.counting()).join();
     }
 

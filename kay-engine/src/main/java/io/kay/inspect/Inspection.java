@@ -196,7 +196,7 @@ public final class Inspection {
     }
 
     /**
-     * The instance with a key, also if its birth is still under way. It overtakes queued messages.
+     * The instance of this domain with a key, also if its birth is still under way. It overtakes queued messages.
      *
      * @param <A> the actor type
      * @param address the key of the instance
@@ -204,7 +204,8 @@ public final class Inspection {
      */
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> address) {
         KeyedRecipient key = registry.recipient(address);
-        Partition partition = Objects.requireNonNull(partitions.of(key.to()));
+        long here = Id.bits(registry.domain(), Id.type(key.to()), Id.slot(key.to()), 0);
+        Partition partition = Objects.requireNonNull(partitions.of(here));
         return lookAt(partition, "the " + partition.type().name() + " with a key", owner -> !owner.find(key).isNone(),
                 owner -> Optional.of(owner.<A>find(key)).filter(id -> !id.isNone()));
     }

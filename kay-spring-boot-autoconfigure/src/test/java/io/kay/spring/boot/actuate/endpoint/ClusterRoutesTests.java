@@ -132,7 +132,9 @@ class ClusterRoutesTests {
         await().forever().until(() -> kay.answer(below(2) + "panics/1").startsWith("200"));
         assertThat(kay.json("types/Safe/find").get("count").asInt()).isEqualTo(safes.size());
         assertThat(kay.text("types/Safe/keys/s" + safes.indexOf(on(2).getFirst()))).contains("" + on(2).getFirst());
-        assertThat(kay.answer("types/Safe/keys/nobody")).startsWith("404");
+        for (int n = 0; n < 10; n++) { // some belong to the panicked domain
+            assertThat(kay.answer("types/Safe/keys/nobody" + n)).startsWith("404");
+        }
         assertThat(kay.answer("types/Coin/keys/nobody")).startsWith("400");
 
         assertThat(first.post("/actuator/kay/" + below(2) + "panics/1", skip).statusCode()).isEqualTo(200);

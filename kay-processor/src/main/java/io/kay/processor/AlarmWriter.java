@@ -90,6 +90,7 @@ final class AlarmWriter {
     }
 
     // void set_8(long due) {
+    //     stage.beforeDirectWrite(chunk, row);
     //     if ((this.wrote0 & 0x1L) == 0) { … }
     //     chunk.set(RowAccess.LONG, row + 8, due);
     // }

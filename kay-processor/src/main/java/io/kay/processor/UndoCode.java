@@ -84,9 +84,9 @@ final class UndoCode {
         }
     }
 
-    /** A property is about to be written; in its setter. */
+    /** A property is about to be written; in its setter. The first write to an alarm may precede the staging. */
+    // stage.beforeDirectWrite(chunk, row);
     // if ((this.wrote0 & 0x1L) == 0) {
-    //     stage.beforeDirectWrite(chunk, row);
     //     this.wrote0 |= 0x1L;
     //     this.was8 = chunk.get(RowAccess.LONG, row + 8);
     // }
@@ -96,8 +96,8 @@ final class UndoCode {
             return CodeBlock.of("");
         }
         CodeBlock.Builder code = CodeBlock.builder()
-                .beginControlFlow("if ((this.$L & $L) == 0)", writtenBits(number), bit(number))
                 .addStatement("stage.beforeDirectWrite(chunk, row)")
+                .beginControlFlow("if ((this.$L & $L) == 0)", writtenBits(number), bit(number))
                 .addStatement("this.$L |= $L", writtenBits(number), bit(number));
         for (RowLayout.Field field : fields(property)) {
             code.addStatement(field.scalar()

@@ -138,8 +138,8 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
         void label(String value) {
             Dispatcher.requireHere(this.owner, "Crate");
             Objects.requireNonNull(value, "Crate.label is null; use \"\" for no text");
+            stage.beforeDirectWrite(chunk, row);
             if ((this.wrote0 & 0x1L) == 0) {
-                stage.beforeDirectWrite(chunk, row);
                 this.wrote0 |= 0x1L;
                 Columns.read(chunk, row, 24, this.was24, 0, 12);
             }

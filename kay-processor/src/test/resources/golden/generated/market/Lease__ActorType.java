@@ -157,8 +157,8 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
         }
 
         void set_8(long due) {
+            stage.beforeDirectWrite(chunk, row);
             if ((this.wrote0 & 0x1L) == 0) {
-                stage.beforeDirectWrite(chunk, row);
                 this.wrote0 |= 0x1L;
                 this.was8 = chunk.get(RowAccess.LONG, row + 8);
             }
@@ -170,8 +170,8 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
         }
 
         void set_16(long due) {
+            stage.beforeDirectWrite(chunk, row);
             if ((this.wrote0 & 0x2L) == 0) {
-                stage.beforeDirectWrite(chunk, row);
                 this.wrote0 |= 0x2L;
                 this.was16 = chunk.get(RowAccess.LONG, row + 16);
             }
@@ -184,8 +184,8 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
         }
 
         void set_24(long due) {
+            stage.beforeDirectWrite(chunk, row);
             if ((this.wrote0 & 0x4L) == 0) {
-                stage.beforeDirectWrite(chunk, row);
                 this.wrote0 |= 0x4L;
                 this.was24 = chunk.get(RowAccess.LONG, row + 24);
             }

@@ -139,8 +139,8 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
         }
 
         void set_32(long due) {
+            stage.beforeDirectWrite(chunk, row);
             if ((this.wrote0 & 0x1L) == 0) {
-                stage.beforeDirectWrite(chunk, row);
                 this.wrote0 |= 0x1L;
                 this.was32 = chunk.get(RowAccess.LONG, row + 32);
             }

@@ -76,6 +76,7 @@ import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.TypeNumbers;
 import io.kay.sample.Sampling;
+import io.kay.scan.Courtesy;
 import io.kay.scan.Queries;
 import io.kay.scan.QueryHost;
 import io.kay.snapshot.SnapshotReader;
@@ -237,7 +238,8 @@ final class Assembly {
         hire();
         scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
-                execution, settings.workers()), gate == null ? new DomainCalls() : gate.calls());
+                execution, new Courtesy(workers, pendingAsks, execution)),
+                gate == null ? new DomainCalls() : gate.calls());
         resolver = new PanicResolver(panics, partitions, results, execution);
         stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
         if (commits.isOn() && gate != null && streams != null) {

@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -235,8 +236,18 @@ public final class Query<A> {
     /** {@return the rows of a {@link #cursor()}} The stream blocks for each page, so it is not for handlers. */
     public Stream<Row<A>> stream() {
         QueryCursor<A> cursor = cursor();
-        return Stream.iterate(cursor, QueryCursor::hasNext, UnaryOperator.identity())
-                .flatMap(pages -> pages.next().join().stream());
+        return Stream
+                .iterate(Optional.of(List.<Row<A>>of()), Optional::isPresent,
+                        _ -> cursor.hasNext() ? Optional.of(await(cursor.next())) : Optional.empty())
+                .flatMap(page -> page.orElseThrow().stream());
+    }
+
+    private static <T> T await(CompletableFuture<T> page) {
+        try {
+            return page.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     /**

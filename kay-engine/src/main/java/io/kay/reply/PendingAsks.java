@@ -54,6 +54,11 @@ public final class PendingAsks {
         return ask;
     }
 
+    /** The number of the latest ask. */
+    public long latest() {
+        return numbers.get();
+    }
+
     /** Whether a handler may have made an ask, although its envelope says that it comes from outside. */
     public boolean isOfHandler(long number) {
         AskFuture ask = pending.get(number);

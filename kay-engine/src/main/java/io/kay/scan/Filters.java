@@ -78,6 +78,9 @@ record Filters(QuerySchema schema, StateLayout layout) {
             return Filter.allOf(List.of(compare(field, Operator.AT_LEAST, values.subList(0, 1)),
                     compare(field, Operator.AT_MOST, values.subList(1, 2))));
         }
+        if (field.isText() && field.isSingle() && operator == Operator.IN && values.size() == 1) {
+            return new SameTextFilter(field.stored(), layout, String.valueOf(values.getFirst()));
+        }
         StateLayout place = layoutOf(field);
         int offset = field.value().offset();
         return switch (field.kind()) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.PanickedException;
 import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
+import io.kay.route.Mailbox;
 import io.kay.route.Operation;
 import io.kay.route.RegisteredType;
 import io.kay.store.SlotCursor;
@@ -22,19 +23,19 @@ import io.kay.turn.Partition;
  * Runs a plan over the partitions of this domain.
  *
  * <p>First a marker goes through each inbox, so that earlier messages are handled. Then one reader for each worker
- * takes partition after partition. It reads in slices, one in each turn, so a message waits for at most one. The result
- * leaves when the commits of all that was read are durable.
+ * takes partition after partition. It reads in slices, one in each turn, and ends one early when a message waits. The
+ * result leaves when the commits of all that was read are durable.
  */
 final class Pass {
 
-    /** About the time of an ask. */
-    private static final long SHORTEST_SLICE_NANOS = 8_000;
+    /** A slice for which nobody waits. */
+    private static final long SLICE_NANOS = 20_000;
     private static final long LONGEST_SLICE_NANOS = 1_000_000;
     /** Between long turns, all slices together take up to this fraction of a turn. Else they would starve. */
     private static final int SHARE = 4;
     /** Ends a slice in a simulation too, where no time passes. No batch is faster. */
     private static final long BATCH_NANOS = 250;
-    private static final int FIRST_BATCH = 16;
+    private static final int FIRST_BATCH = 32;
     private static final Duration START_POLL = Duration.ofMillis(20);
 
     private final QueryHost host;
@@ -67,12 +68,12 @@ final class Pass {
                 : SlotCursor.START;
         this.partitions = walks ? List.of(all.get(from.partition()))
                 : all.stream().filter(partition -> ids == null || !idsIn(partition).isEmpty()).toList();
-        while (readers.size() < Math.min(host.workers, partitions.size())) {
-            readers.add(new Reader());
-        }
         this.result = host.result(type, plan.scope().timeout(),
                 () -> finished.get() == partitions.size() ? "It waits for a commit"
                         : host.results.diagnosis().of(type.mailboxes()));
+        while (readers.size() < Math.min(host.courtesy.readers(), partitions.size())) {
+            readers.add(new Reader(readers.size()));
+        }
     }
 
     CompletableFuture<Partial> start() {
@@ -167,6 +168,7 @@ final class Pass {
     /** Used by one slice at a time; the queues of tasks order them. */
     private final class Reader {
 
+        private final int number;
         private final Filter filter = filters.of(plan.scope().where());
         private final Sink sink = sink();
         private final Batch batch = new Batch();
@@ -176,7 +178,14 @@ final class Pass {
         private long matches;
         private long waitingSince;
 
+        Reader(int number) {
+            this.number = number;
+        }
+
         void takePartition() {
+            if (number >= host.courtesy.readers()) {
+                return;
+            }
             int index = taken.getAndIncrement();
             source = null;
             if (index < partitions.size()) {
@@ -199,8 +208,7 @@ final class Pass {
                     return;
                 }
                 requireNonePaused(partition);
-                if (slice(source)) {
-                    partition.turn().runner().waits(); // an asker may need this processor
+                if (slice(source, partition.mailbox())) {
                     schedule(partition);
                 } else {
                     leave(partition, source);
@@ -238,11 +246,12 @@ final class Pass {
         }
 
         /** Returns whether rows are left. */
-        private boolean slice(RowSource unread) {
+        private boolean slice(RowSource unread, Mailbox mailbox) {
             long now = host.time.nanoTime();
-            long left = Math.clamp((now - waitingSince) / SHARE / host.load(), SHORTEST_SLICE_NANOS,
-                    LONGEST_SLICE_NANOS);
-            while (left > 0) {
+            long share = Math.min((now - waitingSince) / SHARE / host.load(), LONGEST_SLICE_NANOS);
+            long batchNanos = host.courtesy.batchNanos();
+            long used = 0;
+            while (used <= share || (used < SLICE_NANOS && !host.courtesy.isAwaited(mailbox))) {
                 int count = unread.next(batch, rows, batchRows);
                 if (count == RowSource.END) {
                     return false;
@@ -253,8 +262,9 @@ final class Pass {
                 sink.accept(batch, rows, matching);
                 long took = host.time.nanoTime() - now;
                 now += took;
-                left -= Math.max(took, BATCH_NANOS);
-                batchRows = Math.clamp(took > SHORTEST_SLICE_NANOS ? batchRows / 2 : 2L * batchRows, 1, Batch.ROWS);
+                used += Math.max(took, BATCH_NANOS);
+                batchRows = Math.clamp(took > batchNanos ? batchRows / 2 : 2L * batchRows,
+                        took > SLICE_NANOS ? 1 : FIRST_BATCH, Batch.ROWS);
             }
             return true;
         }

@@ -11,11 +11,14 @@ import io.kay.Id;
 import io.kay.query.Condition;
 import io.kay.query.Condition.AllOf;
 import io.kay.query.Condition.Comparison;
+import io.kay.query.FieldPath;
 import io.kay.query.Operator;
 import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
 import io.kay.query.QuerySource.Scope;
+import io.kay.state.FieldKind;
+import io.kay.state.StateField;
 
 /**
  * One pass of a query. It names fields, so each machine compiles it for its own layout.
@@ -47,8 +50,14 @@ record Plan(Kind kind, Scope scope, List<Ordering<?>> keys, List<String> fields,
 
     /** What two machines must agree on for their results to merge. */
     String signature(QuerySchema schema) {
-        return Stream.concat(keys.stream().map(Ordering::field), fields.stream())
-                .map(name -> name + " as " + schema.path(name).type().getSimpleName())
+        return Stream.concat(keys.stream().map(key -> signature(schema.path(key.field()), true)),
+                fields.stream().map(name -> signature(schema.path(name), kind == Kind.GROUPS)))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String signature(FieldPath field, boolean ordered) {
+        List<String> components = field.value().element().stream().map(StateField::name).sorted().toList();
+        return field.name() + " as " + field.type().getSimpleName() + (components.isEmpty() ? "" : components)
+                + (ordered && field.kind() == FieldKind.ENUM ? field.value().constants() : "");
     }
 }

@@ -32,12 +32,12 @@ public final class QueryHost {
     final Callbacks callbacks;
     final Timers timers;
     final TimeSource time;
-    final int workers;
+    final Courtesy courtesy;
     private final LifeCycle lifeCycle;
     private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
 
     public QueryHost(Partitions partitions, Ingress ingress, Panics panics, Results results, Callbacks callbacks,
-            Timers timers, LifeCycle lifeCycle, TimeSource time, int workers) {
+            Timers timers, LifeCycle lifeCycle, TimeSource time, Courtesy courtesy) {
         this.registry = ingress.routing().registry();
         this.partitions = partitions;
         this.ingress = ingress;
@@ -47,12 +47,15 @@ public final class QueryHost {
         this.timers = timers;
         this.lifeCycle = lifeCycle;
         this.time = time;
-        this.workers = workers;
+        this.courtesy = courtesy;
     }
 
     /** A result that fails after a time, and then says what it waited for. */
     <T> CompletableFuture<T> result(RegisteredType<?> type, Duration timeout, Supplier<String> missing) {
         CompletableFuture<T> result = results.of("a query of " + type.name(), type.mailboxes());
+        if (open.isEmpty()) {
+            courtesy.forgetEarlierAsks();
+        }
         open.add(result);
         Future<?> timer = timers.cancellable(timeout, () -> callbacks.fail(result, new InspectionException(
                 "The query of " + type.name() + " did not end within " + timeout
@@ -61,7 +64,7 @@ public final class QueryHost {
             open.remove(result);
             timer.cancel(false);
         });
-        if (lifeCycle.isStopped()) { // abandonAll may have come first
+        if (lifeCycle.phase().compareTo(LifeCycle.Phase.STOPPING) >= 0) { // new queries must not hold up the stop
             result.completeExceptionally(lifeCycle.stopped());
         }
         return result;

@@ -251,7 +251,7 @@ public final class Workers implements Scheduler, BirthWaitlist.TurnsUnderWay, Wo
     }
 
     /** Whether any partition waits for a worker. */
-    boolean hasReady() {
+    public boolean hasReady() {
         for (Worker worker : workers) {
             if (!worker.ready().isEmpty()) {
                 return true;

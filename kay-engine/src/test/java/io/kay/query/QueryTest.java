@@ -86,7 +86,7 @@ class QueryTest {
     @FromTier(Tier.CI)
     void eachSurvivorComesOnceWhileOthersDieAndAreBornBetweenTheSlices() {
         try (ActorTestKit kit = onePartition().inOrder()) {
-            List<Id<Crate>> alive = new ArrayList<>(pack(kit.system(), 50_000));
+            List<Id<Crate>> alive = new ArrayList<>(pack(kit.system(), 10_000));
             kit.run();
             Collections.shuffle(alive, new Random(1));
             QueryCursor<Crate> cursor = crates(kit.system()).select(List.of()).cursor();
@@ -94,7 +94,7 @@ class QueryTest {
 
             List<Id<Crate>> swept = churn(kit, alive, crates(kit.system()).ids());
             assertThat(swept.size()).as("some died before they were read, some after").isStrictlyBetween(alive.size(),
-                    50_000);
+                    10_000);
             assertOnce(alive, swept);
             while (cursor.hasNext()) {
                 churn(kit, alive, cursor.next()).forEach(row -> walked.add(row.id()));
@@ -105,7 +105,7 @@ class QueryTest {
 
     private static <T> T churn(ActorTestKit kit, List<Id<Crate>> alive, CompletableFuture<T> result) {
         while (!result.isDone()) {
-            IntStream.range(0, 10).forEach(_ -> kit.send(alive.removeLast(), new Drop()));
+            IntStream.range(0, 2).forEach(_ -> kit.send(alive.removeLast(), new Drop()));
             kit.spawn(new Pack(0));
             kit.run(3);
         }

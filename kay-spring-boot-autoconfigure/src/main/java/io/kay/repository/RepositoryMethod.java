@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,6 @@ import org.springframework.util.ClassUtils;
 import io.kay.query.Matches;
 import io.kay.query.Ordering;
 import io.kay.query.Query;
-import io.kay.query.QueryCursor;
 import io.kay.query.QuerySchema;
 
 /** Runs a derived query, and gives its result the type that the method returns. Any thread. */
@@ -80,8 +78,7 @@ final class RepositoryMethod<A> {
         } else if (returned.getName().equals(FLUX)) {
             return Publishers.flux(call::streamed, call.mapper());
         } else if (returned == Stream.class) {
-            return Stream.iterate(await(call.streamed()).cursor(), QueryCursor::hasNext, UnaryOperator.identity())
-                    .flatMap(pages -> call.mapper().read(await(pages.next())).stream());
+            return await(call.streamed()).stream().map(call.mapper().reader());
         }
         return FUTURES.contains(returned) ? call.run() : await(call.run());
     }

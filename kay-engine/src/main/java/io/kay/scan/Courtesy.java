@@ -1,0 +1,61 @@
+package io.kay.scan;
+
+import io.kay.lifecycle.TimeSource;
+import io.kay.reply.PendingAsks;
+import io.kay.route.Mailbox;
+import io.kay.worker.Workers;
+
+/** How queries make room for messages. Any thread. */
+public final class Courtesy {
+
+    /** For so long after an ask from outside, more are expected. */
+    private static final long ASKED_NANOS = 20_000_000;
+    private static final long BATCH_NANOS = 10_000;
+    private static final long ASKED_BATCH_NANOS = 500;
+
+    private final Workers workers;
+    private final PendingAsks asks;
+    private final TimeSource time;
+
+    // Volatile, and racy: a guess.
+    private volatile long latestAsk;
+    private volatile long askedUntil;
+
+    public Courtesy(Workers workers, PendingAsks asks, TimeSource time) {
+        this.workers = workers;
+        this.asks = asks;
+        this.time = time;
+        this.latestAsk = asks.latest();
+        this.askedUntil = time.nanoTime();
+    }
+
+    /** How many workers a query may use now. Askers need processors too, and would wait milliseconds for a busy one. */
+    int readers() {
+        return Math.max(1, workers.all().size() / (isAsked() ? 2 : 1));
+    }
+
+    /** How long a reader may go on before it looks for messages. */
+    long batchNanos() {
+        return isAsked() ? ASKED_BATCH_NANOS : BATCH_NANOS;
+    }
+
+    /** Whether anything waits for the partition that is being read, or for a worker. */
+    boolean isAwaited(Mailbox read) {
+        return read.hasWork(false) || workers.hasReady();
+    }
+
+    /** Asks that were made while no query ran may come from the thread that now waits for one. */
+    void forgetEarlierAsks() {
+        latestAsk = asks.latest();
+    }
+
+    private boolean isAsked() {
+        long now = time.nanoTime();
+        long latest = asks.latest();
+        if (latest != latestAsk) {
+            latestAsk = latest;
+            askedUntil = now + ASKED_NANOS;
+        }
+        return askedUntil - now > 0;
+    }
+}

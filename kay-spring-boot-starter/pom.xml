@@ -133,6 +133,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>org.springframework.data</groupId>
+                    <artifactId>spring-data-commons</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.springframework.kafka</groupId>
                     <artifactId>spring-kafka-test</artifactId>
                     <scope>test</scope>

@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,11 +104,16 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
 
     @Override
     public Path prefetch(int domain) {
-        return download(domain, false).directory();
+        return download(domain, null).directory();
     }
 
-    private Cache.Copy download(int domain, boolean claimed) {
-        return transfers.call("Domain " + domain + " cannot be downloaded", sql -> cache.download(sql, domain, claimed));
+    private Cache.Copy download(int domain, @Nullable Ownership claim) {
+        return transfers.call("Domain " + domain + " cannot be downloaded", sql -> {
+            if (claim != null) {
+                claim.requireVisible(sql);
+            }
+            return cache.download(sql, domain, claim != null);
+        });
     }
 
     @Override
@@ -116,7 +122,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
             new Schema(sql, settings).admit(domain);
             return Ownership.take(sql, domain, granted);
         }));
-        Cache.Copy copy = download(domain, true);
+        Cache.Copy copy = download(domain, ownership);
         LOG.info("Domain {} was claimed in PostgreSQL in epoch {}, {}", domain, ownership.epoch(),
                 StateLocation.hasState(copy.directory()) ? "with its state" : "and begins empty");
         return new JdbcClaim(ownership, writer, transfers, cache, copy);

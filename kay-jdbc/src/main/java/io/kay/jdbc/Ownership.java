@@ -37,4 +37,11 @@ record Ownership(int domain, long epoch, long owner, long seq) {
         sql.update("insert into kay_log values (?, ?, ?, ?)", domain, last + 1, epoch, Body.of(new byte[0]));
         return new Ownership(domain, epoch, owner, last + 1);
     }
+
+    /** An older connection may still lead to a former primary, whose state lacks commits. */
+    void requireVisible(Sql sql) throws SQLException {
+        if (!sql.exists("select from kay_domain where domain = ? and (owner = ? or epoch > ?)", domain, owner, epoch)) {
+            throw new SQLException("The server does not know the claim that was just made", "40001");
+        }
+    }
 }

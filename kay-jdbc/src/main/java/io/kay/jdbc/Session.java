@@ -63,7 +63,7 @@ final class Session implements AutoCloseable {
                 }
                 throw e;
             }
-        } catch (SQLException | Error e) {
+        } catch (SQLException | RuntimeException | Error e) {
             disconnect();
             throw e;
         } finally {

@@ -295,6 +295,30 @@ class FailuresTest extends StoreFixture {
         }
     }
 
+    @Test
+    void aClaimDoesNotDownloadFromAFormerPrimary() throws IOException {
+        Id<Tally> id = fill(start(store()), 1).getFirst();
+        DatabaseProxy network = closing(new DatabaseProxy());
+        JdbcStore next = store(network.source(), settings());
+        next.claim(0, 0).confirm(); // opens all three connections
+        int promoted = Postgres.startLaggingStandby();
+        try {
+            Postgres.promoteStandby();
+            try (Engine between = start(store(Postgres.source(promoted), settings()))) {
+                add(between, id, 10);
+            }
+            network.admitTo(promoted);
+            sql("select pg_terminate_backend(pid, 60000) from pg_stat_activity"
+                    + " where application_name in ('kay:claims', 'kay:commits')");
+
+            try (Engine system = start(next)) {
+                assertThat(read(system, id)).isEqualTo(11);
+            }
+        } finally {
+            Postgres.removeStandby();
+        }
+    }
+
     private void backUp() {
         Schema.TABLES.forEach(table -> sql("create table copy_of_" + table + " as table " + table));
     }

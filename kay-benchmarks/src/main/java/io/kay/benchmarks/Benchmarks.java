@@ -34,6 +34,9 @@ import io.kay.benchmarks.scaling.ScalingTable;
 import io.kay.benchmarks.snapshot.DurableTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.spawn.SpawnTable;
+import io.kay.benchmarks.stores.PostgresAskerTable;
+import io.kay.benchmarks.stores.PostgresSizeTable;
+import io.kay.benchmarks.stores.PostgresSnapshotTable;
 import io.kay.benchmarks.stores.QueryTables;
 import io.kay.benchmarks.stores.StoreTable;
 import io.kay.benchmarks.stores.TransferTable;
@@ -62,6 +65,7 @@ public final class Benchmarks {
                 AskTable.table(), IdleTable.table(), ScalingTable.table(), LinkTable.table(), FarAskTable.table(),
                 BroadcastTable.linked(), BrowserTable.table(), BrowserTable.asks(), CompileTable.table(),
                 ScaleTable.table(), DurableTable.table(), TimerTables.fired(), TimerTables.pending(),
+                PostgresAskerTable.table(), PostgresSnapshotTable.table(), PostgresSizeTable.table(),
                 CommitTables.askers(), CommitTables.broadcast(), CommitTables.size(), TransferTable.table(),
                 QueryTables.queries(), QueryTables.asks());
     }

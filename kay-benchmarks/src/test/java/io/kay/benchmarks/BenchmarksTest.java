@@ -44,6 +44,7 @@ class BenchmarksTest {
         Table table = Benchmarks.table(tableName);
         Case one = table.named(caseName);
         Scale scale = one.scale().tiny();
+        assumeThat(one.sides().getFirst().scenario().missing()).as("what the first side needs").isEmpty();
         Outcome first = one.sides().getFirst().scenario().run(scale);
         Map<Boolean, List<Side>> sides =
                 one.sides().stream().collect(Collectors.partitioningBy(side -> side.scenario().missing().isEmpty()));

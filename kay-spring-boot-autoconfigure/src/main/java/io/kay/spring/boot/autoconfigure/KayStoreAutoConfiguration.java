@@ -28,6 +28,7 @@ public final class KayStoreAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
+    @SuppressWarnings("DoNotCallSuggester") // Spring calls it
     DomainStore kayMissingStore() {
         throw new SnapshotException("kay.store.type is jdbc, but a library is missing. Add the dependencies"
                 + " io.kay:kay-jdbc and org.springframework.boot:spring-boot-starter-jdbc");

@@ -58,7 +58,7 @@
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <javadoc.internal.packages/>
         <!-- What users see. The compiler checks its Javadoc as a release does. -->
-        <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.browser,io.kay.cluster,io.kay.convert,io.kay.data,io.kay.engine,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.observation,io.kay.processor,io.kay.reactive,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.web</javadoc.checked.packages>
+        <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.browser,io.kay.cluster,io.kay.convert,io.kay.data,io.kay.engine,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.observation,io.kay.processor,io.kay.query,io.kay.reactive,io.kay.repository,io.kay.text,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.web</javadoc.checked.packages>
         <skipTests>false</skipTests>
         <!-- The tiers of CONTRIBUTING.md: the profiles ci and soak change these. -->
         <test.tier>quick</test.tier>

@@ -51,6 +51,7 @@ public final class QueryHost {
     }
 
     /** A result that fails after a time, and then says what it waited for. */
+    @SuppressWarnings("UndefinedEquals") // a future equals only itself
     <T> CompletableFuture<T> result(RegisteredType<?> type, Duration timeout, Supplier<String> missing) {
         CompletableFuture<T> result = results.of("a query of " + type.name(), type.mailboxes());
         if (open.isEmpty()) {

@@ -47,7 +47,7 @@ final class TextView {
         return length;
     }
 
-    @SuppressWarnings("ReferenceEquality") // spares the collector's write barrier
+    @SuppressWarnings({"ReferenceEquality", "MemorySegmentReferenceEquality"}) // spares the collector's write barrier
     private void open(MemorySegment chunk, long at) {
         if (memory != chunk) {
             memory = chunk;

@@ -1,5 +1,6 @@
 package io.kay.scan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,10 +87,12 @@ final class TypeQueries implements QuerySource {
 
     private static List<Row<?>> rows(Plan plan, List<List<@Nullable Object>> tuples) {
         int id = plan.keys().size();
-        return tuples.stream()
-                .<Row<?>>map(tuple -> new Row<>((Id<?>) Objects.requireNonNull(tuple.get(id)), plan.fields(),
-                        tuple.subList(id + 1, tuple.size())))
-                .toList();
+        List<Row<?>> rows = new ArrayList<>(tuples.size());
+        for (List<@Nullable Object> tuple : tuples) {
+            rows.add(new Row<>((Id<?>) Objects.requireNonNull(tuple.get(id)), plan.fields(),
+                    tuple.subList(id + 1, tuple.size())));
+        }
+        return rows;
     }
 
     CompletableFuture<Partial> runHere(Plan plan) {

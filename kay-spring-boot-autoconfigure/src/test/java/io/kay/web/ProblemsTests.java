@@ -15,6 +15,7 @@ import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
+import io.kay.query.InvalidQueryException;
 
 class ProblemsTests {
 
@@ -32,5 +33,14 @@ class ProblemsTests {
         assertThat(inDoubt.getProperties()).containsEntry("mayTakeEffect", true);
         assertThat(inDoubt.getStatus()).isNotEqualTo(429);
         assertThat(Problems.headers(inDoubt).isEmpty()).isTrue();
+    }
+
+    @Test
+    void aWrongQueryIsABadRequestThatListsOtherFieldsOnlyForAText() {
+        InvalidQueryException wrong = new InvalidQueryException("use one of salary", "prize");
+
+        assertThat(Problems.of(wrong)).returns(400, ProblemDetail::getStatus)
+                .returns("The query is not valid for the field 'prize'.", ProblemDetail::getDetail);
+        assertThat(Problems.of(wrong.at(3))).returns("At position 3: use one of salary", ProblemDetail::getDetail);
     }
 }

@@ -1,6 +1,7 @@
 package io.kay.benchmarks.stores;
 
 import java.math.BigDecimal;
+import java.util.List;
 
 import io.kay.Actor;
 import io.kay.Question;
@@ -29,7 +30,7 @@ abstract class Article implements Actor<Article> {
         static Data of(long i) {
             long mixed = i * SPREAD;
             return new Data(i, BigDecimal.valueOf(mixed % 10_000_019, 2), (int) (mixed % 1009 % 100),
-                    State.values()[(int) (mixed % 1013 % 3)], "shelf-" + mixed % 1019);
+                    List.of(State.values()).get((int) (mixed % 1013 % 3)), "shelf-" + mixed % 1019);
         }
     }
 

@@ -4,7 +4,9 @@ import { getJson, Problem } from "./http.js";
 import { render } from "./lit-html.js";
 
 /** @template T @typedef {{data?: T, problem?: Problem}} Live */
-/** @typedef {{live: Live<any>, used: boolean, running?: AbortController}} Source */
+/** @typedef {{live: Live<any>, step: Step<any>, used: boolean, running?: AbortController}} Source */
+/** Reads once, and gives the seconds to the next time.
+ * @template T @typedef {(live: Live<T>, signal: AbortSignal) => Promise<number>} Step */
 
 const CALM_SECONDS = 5;
 const DRAW_MILLIS = 100;
@@ -70,30 +72,27 @@ export function setPaused(value) {
 }
 
 /** The state of a source. While the page is paused, only one that has nothing to show is started.
- * @template T
- * @param {string} key
- * @param {(live: Live<T>, signal: AbortSignal) => Promise<number>} step reads once, and gives the seconds to the next
- * @returns {Live<T>} */
+ * @template T @param {string} key @param {Step<T>} step @returns {Live<T>} */
 export function source(key, step) {
-    const found = sources.get(key) ?? { live: {}, used: true };
+    const found = sources.get(key) ?? { live: {}, step, used: true };
     sources.set(key, found);
     found.used = true;
+    found.step = step;
     if (!found.running && !document.hidden && !(paused && found.live.data)) {
         found.running = new AbortController();
-        repeat(step, found.live, found.running.signal);
+        repeat(found, found.running.signal);
     }
     return found.live;
 }
 
-/** @template T
- * @param {(live: Live<T>, signal: AbortSignal) => Promise<number>} step
- * @param {Live<T>} live @param {AbortSignal} signal */
-async function repeat(step, live, signal) {
+/** @param {Source} repeated @param {AbortSignal} signal */
+async function repeat(repeated, signal) {
+    const { live } = repeated;
     do {
         const first = !live.data;
         let seconds;
         try {
-            seconds = await step(live, signal);
+            seconds = await repeated.step(live, signal);
             live.problem = undefined;
         } catch (failure) {
             if (signal.aborted) {

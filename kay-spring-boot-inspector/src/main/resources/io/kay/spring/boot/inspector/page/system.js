@@ -53,6 +53,9 @@ export function counter(name, type) {
     return name === "oldestMessageAgeMillis" ? Math.max(0, ...values) : sum(values, value => value);
 }
 
+/** Between two queries, each of which reads all instances of a type or of all. @param {string} [type] */
+export const querySeconds = type => counter("instances", type) < 20_000 ? 2 : 16;
+
 /** The last minute of one type or of all, a point for each second. @param {Measure} measure @param {string} [type] */
 export function series(measure, type) {
     const domains = /** @type {Each<Rates>} */ (each("rates")).data ?? [];

@@ -1,13 +1,13 @@
 // Places instances on a grid. An instance is known by its index in the column that gives the colours.
 import { MATCH } from "./scale.js";
 import { aligned } from "./slots.js";
-/** @import {Column, Origin} from "../answers.js" */
+/** @import {Column} from "../answers.js" */
 /** @import {Scale} from "./scale.js" */
-/** @typedef {{width: number, height: number, cells: Int32Array, bands: (Origin & {row: number})[]}} Grid */
+/** @typedef {{width: number, height: number, cells: Int32Array, bands: {machine: string, row: number}[]}} Grid */
 
 export const EMPTY = -1;
 /** Few instances do not grow to fill the picture. */
-const LEAST_CELLS = 400;
+export const LEAST_CELLS = 200;
 
 /** @param {number} width @param {number} height @returns {Grid} */
 const emptyGrid = (width, height) => ({ width, height, cells: new Int32Array(width * height).fill(EMPTY), bands: [] });
@@ -22,7 +22,7 @@ function widthFor(cells, aspect) {
 /** @param {Column} column */
 export const instancesOf = column => column.domains.reduce((sum, domain) => sum + domain.instances, 0);
 
-/** Row by row, with a band for each domain. Free slots are gaps, unless most slots are free.
+/** Row by row, with a band for each machine. Free slots are gaps, unless most slots are free.
  * @param {Column} column @param {number} aspect */
 export function bySlot(column, aspect) {
     const { bytes } = column;
@@ -31,24 +31,28 @@ export function bySlot(column, aspect) {
         const packed = domain.instances < 0.75 * end;
         return { ...domain, end, packed, cells: packed ? domain.instances : end };
     });
-    const width = widthFor(used.reduce((sum, domain) => sum + domain.cells, 0), aspect);
+    const bands = [...new Set(used.map(domain => domain.machine))].sort()
+        .map(machine => used.filter(domain => domain.machine === machine));
+    /** @param {typeof used} domains */
+    const cellsOf = domains => domains.reduce((sum, domain) => sum + domain.cells, 0);
+    const width = widthFor(cellsOf(used), aspect);
     const gap = column.domains.length > 1 ? Math.ceil(width / 50) : 0;
-    const height = used.reduce((sum, domain) => sum + gap + Math.ceil(domain.cells / width), 0);
+    const height = bands.reduce((sum, band) => sum + gap + Math.ceil(cellsOf(band) / width), 0);
     const grid = emptyGrid(width, Math.max(height, Math.floor(0.94 * width / aspect), 1));
-    let row = 0;
-    for (const { domain, machine, offset, end, packed, cells } of used) {
-        row += gap;
-        if (gap) {
-            grid.bands.push({ domain, machine, row });
-        }
-        for (let index = offset, cell = row * width; index < offset + end; index++) {
-            if (bytes[index]) {
-                grid.cells[cell++] = index;
-            } else if (!packed) {
-                cell++;
+    let cell = 0;
+    for (const band of bands) {
+        const row = Math.ceil(cell / width) + gap;
+        grid.bands.push({ machine: band[0].machine ?? "", row });
+        cell = row * width;
+        for (const { offset, end, packed } of band) {
+            for (let index = offset; index < offset + end; index++) {
+                if (bytes[index]) {
+                    grid.cells[cell++] = index;
+                } else if (!packed) {
+                    cell++;
+                }
             }
         }
-        row += Math.ceil(cells / width);
     }
     return grid;
 }

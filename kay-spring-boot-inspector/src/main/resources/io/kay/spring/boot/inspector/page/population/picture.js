@@ -138,6 +138,8 @@ class Picture extends HTMLElement {
         context.imageSmoothingQuality = "medium";
         context.drawImage(this.#image, x, y, dx * width, dy * height);
         if (dx >= 4) {
+            context.fillStyle = "#8899bb18"; // lets free cells be seen
+            context.fillRect(0, 0, clientWidth, clientHeight);
             const gap = Math.ceil(dx / 14);
             for (let at = x % dx; at < clientWidth; at += dx) {
                 context.clearRect(Math.round(at), 0, gap, clientHeight);
@@ -151,9 +153,9 @@ class Picture extends HTMLElement {
         }
         context.font = `11px ${getComputedStyle(this).fontFamily}`;
         context.fillStyle = "#c9d3e3";
-        bands.forEach(band => context.fillText(format.origin(band), 6, y + band.row * dy - 4));
-        this.#ring(this.#selected, "#fff", 7);
-        this.#ring(this.#cursor, "#fff", 3);
+        bands.forEach(band => context.fillText(band.machine, 6, y + band.row * dy - 4));
+        this.#ring(this.#selected, "#fff", Math.max(0, 8 - dx / 2));
+        this.#ring(this.#cursor, "#fff", Math.max(0, 4 - dx / 2));
     }
 
     /** @param {number} cell @param {string} colour @param {number} margin */

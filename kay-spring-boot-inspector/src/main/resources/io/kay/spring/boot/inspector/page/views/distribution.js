@@ -6,8 +6,8 @@ import { html, nothing } from "../lit-html.js";
 import { poll } from "../live.js";
 import { bar, card, empty, figures, loaded, select, table, value } from "../parts.js";
 import { css } from "../population/scale.js";
-import { sum, within } from "../system.js";
-import { linkToMatches, QUERY_SECONDS } from "./find.js";
+import { querySeconds, sum, within } from "../system.js";
+import { linkToMatches } from "./find.js";
 /** @import {Column, Groups, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {TableColumn} from "../parts.js" */
@@ -91,14 +91,15 @@ export function distributionCard({ colour: scale }) {
     if (!scale?.field || total === 0) {
         return nothing;
     }
+    const isRange = !scale.categories && buckets.length > 1;
     const asTable = Boolean(parameter("table"));
-    return card("Distribution", `${scale.field.name} of all`, !scale.categories && !asTable
+    return card("Distribution", `${scale.field.name} of all`, isRange && !asTable
         ? histogram(scale, buckets, total)
         : table("Distribution", buckets.filter(bucket => scale.categories || bucket.count), [
             [scale.field.name, ({ label, where }) => where ? html`<a href=${linkToMatches(where)}>${label}</a>` : label],
             ["instances", ({ count }) => format.count(count), "number"],
             ["share", ({ count, colour }) => [format.percent(count / total), bar(count / total, colour)], "number"],
-        ]), scale.categories ? nothing : html`
+        ]), !isRange ? nothing : html`
             <a class="button" href=${linkWith({ table: asTable ? "" : 1 })}>As ${asTable ? "picture" : "table"}</a>`);
 }
 
@@ -119,7 +120,7 @@ export function groupsCard(type) {
     }
     /** @type {Live<Groups>} */
     const live = poll(path([...within(), "types", type.name, "groups", ...by ? [by.name] : []],
-        { sum: of, where: parameter("where"), shared: "true" }), QUERY_SECONDS);
+        { sum: of, where: parameter("where"), shared: "true" }), querySeconds(type.name));
     /** @type {TableColumn<Groups["groups"][0]>[]} */
     const sums = /** @type {const} */ (["sum", "mean", "min", "max"]).map(name => [name, ({ [name]: figure }) =>
         html`<span title=${figure}>${typeof figure === "number" ? format.rough(figure) : figure}</span>`, "number"]);

@@ -5,21 +5,19 @@ import { path, url } from "../http.js";
 import { html, nothing } from "../lit-html.js";
 import { poll, refresh } from "../live.js";
 import { card, empty, loaded, onSubmit, table, value, warning } from "../parts.js";
-import { access, isCluster, machineOf, within } from "../system.js";
+import { access, isCluster, machineOf, querySeconds, within } from "../system.js";
 /** @import {Field, Found, Instance, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {TableColumn} from "../parts.js" */
 
 const ROWS = 20;
-/** Between two queries, each of which reads all instances. */
-export const QUERY_SECONDS = 16;
 
 const offset = () => Math.max(0, Number(parameter("offset")) || 0);
 const query = () => ({ where: parameter("where"), order: parameter("order") });
 
 /** @param {Type} type @returns {Live<Found>} */
 const found = ({ name }) => poll(path([...within(), "types", name, "find"],
-    { ...query(), limit: ROWS, offset: offset(), shared: "true" }), QUERY_SECONDS);
+    { ...query(), limit: ROWS, offset: offset(), shared: "true" }), querySeconds(name));
 
 /** @param {string} where */
 export const linkToMatches = where => linkWith({ where, offset: "" });

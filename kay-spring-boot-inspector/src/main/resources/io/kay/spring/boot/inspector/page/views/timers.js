@@ -1,8 +1,7 @@
 // What is due when: timers, alarms and idle expiry.
 import * as format from "../format.js";
 import { card, heading, loaded, messageName, originColumn, table, typeLink, value } from "../parts.js";
-import { each, rowsOf, sum } from "../system.js";
-import { QUERY_SECONDS } from "./find.js";
+import { each, querySeconds, rowsOf, sum } from "../system.js";
 /** @import {Due, Timers} from "../answers.js" */
 /** @import {TableColumn} from "../parts.js" */
 /** @import {Each} from "../system.js" */
@@ -13,7 +12,7 @@ const dueColumns = bounds => [...bounds.map(bound => bound ? `≤ ${format.milli
 
 export function timersView() {
     /** @type {Each<Due>} */
-    const due = each("due", QUERY_SECONDS);
+    const due = each("due", querySeconds());
     /** @type {Each<Timers>} */
     const timers = each("timers?limit=50");
     const listed = rowsOf(timers.data ?? [], domain => domain.timers);

@@ -6,7 +6,7 @@ import { html, nothing } from "../lit-html.js";
 import { poll, refresh } from "../live.js";
 import { card, empty, heading, loaded, missing, onSubmit, select } from "../parts.js";
 import { population } from "../population/columns.js";
-import { instancesOf } from "../population/layout.js";
+import { instancesOf, LEAST_CELLS } from "../population/layout.js";
 import "../population/picture.js";
 import { css, GRADIENT, MATCH_COLOUR } from "../population/scale.js";
 import { counter, typeOf, within } from "../system.js";
@@ -61,7 +61,8 @@ function populationCard({ name }, { fields, shown, colour, x, y, matches, proble
     const pick = ({ detail }) => getJson(path([...within(detail.domain), "types", name, "slots", detail.slot]))
         .then(({ id }) => choose({ id, key: "", follow: "" }), refresh);
 
-    return card("Population", "a pixel for each instance", html`<div class="population">
+    const few = counter("instances", name) < LEAST_CELLS && !shown[2];
+    return card("Population", "a pixel for each instance", html`<div class="population ${few ? "few" : ""}">
         ${loaded({ data: colour, problem }, scale => html`
             ${missing(scale.column.unanswered)}
             ${instancesOf(scale.column) === 0 ? empty(`There is no ${name} now.`) : html`

@@ -27,7 +27,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
  */
 final class InspectorCost {
 
-    private static final int LOADS = 5;
+    private static final int LOADS = 3;
     private static final int SECONDS = 4;
     private static final List<Integer> TURNS = List.of(0, 1, 3, 1, 0, 3, 1, 3, 0);
     private static final Map<Integer, String> SIDES = Map.of(0, "just closed", 1, "one page", 3, "three pages");
@@ -73,7 +73,7 @@ final class InspectorCost {
             browser.executeCdpCommand("Network.clearBrowserCache", Map.of());
             firsts.add(open());
             browser.get("about:blank");
-            Thread.sleep(Duration.ofSeconds(1)); // else the server still has the last picture
+            Thread.sleep(Duration.ofSeconds(5)); // else the server still has the last picture
         }
         System.out.printf("%,.0f cars; ms to the first picture, empty cache: %s%n", statistic("cars"), firsts);
         for (int round = 0; round < rounds; round++) {

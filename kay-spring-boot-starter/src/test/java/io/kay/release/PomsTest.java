@@ -102,7 +102,8 @@ class PomsTest {
 
     @Test
     void theGuidesNameThisVersion() throws IOException {
-        for (String guide : List.of("README.md", "docs/browser.md", "docs/cluster.md", "docs/testing.md")) {
+        for (String guide : List.of("README.md", "docs/browser.md", "docs/cluster.md", "docs/inspector.md",
+                "docs/testing.md")) {
             assertThat(Files.readString(Path.of("..", guide)).split("<groupId>io.kay</groupId>")).hasSizeGreaterThan(1)
                     .satisfies(parts -> assertThat(List.of(parts).subList(1, parts.length))
                             .allMatch(part -> part.contains("<version>" + Pom.parent().version() + "</version>")));

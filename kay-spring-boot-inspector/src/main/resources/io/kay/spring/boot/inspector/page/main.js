@@ -96,7 +96,8 @@ function page() {
     const [name, type] = segments();
     const shown = name === "types" && type ? { title: type, view: () => typeView(type) }
         : VIEWS.find(each => each.name === name);
-    document.title = [panics().length && "Panic", shown?.title, settings.application, "kay"].filter(Boolean).join(" · ");
+    document.title = [panics().length && "Panic", shown?.title, settings.application, "kay"]
+        .filter(Boolean).join(" · ");
     return html`${header()}${navigation()}
         <main tabindex="-1">
             ${warning(first.problem && `${first.problem.message} What you see is out of date.`)}

@@ -81,7 +81,8 @@ async function onlyMatch({ name }, where, signal) {
     return instances[0].id;
 }
 
-/** Reads one stream. @param {Type} type @param {string[]} which @param {Live<Watch>} live @param {AbortSignal} signal */
+/** Reads one stream.
+ * @param {Type} type @param {string[]} which @param {Live<Watch>} live @param {AbortSignal} signal */
 async function listen(type, which, live, signal) {
     for await (const { name, data } of getEvents(path(["types", type.name, ...which, "events"]), signal)) {
         if (name === "problem") {

@@ -78,10 +78,12 @@ function histogram(scale, buckets, total) {
         return `≈ ${scale.label(countsOf(scale.column).findIndex(count => (seen += count) >= share * total))}`;
     };
     return html`<div class="histogram" aria-hidden="true">${buckets.map(({ label, count, colour, where }) => html`
-            <span title="${label}: ${format.count(count)}" @click=${() => where && location.assign(linkToMatches(where))}>
+            <span title="${label}: ${format.count(count)}"
+                @click=${() => where && location.assign(linkToMatches(where))}>
                 <i .style=${`height: ${count && Math.max(2, 100 * count / highest)}%; background: ${colour}`}></i>
             </span>`)}</div>
-        ${figures([["min", scale.label(1)], ["p50", quantile(0.5)], ["p99", quantile(0.99)], ["max", scale.label(255)]])}`;
+        ${figures([["min", scale.label(1)], ["p50", quantile(0.5)], ["p99", quantile(0.99)],
+            ["max", scale.label(255)]])}`;
 }
 
 /** @param {Population} all */
@@ -96,7 +98,8 @@ export function distributionCard({ colour: scale }) {
     return card("Distribution", `${scale.field.name} of all`, isRange && !asTable
         ? histogram(scale, buckets, total)
         : table("Distribution", buckets.filter(bucket => scale.categories || bucket.count), [
-            [scale.field.name, ({ label, where }) => where ? html`<a href=${linkToMatches(where)}>${label}</a>` : label],
+            [scale.field.name,
+                ({ label, where }) => where ? html`<a href=${linkToMatches(where)}>${label}</a>` : label],
             ["instances", ({ count }) => format.count(count), "number"],
             ["share", ({ count, colour }) => [format.percent(count / total), bar(count / total, colour)], "number"],
         ]), !isRange ? nothing : html`

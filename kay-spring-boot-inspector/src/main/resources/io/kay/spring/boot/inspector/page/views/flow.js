@@ -78,7 +78,8 @@ function rim(centre, towards, margin = 3) {
 function bow(from, to) {
     const [dx, dy] = [to.x - from.x, to.y - from.y];
     const bend = 44 / Math.hypot(dx, dy);
-    const [first, second] = [0.4, 0.6].map(at => ({ x: from.x + at * dx + bend * dy, y: from.y + at * dy - bend * dx }));
+    const [first, second] = [0.4, 0.6]
+        .map(at => ({ x: from.x + at * dx + bend * dy, y: from.y + at * dy - bend * dx }));
     return [rim(from, first), first, second, rim(to, second, 12)];
 }
 

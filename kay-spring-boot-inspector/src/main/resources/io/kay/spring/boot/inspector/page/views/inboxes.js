@@ -62,7 +62,8 @@ function contents(type, partition) {
                 ["size", row => format.bytes(row.bytes), "number"],
             ], "The queue is empty."),
             aside ? html`<p class="hint">${format.count(aside)} wait for a birth or a paused instance.</p>` : nothing,
-            user.notCounted ? html`<p class="hint">${format.count(user.notCounted)} more are not counted.</p>` : nothing,
+            user.notCounted ? html`<p class="hint">${format.count(user.notCounted)} more are not counted.</p>`
+                : nothing,
             first.length === 0 ? nothing : table("The next messages", first, [
                 ["next", row => messageName(row.type, row.kind)],
                 ["to", row => value(row.recipient ?? row.key)],

@@ -13,7 +13,8 @@ export function instancePanel(type, live) {
     const watch = live.data;
     return html`<div class="stack panel">
         ${card("Instance", watch && html`${whereabouts(watch.id)} ${watch.died ? badge("died", "bad") : nothing}`,
-        loaded(live, shown => state(type, shown)), html`<a class="button" href=${linkToInstance(type.name, {})}>Close</a>`)}
+        loaded(live, shown => state(type, shown)),
+            html`<a class="button" href=${linkToInstance(type.name, {})}>Close</a>`)}
         ${watch && card("Messages", "newest first", watch.log.length === 0 ? empty("Waiting for its next message.")
         : html`<ol class="log scroll" tabindex="0" aria-label="Messages">${watch.log.map(entry)}</ol>`)}
     </div>`;
@@ -63,7 +64,8 @@ function entry(handled) {
             ${outcome === "LIVES" ? nothing : badge(outcome, "bad")} ${exception}</p>
         ${changes.map(({ field, before, after }) => html`
             <p class="effect">${field} ${value(before)} → <ins>${value(after)}</ins></p>`)}
-        ${sent.map(each => html`<p class="effect">sent <b>${format.simpleName(each.type)}</b> to ${format.party(each.to)}
+        ${sent.map(each => html`<p class="effect">sent <b>${format.simpleName(each.type)}</b>
+            to ${format.party(each.to)}
             ${each.recipient && value(each.recipient)} ${components(each.message)}</p>`)}
         ${more > 0 ? html`<p class="effect">and ${format.count(more)} more</p>` : nothing}
     </li>`;

@@ -43,8 +43,10 @@ export function panicsView() {
     const chosen = all.find(panic => nameOf(panic) === parameter("panic")) ?? all.at(0);
     return [
         heading("Panics", "handlers that threw"), missing(allSystems().unanswered),
-        chosen ? evidence(chosen) : card("Unresolved", "", empty("No panic. If a handler throws, its evidence is here.")),
-        all.length < 2 ? nothing : card("Unresolved", format.count(all.length), table("Panics", all.slice(0, MOST_ROWS), [
+        chosen ? evidence(chosen)
+            : card("Unresolved", "", empty("No panic. If a handler throws, its evidence is here.")),
+        all.length < 2 ? nothing : card("Unresolved", format.count(all.length),
+            table("Panics", all.slice(0, MOST_ROWS), [
             ["panic", panic => html`<a href=${linkWith({ panic: nameOf(panic) })}>Panic ${panic.number}</a>`],
             ["time", panic => format.time(panic.time)], ...originColumn(),
             ["instance", panic => [panic.type, " ", value(panic.id)]],
@@ -61,7 +63,8 @@ function evidence(panic) {
     return [
         card(`Panic ${panic.number}`, when, html`
             <p>${panic.type} ${value(panic.id)} threw on ${value(panic.message)}</p>
-            <p class="alert" role="alert"><span><b>${panic.exception}</b> ${value(panic.exceptionMessage ?? "")}</span></p>
+            <p class="alert" role="alert"><span><b>${panic.exception}</b>
+                ${value(panic.exceptionMessage ?? "")}</span></p>
             <p>${consequence(panic)} <a href=${linkTo(["inboxes"], { type: panic.type })}>Queued for ${panic.type}:
                 ${format.count(counter("inboxMessages", panic.type))}</a></p>
             ${access().data?.write ? html`<div class="actions">${ACTIONS.map(action => button(panic, action))}</div>`

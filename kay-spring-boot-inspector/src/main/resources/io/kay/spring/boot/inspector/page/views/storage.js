@@ -30,7 +30,8 @@ function storageOf(domain) {
         commits && card("Commits", where, [warning(commits.problem), figures([
             ["commits", format.count(commits.count)], ["failures", format.count(commits.failures)],
             ["outputs waiting", format.count(commits.waiting)], ["mean pause", format.millis(commits.meanPauseMillis)],
-            ["mean flush", format.millis(commits.meanFlushMillis)], ["mean wait", format.millis(commits.meanWaitMillis)],
+            ["mean flush", format.millis(commits.meanFlushMillis)],
+            ["mean wait", format.millis(commits.meanWaitMillis)],
             ["a restart reads", format.bytes(commits.bytes)],
         ])]),
         journal && card("Journal", where, [warning(journal.problem), figures([

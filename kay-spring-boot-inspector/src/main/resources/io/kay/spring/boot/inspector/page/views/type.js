@@ -27,10 +27,11 @@ export function typeView(name) {
     return html`${heading(name, size, live.data && openForm(live.data))}${loaded(live, type => {
         const all = population(type);
         const watch = watched(type);
+        // The query for groups waits for the picture, which it would slow down.
         return html`<div class="beside">
             <div class="stack">
                 ${findForm(type)}${populationCard(type, all, watch?.data?.id)}
-                <div class="pair">${distributionCard(all)}${groupsCard(type)}</div>
+                <div class="pair">${distributionCard(all)}${all.colour && groupsCard(type)}</div>
                 ${matchesCard(type)}
             </div>
             ${watch ? instancePanel(type, watch) : nothing}

@@ -48,6 +48,12 @@ abstract class Clerk implements Actor<Clerk> {
         world.send(pass.to(), new Passbook.Pay(pass.number()));
     }
 
+    /** The other one notes it if the reply fails. */
+    @Receive
+    void consult(Consult consult, World world) {
+        world.ask(consult.other(), new Notes()).orElseSend(consult.other(), new Note());
+    }
+
     @Receive
     void ring(Ring ring, World world) {
         world.send(world.all(Alarm.class), new Alarm.Rung(ring.total()));
@@ -65,6 +71,8 @@ abstract class Clerk implements Actor<Clerk> {
     record Notes() implements Question<Clerk, Long> {}
 
     record Pass(Id<Passbook> to, long number) implements Message<Clerk> {}
+
+    record Consult(Id<Clerk> other) implements Message<Clerk> {}
 
     record Ring(long total) implements Message<Clerk> {}
 

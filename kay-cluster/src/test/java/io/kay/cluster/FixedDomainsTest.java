@@ -74,6 +74,7 @@ class FixedDomainsTest {
             do {
                 Id<Clerk> clerk = clerks.get(next % clerks.size());
                 system.send(clerk, new Pass(book, next++));
+                system.send(clerk, new Clerk.Consult(clerks.get(next % clerks.size())));
                 try {
                     CompletableFuture.allOf(system.ask(clerk, new Notes()), system.trySpawn(new Hire(true)),
                             system.collect(system.all(Clerk.class), new Notes(), Collectors.counting()),
@@ -134,6 +135,9 @@ class FixedDomainsTest {
 
         assertThat(loads).allSatisfy(load -> assertThat(load.audit()).isEmpty());
         awaitSpread(running.toArray(ClusteredSystem[]::new));
+        assertThat(clerks).as("failed replies")
+                .map(clerk -> running.getLast().system().ask(clerk, new Notes()).join())
+                .containsOnly(0L);
     }
 
     @Test

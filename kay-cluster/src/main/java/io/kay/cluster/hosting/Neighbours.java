@@ -2,7 +2,9 @@ package io.kay.cluster.hosting;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.table.FrontLease;
@@ -10,6 +12,7 @@ import io.kay.engine.Engine;
 import io.kay.engine.Front;
 import io.kay.guest.GuestGate;
 import io.kay.ingress.DomainGate;
+import io.kay.route.Fronts;
 
 /** Tells one system of a pod which domains and fronts there are, and which have failed. One thread at a time. */
 final class Neighbours {
@@ -19,6 +22,7 @@ final class Neighbours {
 
     /** Tables may be skipped, so a failure shows in a number: a domain's next incarnation, or a front's epoch. */
     private final Map<Integer, Integer> runs = new HashMap<>();
+    private final Set<Integer> interrupted = new TreeSet<>();
     private long version = -1;
 
     Neighbours(Engine system) {
@@ -51,16 +55,24 @@ final class Neighbours {
         gate.shareKeys(table.keyShares());
     }
 
+    /** Call it after the links have the table: until then, further questions may leave for a failed owner. */
+    void failQuestions() {
+        interrupted.forEach(gate::interrupted);
+        interrupted.clear();
+    }
+
     private void meet(int number, int run) {
         Integer before = runs.put(number, run);
         boolean failed = before != null && before != run;
         if (number != system.domain()) {
             gate.add(number);
-            if (failed) {
-                gate.interrupted(number);
+            if (failed && Fronts.isReserved(number)) {
+                gate.interrupted(number); // instances must forget its old pages before they hear of new ones
+            } else if (failed) {
+                interrupted.add(number);
             }
         } else if (failed && system instanceof Front) { // the others have dropped its answers, and forgotten its pages
-            gate.others().forEach(gate::interrupted);
+            interrupted.addAll(gate.others());
             system.guests().ifPresent(GuestGate::dismissAll);
         }
     }

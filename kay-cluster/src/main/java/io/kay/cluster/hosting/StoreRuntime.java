@@ -92,6 +92,8 @@ final class StoreRuntime implements PodRuntime {
             frontsNeighbours.follow(table);
             owned.forEach(hosted -> hosted.neighbours.follow(table));
             links.update(table.topology());
+            frontsNeighbours.failQuestions();
+            owned.forEach(hosted -> hosted.neighbours.failQuestions());
             followed = table;
         }
     }

@@ -140,7 +140,7 @@ class PodsTests {
         assertThat(kay.get().uri("cluster/panics").retrieve().body(String.class))
                 .contains(PANICS.stream().map(panic -> "\"number\":" + panic.number() + ",").toList());
         long own = system.panics().getFirst().number();
-        kay.post().uri("panics/" + own).body(Map.of("action", "SKIP_MESSAGE")).retrieve().toBodilessEntity();
+        kay.post().uri("panics/" + own).body(Map.of("action", "skip-message")).retrieve().toBodilessEntity();
 
         assertThat(pods.stream().mapToLong(pod -> pod.getBean(ActorSystem.class).resume().join()).sum())
                 .isEqualTo(TILLS - 1);

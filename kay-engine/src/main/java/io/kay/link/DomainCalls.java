@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,19 +35,9 @@ public final class DomainCalls {
     /** Volatile: set by the thread that connects the domain, read by callers. */
     private volatile @Nullable Carrier carrier;
 
-    // Volatile, both: a call raises the first and reads the second, and drain() does the reverse.
-    private final AtomicInteger serving = new AtomicInteger();
-    private volatile boolean draining;
-
     /** Offers a service. A change of its bytes needs a new name, as machines may have different versions. */
     public void serve(String name, Service service) {
         services.put(name, service);
-    }
-
-    /** Leaves further calls to the domain's next machine, and tells whether all earlier ones are answered. */
-    public boolean drain() {
-        draining = true;
-        return serving.get() == 0;
     }
 
     /** Lets calls leave. */
@@ -80,12 +69,6 @@ public final class DomainCalls {
             return CompletableFuture.failedFuture(new DomainCallException(DomainCallException.Reason.UNSUPPORTED,
                     machine.machine() + " does not offer " + name + ". Give all machines one version and configuration"));
         }
-        DomainCalls calls = streams.endpoint().calls();
-        calls.serving.incrementAndGet();
-        CompletableFuture<byte[]> response =
-                calls.draining ? CompletableFuture.failedFuture(DomainCallException.notRunning(domain))
-                        : CompletableFuture.completedFuture(request).thenCompose(service::answer);
-        var _ = response.whenComplete((_, _) -> calls.serving.decrementAndGet());
-        return response;
+        return CompletableFuture.completedFuture(request).thenCompose(service::answer);
     }
 }

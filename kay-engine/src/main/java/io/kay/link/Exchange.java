@@ -120,7 +120,7 @@ public final class Exchange {
         for (Outgoing stream = streams.poll(); stream != null; stream = streams.poll()) {
             Route route = new Route(openings, domains.location(stream.id().from()), domains.location(stream.id().to()));
             boolean ours = route.source().machine().equals(domains.machine()) && route.target().machine().equals(peer);
-            Outbound next = ours ? stream.next(route) : null;
+            Outbound next = ours ? stream.next(route, domains) : null;
             if (next != null) {
                 streams.add(stream);
                 return next;

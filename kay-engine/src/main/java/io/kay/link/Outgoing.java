@@ -88,12 +88,13 @@ public final class Outgoing {
 
     /** The next frame for a connection; null if there is none, or if the receiver must confirm others first. */
     @Nullable
-    Outbound next(Route by) {
+    Outbound next(Route by, Domains domains) {
         if (!gate.enter()) {
             return null;
         }
         try {
-            return gate.isHeld() ? null : nextInside(by);
+            // Once the domain has stood still after a new topology, no frame leaves for a former owner.
+            return gate.isHeld() || !by.target().equals(domains.location(id.to())) ? null : nextInside(by);
         } finally {
             gate.leave();
         }

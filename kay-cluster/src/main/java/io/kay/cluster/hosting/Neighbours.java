@@ -57,8 +57,11 @@ final class Neighbours {
 
     /** Call it after the links have the table: until then, further questions may leave for a failed owner. */
     void failQuestions() {
-        interrupted.forEach(gate::interrupted);
-        interrupted.clear();
+        if (!interrupted.isEmpty()) {
+            var _ = system.streams().whileStill(() -> true); // waits for links that have read the old table
+            interrupted.forEach(gate::interrupted);
+            interrupted.clear();
+        }
     }
 
     private void meet(int number, int run) {

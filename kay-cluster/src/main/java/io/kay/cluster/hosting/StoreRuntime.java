@@ -226,7 +226,7 @@ final class StoreRuntime implements PodRuntime {
             DomainGate gate = system.gate();
             boolean asks = gate.hasOpenQuestions();
             system.streams().gate().refuse(asks ? followed.pods().fronts().keySet() : gate.others());
-            return gate.calls().drain() && !asks && gate.isIdle() && !gate.hasOpenQuestions();
+            return !asks && gate.isIdle() && !gate.hasOpenQuestions();
         }
 
         /** The last snapshot has all unconfirmed frames, but callers get their answers sooner from here. */

@@ -24,7 +24,7 @@ public final class DomainCalls {
         CompletableFuture<byte[]> answer(byte[] request);
     }
 
-    /** Brings a call to the domain's {@link DomainCalls#answer}. */
+    /** Brings a call to the machine that runs its domain. */
     public interface Carrier {
 
         /** As {@link DomainCalls#call}. */
@@ -58,16 +58,11 @@ public final class DomainCalls {
                         "This system is not connected with domain " + domain + ". Try again when it has started"));
     }
 
-    /** Hands a request to a service of one of a machine's domains. Never throws. */
-    public static CompletableFuture<byte[]> answer(Domains machine, int domain, String name, byte[] request) {
-        DomainStreams streams = machine.streams(domain);
-        if (streams == null || !machine.isHere(domain)) {
-            return CompletableFuture.failedFuture(DomainCallException.notRunning(domain));
-        }
-        Service service = streams.endpoint().calls().services.get(name);
+    CompletableFuture<byte[]> answer(String machine, String name, byte[] request) {
+        Service service = services.get(name);
         if (service == null) {
             return CompletableFuture.failedFuture(new DomainCallException(DomainCallException.Reason.UNSUPPORTED,
-                    machine.machine() + " does not offer " + name + ". Give all machines one version and configuration"));
+                    machine + " does not offer " + name + ". Give all machines one version and configuration"));
         }
         return CompletableFuture.completedFuture(request).thenCompose(service::answer);
     }

@@ -3,6 +3,7 @@ package io.kay.link;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,14 @@ public final class Domains {
     @Nullable
     public DomainStreams streams(int domain) {
         return here.get(domain);
+    }
+
+    /** Hands a request to a service of a domain of this machine. Never throws. */
+    public CompletableFuture<byte[]> answer(int domain, String service, byte[] request) {
+        DomainStreams streams = here.get(domain);
+        return streams == null || !isHere(domain)
+                ? CompletableFuture.failedFuture(DomainCallException.notRunning(domain))
+                : streams.endpoint().calls().answer(machine, service, request);
     }
 
     public Collection<DomainStreams> all() {

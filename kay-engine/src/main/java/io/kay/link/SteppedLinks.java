@@ -65,7 +65,7 @@ public final class SteppedLinks {
         Domains peer = peers.get(there);
         return peer == null || connection == null || connection.isBroken()
                 ? CompletableFuture.failedFuture(DomainCallException.notRunning(to))
-                : DomainCalls.answer(peer, to, service, request);
+                : peer.answer(to, service, request);
     }
 
     /** Disconnects a domain, if it runs here. */

@@ -78,7 +78,7 @@ record CallRouter(Domains domains, Map<String, Link> links) implements DomainCal
     static CompletableFuture<byte[]> serve(Domains domains, int domain, String service, byte[] request) {
         CompletableFuture<byte[]> result = new CompletableFuture<>();
         THREADS.execute(() -> {
-            var _ = DomainCalls.answer(domains, domain, service, request).whenComplete((response, failure) -> {
+            var _ = domains.answer(domain, service, request).whenComplete((response, failure) -> {
                 if (failure != null) {
                     result.completeExceptionally(forCaller(domains.machine(), service, failure));
                 } else if (response.length > DomainCalls.MAX_BYTES) {

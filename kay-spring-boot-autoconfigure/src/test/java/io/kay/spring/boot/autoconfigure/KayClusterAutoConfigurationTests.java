@@ -102,7 +102,7 @@ class KayClusterAutoConfigurationTests {
         assertThat(cities.get(0).json("/actuator/kay/cluster/domains/" + own).get("started"))
                 .isEqualTo(cities.get(1).json("/actuator/kay").get("started"));
         assertThat(cities.get(0).post("/actuator/kay/cluster/domains/" + own + "/snapshots", "{}").body())
-                .contains("This machine does not run a domain with this number");
+                .contains("This system takes no snapshots"); // the answer of the other machine
     }
 
     @Test

@@ -8,7 +8,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one domain for its part of a column or a stream, or for its masks. It travels as JSON, also between versions of kay.
+ * Asks one domain for its part of a column or a stream, or for its masks. It travels as JSON, also between versions
+ * of kay.
  *
  * @param <H> the header of the answer
  */

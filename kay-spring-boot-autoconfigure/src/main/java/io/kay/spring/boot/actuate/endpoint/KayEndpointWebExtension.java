@@ -43,7 +43,8 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * <li>{@code /cluster/domains/1}, and below it all of the above, {@code /counts} and {@code /dead-letters}: the same for
  * any domain</li>
  * <li>{@code /cluster/panics}, {@code /cluster/dead-letters}, {@code /cluster/snapshots}, {@code /cluster/types},
- * {@code /cluster/timers}, {@code /cluster/types/Car} and its {@code /instances}, and so on: that view of each domain</li>
+ * {@code /cluster/timers}, {@code /cluster/types/Car} and its {@code /instances}, and so on: that view of each
+ * domain</li>
  * <li>what {@link KayDataRoutes} serves</li>
  * </ul>
  * A request that cannot be answered gets a status and, as JSON, a {@code title} and a {@code detail}. Values are shown

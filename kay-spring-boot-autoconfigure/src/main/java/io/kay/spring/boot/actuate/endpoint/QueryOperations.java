@@ -70,7 +70,8 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
         var _ = requireShown(Stream.concat(compared(query).stream(),
                 Stream.of(by, of).filter(Objects::nonNull).map(name -> query.schema().single(name).stored().name()))
                 .toList());
-        List<Group> groups = await(query.groups(Stream.ofNullable(by).toList(), Stream.ofNullable(of).toList()), 0);
+        List<Group> groups =
+                await(query.groups(by == null ? List.of() : List.of(by), of == null ? List.of() : List.of(of)), 0);
         return new Groups(target.type(), by, of, groups.size(),
                 groups.stream().limit(limit).map(group -> describe(group, by, of)).toList());
     }

@@ -87,7 +87,8 @@ class DataRoutesTests {
     @Test
     void fieldsAreObjectsBesideTheirTexts() throws Exception {
         assertThat(kay.text("types/Safe").replace('"', '\'')).contains("'weight: INT'",
-                "{'name':'door','kind':'ENUM','numeric':false,'column':true,'masked':false,'constants':['OPEN','SHUT']}",
+                "{'name':'door','kind':'ENUM','numeric':false,'column':true,'masked':false,"
+                        + "'constants':['OPEN','SHUT']}",
                 "{'name':'lock.pin','kind':'INT','numeric':true,'column':true,'masked':true,'componentOf':'lock'}");
         assertThat(kay.text("access")).contains("\"values\":true,\"write\":true",
                 "\"Safe\":" + Id.type(safes.getFirst().bits()));

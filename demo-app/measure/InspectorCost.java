@@ -27,6 +27,8 @@ import org.openqa.selenium.chrome.ChromeOptions;
  */
 final class InspectorCost {
 
+    private static final String STATISTICS = "/api/statistics";
+    private static final String REQUESTS = "/actuator/metrics/http.server.requests";
     private static final int LOADS = 3;
     private static final int SECONDS = 4;
     private static final List<Integer> TURNS = List.of(0, 1, 3, 1, 0, 3, 1, 3, 0);
@@ -38,6 +40,8 @@ final class InspectorCost {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<String, List<Double>> ticks = new LinkedHashMap<>();
+    /** Of the pages. They show that the browser has got enough processor time to be a load. */
+    private final Map<String, Double> requests = new LinkedHashMap<>();
     private final String city;
     private final ChromeDriver browser;
 
@@ -65,6 +69,7 @@ final class InspectorCost {
     }
 
     private void run(int rounds) throws Exception {
+        double cars = number(STATISTICS, "cars");
         browser.switchTo().newWindow(WindowType.WINDOW).switchTo().newWindow(WindowType.WINDOW);
         Thread.sleep(Duration.ofSeconds(SECONDS));
         measure("closed", 2 * SECONDS);
@@ -75,7 +80,7 @@ final class InspectorCost {
             browser.get("about:blank");
             Thread.sleep(Duration.ofSeconds(5)); // else the server still has the last picture
         }
-        System.out.printf("%,.0f cars; ms to the first picture, empty cache: %s%n", statistic("cars"), firsts);
+        System.out.printf("%,.0f cars; ms to the first picture, empty cache: %s%n", cars, firsts);
         for (int round = 0; round < rounds; round++) {
             for (int pages : TURNS) {
                 show(pages);
@@ -84,9 +89,11 @@ final class InspectorCost {
             Thread.sleep(Duration.ofSeconds(61 - SECONDS));
             measure("closed", 2 * SECONDS);
         }
-        System.out.printf("%-12s %13s %8s %8s %8s%n", "", "mean tick, ms", "least", "most", "longer");
-        ticks.forEach((side, millis) -> System.out.printf("%-12s %13.2f %8.2f %8.2f %+6.1f %%%n", side, mean(millis),
-                Collections.min(millis), Collections.max(millis), 100 * (mean(millis) / mean(ticks.get("closed")) - 1)));
+        System.out.printf("%-12s %13s %8s %8s %8s %11s%n", "", "mean tick, ms", "least", "most", "longer", "requests/s");
+        double closed = mean(ticks.get("closed"));
+        ticks.forEach((side, millis) -> System.out.printf("%-12s %13.2f %8.2f %8.2f %+6.1f %% %11.1f%n", side,
+                mean(millis), Collections.min(millis), Collections.max(millis), 100 * (mean(millis) / closed - 1),
+                requests.get(side) / millis.size()));
     }
 
     /** Returns the milliseconds from the start of the navigation to the picture. */
@@ -117,18 +124,21 @@ final class InspectorCost {
     }
 
     private void measure(String side, int seconds) throws Exception {
+        double before = number(REQUESTS, "value");
         for (int second = 0; second < seconds; second++) {
             Thread.sleep(Duration.ofSeconds(1));
-            ticks.computeIfAbsent(side, _ -> new ArrayList<>()).add(statistic("tickMillis"));
+            ticks.computeIfAbsent(side, _ -> new ArrayList<>()).add(number(STATISTICS, "tickMillis"));
         }
+        int own = seconds + 1;
+        requests.merge(side, number(REQUESTS, "value") - before - own, Double::sum);
     }
 
-    private double statistic(String name) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(city + "/api/statistics")).build();
+    private double number(String path, String name) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(city + path)).build();
         String answer = http.send(request, BodyHandlers.ofString()).body();
         Matcher number = Pattern.compile("\"" + name + "\":([0-9.E]+)").matcher(answer);
         if (!number.find()) {
-            throw new IOException("The statistics lack " + name + ": " + answer);
+            throw new IOException(path + " lacks " + name + ": " + answer);
         }
         return Double.parseDouble(number.group(1));
     }

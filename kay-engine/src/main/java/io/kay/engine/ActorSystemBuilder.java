@@ -541,16 +541,16 @@ public final class ActorSystemBuilder {
         Settings settings = settings(dryRun);
         if (claimed != null) {
             RemoteStart remote = new RemoteStart(execution, types, snapshots);
-            return dryRun ? remote.read(settings, claimed.directory()) : remote.resume(settings, claimed);
+            return new Engine(dryRun ? remote.read(settings, claimed.directory()) : remote.resume(settings, claimed));
         }
         if (store != null) {
             RemoteStart remote = new RemoteStart(execution, types, snapshots);
-            Engine trial = remote.read(settings(true), store.prefetch(domain));
+            Engine trial = new Engine(remote.read(settings(true), store.prefetch(domain)));
             if (dryRun) {
                 return trial;
             }
             trial.close(); // a version that cannot run has not deposed one that does
-            return remote.resume(settings, store.claim(domain, 0));
+            return new Engine(remote.resume(settings, store.claim(domain, 0)));
         }
         if (snapshots == null) {
             if (journal != null) {

@@ -29,12 +29,12 @@ final class RemoteStart {
     }
 
     /** A system that is never started. The store has just compared the checksums. */
-    Engine read(Settings settings, Path cache) {
+    Assembly read(Settings settings, Path cache) {
         return build(settings, Persistence.open(in(cache, SnapshotSettings.Verification.BACKGROUND), null,
                 path -> SnapshotDirectory.open(path, CacheDisk.UNFLUSHED), Set.of()));
     }
 
-    Engine resume(Settings settings, ClaimedDomain claim) {
+    Assembly resume(Settings settings, ClaimedDomain claim) {
         try {
             return build(settings, Persistence.open(in(claim.directory(), SnapshotSettings.Verification.START), null,
                     _ -> SnapshotDirectory.open(claim), Set.of()));
@@ -50,13 +50,13 @@ final class RemoteStart {
                 given.discardTypes(), given.discardMessages());
     }
 
-    private Engine build(Settings settings, Persistence persistence) {
+    private Assembly build(Settings settings, Persistence persistence) {
         try (var _ = persistence.log()) {
             ClaimedDomain claim = persistence.directory().claim();
             if (claim != null) {
                 claim.requireCached();
             }
-            return new Engine(new Assembly(settings, execution, types, persistence));
+            return new Assembly(settings, execution, types, persistence);
         } catch (RuntimeException | Error e) {
             persistence.close();
             throw e;

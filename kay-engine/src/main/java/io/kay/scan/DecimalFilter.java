@@ -1,5 +1,6 @@
 package io.kay.scan;
 
+import java.lang.foreign.MemorySegment;
 import java.math.BigDecimal;
 import java.util.List;
 
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.query.Operator;
 import io.kay.state.DecimalWords;
+import io.kay.state.Tails;
 
 /** Compares a decimal by its unscaled value. Only one that is too long for its row becomes an object. */
 final class DecimalFilter extends ValueFilter<BigDecimal> {
@@ -22,6 +24,13 @@ final class DecimalFilter extends ValueFilter<BigDecimal> {
     @Override
     int select(Batch batch, int[] rows, int count) {
         long[] words = words(batch, rows, count);
+        if (count > 0 && haveOneScale(words, count)) {
+            LongSet matching = matching(DecimalWords.scale(words[0]));
+            for (int i = 0; i < count; i++) {
+                words[i] = DecimalWords.unscaled(words[i]);
+            }
+            return matching.select(words, rows, count);
+        }
         int kept = 0;
         for (int i = 0; i < count; i++) {
             long word = words[i];
@@ -34,10 +43,23 @@ final class DecimalFilter extends ValueFilter<BigDecimal> {
 
     /** A short loop of its own, so that the processor waits for the memory of many rows at once. */
     private long[] words(Batch batch, int[] rows, int count) {
+        long[] words = batch.scratch;
+        Tails tails = batch.tails;
+        MemorySegment chunk = batch.chunk;
         for (int i = 0; i < count; i++) {
-            batch.scratch[i] = batch.tails.decimalWord(batch.chunk, rows[i], offset);
+            words[i] = tails.decimalWord(chunk, rows[i], offset);
         }
-        return batch.scratch;
+        return words;
+    }
+
+    private static boolean haveOneScale(long[] words, int count) {
+        long all = -1;
+        long any = 0;
+        for (int i = 0; i < count; i++) {
+            all &= words[i];
+            any |= words[i];
+        }
+        return DecimalWords.isPacked(all) && DecimalWords.scale(all) == DecimalWords.scale(any);
     }
 
     private LongSet matching(int scale) {

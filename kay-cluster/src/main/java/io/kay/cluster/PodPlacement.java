@@ -51,7 +51,7 @@ final class PodPlacement {
     Optional<ClusterMachine> mostCutOff() {
         return pods.stream()
                 .filter(pod -> deadLinks(pod) > 0)
-                .max(Comparator.comparingLong(this::deadLinks).thenComparing(pod -> -load(pod.name())));
+                .max(Comparator.comparingLong(this::deadLinks).thenComparingInt(pod -> -load(pod.name())));
     }
 
     private long deadLinks(ClusterMachine pod) {

@@ -1,7 +1,6 @@
 package io.kay.jdbc;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +52,7 @@ public final class JdbcConsensus implements Consensus {
     private final Semaphore news = new Semaphore(0);
 
     // Volatile: written by the thread that polls, read by any.
-    private volatile Row applied = new Row(0, SNAPSHOT, ByteBuffer.allocate(0));
+    private volatile Row applied = new Row(0, SNAPSHOT, new byte[0]);
     private volatile @Nullable View view;
     private volatile String obstacle = "";
 
@@ -66,10 +65,12 @@ public final class JdbcConsensus implements Consensus {
     private long lastEntryAt = System.nanoTime();
     private long judgesFrom = System.nanoTime();
 
-    private record Row(long seq, long token, ByteBuffer body) {}
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Row(long seq, long token, byte[] body) {}
 
     /** @param behind the entry that it must follow, or {@link #ANYWHERE} */
-    private record Proposal(long token, ByteBuffer body, long behind, long term, CompletableFuture<String> answer) {}
+    @SuppressWarnings("ArrayRecordComponent") // likewise
+    private record Proposal(long token, byte[] body, long behind, long term, CompletableFuture<String> answer) {}
 
     /** @param at when the heartbeat before it began */
     private record View(Set<Peer> reachable, Leader leader, long at) {}
@@ -139,7 +140,7 @@ public final class JdbcConsensus implements Consensus {
                 sql.update("delete from kay_entry where seq < ?", lastSnapshot);
                 insert(sql, SNAPSHOT, replica.snapshot());
             } else {
-                insert(sql, next.token, next.body.array());
+                insert(sql, next.token, next.body);
             }
         }
         return next != null;
@@ -155,8 +156,8 @@ public final class JdbcConsensus implements Consensus {
     /** What follows the last applied row; if that is gone, the newest snapshot and what follows it. */
     private List<Row> unread(Sql sql) throws SQLException {
         List<Row> rows = sql.query("select seq, token, body from kay_entry where seq >= ? order by seq",
-                row -> new Row(row.getLong(1), row.getLong(2), ByteBuffer.wrap(row.getBytes(3))), applied.seq);
-        if (!rows.isEmpty() && rows.getFirst().equals(applied)) {
+                row -> new Row(row.getLong(1), row.getLong(2), row.getBytes(3)), applied.seq);
+        if (!rows.isEmpty() && rows.getFirst().seq == applied.seq && rows.getFirst().token == applied.token) {
             return rows.subList(1, rows.size());
         }
         for (int i = rows.size() - 1; i >= 0 && rows.getFirst().seq > applied.seq; i--) {
@@ -174,11 +175,11 @@ public final class JdbcConsensus implements Consensus {
     private boolean apply(List<Row> rows, Replica replica) {
         for (Row row : rows) {
             if (row.token == SNAPSHOT) {
-                replica.restore(row.body.array());
+                replica.restore(row.body);
                 lastSnapshot = row.seq;
                 applied = row;
             } else {
-                String answer = replica.apply(row.body.array());
+                String answer = replica.apply(row.body);
                 applied = row;
                 proposals.stream().filter(one -> one.token == row.token).forEach(one -> one.answer.complete(answer));
             }
@@ -232,7 +233,7 @@ public final class JdbcConsensus implements Consensus {
     }
 
     private CompletableFuture<String> enqueue(byte[] entry, long behind) {
-        Proposal proposal = new Proposal(ThreadLocalRandom.current().nextLong() | 1, ByteBuffer.wrap(entry.clone()),
+        Proposal proposal = new Proposal(ThreadLocalRandom.current().nextLong() | 1, entry.clone(),
                 behind, term(), new CompletableFuture<>());
         proposals.add(proposal);
         news.release();

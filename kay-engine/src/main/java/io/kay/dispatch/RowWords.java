@@ -24,6 +24,8 @@ final class RowWords {
     /** For each word, the bits that handlers write through the stage, and padding. */
     private final long[] staged;
     private final int words;
+    /** The mask of these words. */
+    private final long existing;
     /** The words that the engine may change in any row while a handler runs. */
     private final int[] shared;
 
@@ -52,6 +54,7 @@ final class RowWords {
             }
         }
         words = lastStaged + 1;
+        existing = words < Long.SIZE ? (1L << words) - 1 : -1;
         shared = Arrays.copyOf(found, count);
     }
 
@@ -89,7 +92,11 @@ final class RowWords {
     }
 
     void read(long mask, MemorySegment chunk, long row, int count, long[] target, int pitch) {
-        for (long left = mask; left != 0; left &= left - 1) {
+        if (mask == -1 && count == 1 && !columnar) {
+            MemorySegment.copy(chunk, RowAccess.LONG, row, target, 0, words);
+            return;
+        }
+        for (long left = mask & existing; left != 0; left &= left - 1) {
             for (int word = Long.numberOfTrailingZeros(left); word < words; word += Long.SIZE) {
                 read(chunk, row + distance(word), count, target, word, pitch);
             }
@@ -112,7 +119,7 @@ final class RowWords {
     }
 
     void write(long mask, long[] source, int pitch, MemorySegment chunk, long row, int count) {
-        for (long left = mask; left != 0; left &= left - 1) {
+        for (long left = mask & existing; left != 0; left &= left - 1) {
             for (int word = Long.numberOfTrailingZeros(left); word < words; word += Long.SIZE) {
                 if (staged[word] != -1) {
                     refresh(word, chunk, row, count, source, pitch);

@@ -31,6 +31,9 @@ public final class Stage {
     /** Masks of the words that are in the array, and of those that go back. Both are 0 while the stage is closed. */
     private long readable;
     private long writable;
+    /** Whether those masks are full. The JIT tests that once for a handler, but a mask once for each word. */
+    private boolean allReadable;
+    private boolean allWritable;
 
     private Plan plan;
     private long first;
@@ -70,7 +73,7 @@ public final class Stage {
             this.pitch = whole ? layout.stride() : layout.words();
             this.maxRows = Math.max(1, (whole ? BATCH_WORDS : 2 * BATCH_WORDS) / pitch);
             this.reads = whole ? -1 : reads | writes;
-            this.writes = writes;
+            this.writes = whole && writes != 0 ? -1 : writes;
         }
     }
 
@@ -101,6 +104,8 @@ public final class Stage {
         base = 0;
         readable = by.reads;
         writable = by.writes;
+        allReadable = readable == -1;
+        allWritable = writable == -1;
         writtenDirectly = false;
         if (count < atMost) {
             by.batch = Math.min(2 * count, by.maxRows);
@@ -145,6 +150,8 @@ public final class Stage {
         rows = 0;
         readable = 0;
         writable = 0;
+        allReadable = false;
+        allWritable = false;
     }
 
     /** Announces a write to a text or an alarm, which goes to the row itself. */
@@ -176,20 +183,28 @@ public final class Stage {
         }
     }
 
-    // Words
+    // Words. HotSpot inlines methods of up to 35 bytes also on rare branches.
 
     /** A word of the current row. */
     public long word(int index) {
-        return (readable & 1L << index) != 0 ? words[base + index] : unexpectedRead(index);
+        return allReadable || isReadable(index) ? words[base + index] : unexpectedRead(index);
     }
 
     /** Overwrites a word of the current row. */
     public void word(int index, long value) {
-        if ((writable & 1L << index) != 0) {
+        if (allWritable || isWritable(index)) {
             words[base + index] = value;
             return;
         }
         unexpectedWrite(index, value);
+    }
+
+    private boolean isReadable(int index) {
+        return (readable & 1L << index) != 0;
+    }
+
+    private boolean isWritable(int index) {
+        return (writable & 1L << index) != 0;
     }
 
     private long unexpectedRead(int index) {

@@ -43,7 +43,7 @@ final class InliningDirectives {
             "io/kay/engine/Engine.send", "io/kay/door/Ingress.send", "io/kay/route/Outbox.send",
             "io/kay/route/Outbox.spawn",
             "io/kay/route/Outbox.ask", "io/kay/route/Outbox.write", "io/kay/guard/UserCode.call",
-            "io/kay/dispatch/Dispatcher.requireHere");
+            "io/kay/dispatch/Stage.word", "io/kay/dispatch/Stage.bits");
 
     /**
      * The loops over a block of another domain. Inlined into the link, they lie so deep that the JIT no longer inlines

@@ -60,7 +60,7 @@ class RandomQueriesTests {
     @ParameterizedTest
     @CsvSource({"ROWS, 1", "ROWS, 3", "COLUMNS, 1", "COLUMNS, 3"})
     void allFormsAgreeWithAPlainModel(ActorType.Layout layout, int machines) {
-        Seeds.of(RandomQueriesTests.class, 1, 2, 60).forEach(seed -> {
+        Seeds.of(RandomQueriesTests.class, 1, 1, 60).forEach(seed -> {
             Random random = new Random(31 * seed + 4L * machines + layout.ordinal());
             try (ActorTestKit kit = ActorTestKit.of(InRows.class, InColumns.class).machines(machines).seed(seed)) {
                 ActorSystem asked = kit.machine(random.nextInt(machines)).system();

@@ -53,6 +53,9 @@ class ClusterTests extends InBrowser {
             browser.sees(card("Links"), "east connected");
             browser.assertAccessible("cluster");
 
+            browser.go("overview");
+            browser.sees(card("Workers"), "east", "west");
+
             east.system().send(there, new Car.Drive(-1));
             skipThePanic();
             assertThat(east.system().panics()).isEmpty();

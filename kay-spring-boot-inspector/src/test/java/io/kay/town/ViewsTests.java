@@ -37,7 +37,7 @@ class ViewsTests extends InBrowser {
             browser.sees(card("Snapshots") + " tbody", " 2 ");
             eventually(() -> assertThat(browser.text("dialog")).isEmpty());
 
-            check("storage", card("Commits"), "failures 0");
+            check("storage", card("Commits"), "working");
             check("flow", card("Messages"), "timer Garage Park", "Garage Car Drive");
             check("handlers", "table", "Garage Park", "Car Drive");
             check("overview", card("Types"), "Car 1 ", "Garage 1 ");

@@ -71,7 +71,7 @@ export interface Panic {
 }
 export interface Evidence { panic: Panic; before: State; after: State; stackTrace: string[] }
 export interface Snapshots {
-    directory: string; underWay: boolean; failure?: string;
+    underWay: boolean; failure?: string;
     snapshots: { name: string; time: string; instances: number; messages: number; bytes: number }[];
     journal?: { records: number; bytes: number; syncs: number; problem?: string };
     commits?: {

@@ -44,7 +44,8 @@ export const rate = ({ perSecond, estimated }) => (estimated ? "≈ " : "") + sh
 export const origin = ({ machine, domain }) => `${machine ? `${machine} · ` : ""}domain ${domain}`;
 
 /** @param {Party} who */
-export const party = ({ kind, type, domain }) => kind === "DOMAIN" ? `domain ${domain}` : type ?? words(kind);
+export const party = ({ kind, type, domain }) =>
+    kind === "DOMAIN" ? `${type ? `${type} in ` : ""}domain ${domain}` : type ?? words(kind);
 
 /** The condition that a field has a value. @param {Field} field @param {unknown} wanted */
 export function condition({ name, kind }, wanted) {

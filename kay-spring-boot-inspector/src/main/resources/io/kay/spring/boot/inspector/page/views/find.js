@@ -27,7 +27,7 @@ function example(fields) {
     const number = fields.find(field => /FLOAT|DOUBLE|DECIMAL/.test(field.kind)) ?? fields.find(field => field.numeric);
     const choice = fields.find(field => field.constants?.length);
     return [number && `${number.name} > 10`, choice && format.condition(choice, choice.constants?.at(-1))]
-        .filter(Boolean).join(" and ") || "field = value";
+        .filter(Boolean).join(" and ") || `${fields[0]?.name ?? "name"} = 'text'`;
 }
 
 /** @param {Type} type */

@@ -13,7 +13,8 @@ const NODE = { x: 58, y: 22 }; // half its size
 const LATE_MILLIS = 500;
 
 /** @param {Edge} edge */
-const ends = ({ from, to }) => [format.party(from), format.party(to)];
+const ends = ({ from, to }) => [from, to]
+    .map(end => end.kind === "DOMAIN" ? end.type ?? "other domains" : format.party(end));
 
 /** @param {Edge} edge */
 const isChosen = edge => !parameter("node") || ends(edge).includes(parameter("node"));
@@ -23,7 +24,9 @@ export function flowView() {
     const live = each("flow?seconds=30");
     return html`${heading("Flow", "sampled over up to 30 seconds")}${loaded(live, domains => {
         const edges = rowsOf(domains, domain => domain.edges).sort((a, b) => b.perSecond - a.perSecond);
-        const known = edges.filter(edge => edge.from.kind !== "UNKNOWN");
+        // Both ends count what passes between two domains. The sender's count names the types.
+        const known = edges.filter(({ from }) => from.kind !== "UNKNOWN"
+            && !(from.kind === "DOMAIN" && domains.some(({ domain }) => domain === from.domain)));
         return [
             card("Who sends to whom", `thick: many · dashed: answers · orange: waits over ${LATE_MILLIS} ms`,
                 known.length ? graph(known) : empty("No message was sent lately."),

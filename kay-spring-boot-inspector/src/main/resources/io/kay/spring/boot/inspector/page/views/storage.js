@@ -1,49 +1,65 @@
 // Snapshots, and the commits or the journal between them.
 import { confirm } from "../confirm.js";
 import * as format from "../format.js";
-import { post } from "../http.js";
+import { path, post } from "../http.js";
 import { html, nothing } from "../lit-html.js";
-import { badge, card, empty, figures, heading, loaded, table, warning } from "../parts.js";
-import { access, each, isCluster } from "../system.js";
+import { badge, card, empty, heading, loaded, originColumn, table, warning } from "../parts.js";
+import { access, each, rowsOf, within } from "../system.js";
 /** @import {Origin, Snapshots} from "../answers.js" */
 /** @import {Each} from "../system.js" */
-
-const takeSnapshot = () => confirm("Take a snapshot", html`<p>Handlers stand still for a moment.</p>`,
-    () => isCluster() ? post("cluster", { action: "snapshot" }) : post("snapshots", {}));
+/** @typedef {Snapshots & Origin} Domain */
 
 export function storageView() {
     /** @type {Each<Snapshots>} */
     const live = each("snapshots");
     return [
-        heading("Storage", "snapshots, commits and the journal", access().data?.write && live.data?.length
-            ? html`<button class="primary" @click=${takeSnapshot}>Take a snapshot…</button>` : nothing),
+        heading("Storage", "snapshots, commits and the journal"),
         live.problem?.status === 404 ? card("Snapshots", "", empty(live.problem.message))
-            : loaded(live, domains => domains.map(storageOf)),
+            : loaded(live, domains => [domains.map(problems), commits(domains), journal(domains), snapshots(domains)]),
     ];
 }
 
-/** @param {Snapshots & Origin} domain */
-function storageOf(domain) {
-    const { commits, journal } = domain;
-    const where = isCluster() ? format.origin(domain) : "";
-    return [
-        commits && card("Commits", where, [warning(commits.problem), figures([
-            ["commits", format.count(commits.count)], ["failures", format.count(commits.failures)],
-            ["outputs waiting", format.count(commits.waiting)], ["mean pause", format.millis(commits.meanPauseMillis)],
-            ["mean flush", format.millis(commits.meanFlushMillis)],
-            ["mean wait", format.millis(commits.meanWaitMillis)],
-            ["a restart reads", format.bytes(commits.bytes)],
-        ])]),
-        journal && card("Journal", where, [warning(journal.problem), figures([
-            ["messages", format.count(journal.records)], ["syncs", format.count(journal.syncs)],
-            ["a restart reads", format.bytes(journal.bytes)],
-        ])]),
-        card("Snapshots", `${where} in ${domain.directory}`, [warning(domain.failure),
-            table("Snapshots", domain.snapshots, [
-                ["time", row => format.time(row.time)], ["name", row => row.name, "hint"],
-                ["instances", row => format.count(row.instances), "number"],
-                ["messages", row => format.count(row.messages), "number"],
-                ["size", row => format.bytes(row.bytes), "number"],
-            ], "There is no snapshot yet.")], domain.underWay ? badge("under way", "warn") : nothing),
-    ];
+/** @param {Domain} domain */
+const problems = domain => [domain.commits?.problem, domain.journal?.problem, domain.failure]
+    .map(problem => warning(problem && `${format.origin(domain)}: ${problem}`));
+
+/** @param {Domain[]} domains */
+function commits(domains) {
+    const rows = rowsOf(domains, domain => domain.commits ? [domain.commits] : []);
+    return rows.length === 0 ? nothing : card("Commits", "since the start", table("Commits", rows, [
+        ...originColumn(), ["state", row => row.problem ? badge("failing", "bad") : badge("working", "good")],
+        ["commits", row => format.count(row.count), "number"],
+        ["failures", row => format.count(row.failures), "number"],
+        ["outputs waiting", row => format.count(row.waiting), "number"],
+        ["mean pause", row => format.millis(row.meanPauseMillis), "number"],
+        ["mean flush", row => format.millis(row.meanFlushMillis), "number"],
+        ["mean wait", row => format.millis(row.meanWaitMillis), "number"],
+        ["a restart reads", row => format.bytes(row.bytes), "number"],
+    ]));
+}
+
+/** @param {Domain[]} domains */
+function journal(domains) {
+    const rows = rowsOf(domains, domain => domain.journal ? [domain.journal] : []);
+    return rows.length === 0 ? nothing : card("Journal", "since the start", table("Journal", rows, [
+        ...originColumn(), ["messages", row => format.count(row.records)],
+        ["syncs", row => format.count(row.syncs), "number"],
+        ["a restart reads", row => format.bytes(row.bytes), "number"],
+    ]));
+}
+
+/** @param {Domain[]} domains */
+function snapshots(domains) {
+    const take = () => confirm("Take a snapshot",
+        html`<p>Handlers stand still for a moment.
+            ${domains.length > 1 ? "Each domain takes its own; this is no snapshot of the cluster." : ""}</p>`,
+        () => Promise.all(domains.map(({ domain }) => post(path([...within(domain), "snapshots"]), {}))));
+    return card("Snapshots", domains.some(domain => domain.underWay) ? badge("under way", "warn") : "",
+        table("Snapshots", rowsOf(domains, domain => domain.snapshots), [
+            ...originColumn(), ["time", row => format.time(row.time)], ["name", row => row.name, "hint"],
+            ["instances", row => format.count(row.instances), "number"],
+            ["messages", row => format.count(row.messages), "number"],
+            ["size", row => format.bytes(row.bytes), "number"],
+        ], "There is no snapshot."),
+        access().data?.write && domains.length ? html`<button @click=${take}>Take a snapshot…</button>` : nothing);
 }

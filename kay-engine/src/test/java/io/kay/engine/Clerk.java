@@ -125,7 +125,8 @@ public abstract class Clerk implements Actor<Clerk> {
 
     @Receive
     void perform(Perform perform, World world) {
-        change();
+        Clerk passedOn = this; // so this handler is staged, and the others work on fields
+        passedOn.change();
         office.perform(world);
         count(count() - 1000);
         log().removeAt(log().size() - 1);

@@ -27,6 +27,7 @@ abstract class Driver implements Actor<Driver> {
     record AlertSum() implements Question<Driver, Long> {}
 
     /** The recipients are the bits of their ids, in the order in which they get messages. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Script<A extends Actor<A>>(Workload<A, ?> workload, long[] recipients, Alerts alerts, Semaphore sent) {
 
         void send(int number, World world) {

@@ -17,7 +17,7 @@ import io.kay.annotation.Spawn;
 
 /** Has no key, and does what an application's actors do with the system around them. */
 @ActorType(partitions = 1)
-abstract class Clerk implements Actor<Clerk> {
+abstract class Clerk implements Actor<Clerk>, Alarm {
 
     /** What a bean does that a handler calls. */
     static final Map<Long, Runnable> ERRANDS = new ConcurrentHashMap<>();
@@ -57,6 +57,11 @@ abstract class Clerk implements Actor<Clerk> {
     @Receive
     void ring(Ring ring, World world) {
         world.send(world.all(Alarm.class), new Alarm.Rung(ring.total()));
+    }
+
+    @Receive
+    void hear(Alarm.Rung rung) {
+        notes(notes() + 1);
     }
 
     @Receive

@@ -210,7 +210,7 @@ class FrontTest {
     }
 
     @Test
-    void pagesOfAllPodsHearEachBroadcastOnce() {
+    void pagesAndInstancesOfAllPodsHearEachBroadcastOnce() {
         Engine first = pods.start(2).system();
         List<Id<Clerk>> clerks = hire(first, 2);
         AlarmPage early = new AlarmPage(first);
@@ -223,5 +223,6 @@ class FrontTest {
 
         eventually(() -> assertThat(pages).allSatisfy(page -> assertThat(page.heard)
                 .containsExactlyInAnyOrder(new Alarm.Rung(1), new Alarm.Rung(2), new Alarm.Rung(3))));
+        eventually(() -> assertThat(List.of(notes(first), notes(second))).containsOnly(List.of(3L, 3L)));
     }
 }

@@ -27,10 +27,12 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KayException;
 import io.kay.SnapshotException;
+import io.kay.SnapshotSettings;
 import io.kay.cluster.Clerk.Hire;
 import io.kay.cluster.Clerk.Note;
 import io.kay.cluster.Clerk.Notes;
 import io.kay.cluster.Clerk.Pass;
+import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.query.Query;
@@ -138,6 +140,33 @@ class FixedDomainsTest {
         assertThat(clerks).as("failed replies")
                 .map(clerk -> running.getLast().system().ask(clerk, new Notes()).join())
                 .containsOnly(0L);
+    }
+
+    @Test
+    void aDomainThatMovesFirstGetsItsReplies() {
+        ClusteredSystem first =
+                pods.join(2, () -> Pods.builder().snapshots(SnapshotSettings.in(Path.of("")).onShutdown(false)));
+        first.start();
+        Engine moving = first.systems().getFirst();
+        Id<Clerk> asker = moving.spawn(new Hire(true));
+        Id<Clerk> slow = first.systems().getLast().spawn(new Hire(true));
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        Clerk.ERRANDS.put(2L, released::join);
+        var errand = CompletableFuture.runAsync(() -> first.system().send(slow, new Clerk.Errand(2)),
+                Thread::startVirtualThread);
+        eventually(() -> assertThat(Clerk.ERRANDS).doesNotContainKey(2L));
+        first.system().send(asker, new Clerk.Consult(slow));
+
+        var started = CompletableFuture.runAsync(pods.join(2, Pods::builder)::start, Thread::startVirtualThread);
+        try {
+            eventually(() -> assertThat(moving.snapshots().orElseThrow().savesAtEnd()).as("it is to stop").isTrue());
+            assertThat(moving.ask(asker, new Notes()).join()).isZero();
+        } finally {
+            released.complete(true);
+        }
+
+        CompletableFuture.allOf(errand, started).join();
+        assertThat(first.system().ask(slow, new Notes()).join()).as("failed replies").isZero();
     }
 
     @Test

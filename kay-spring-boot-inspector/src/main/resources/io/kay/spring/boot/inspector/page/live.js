@@ -74,6 +74,7 @@ export function setPaused(value) {
 /** The state of a source. While the page is paused, only one that has nothing to show is started.
  * @template T @param {string} key @param {Step<T>} step @returns {Live<T>} */
 export function source(key, step) {
+    /** @type {Source} */
     const found = sources.get(key) ?? { live: {}, step, used: true };
     sources.set(key, found);
     found.used = true;

@@ -30,6 +30,8 @@ final class LogWriter implements AutoCloseable {
     private static final long CHECK_NANOS = 1_000_000_000;
     /** A statement takes no further commit once it has as many bytes. */
     private static final long BATCH_BYTES = 16 << 20;
+    private static final int SMALLEST_GROUP = 3;
+    private static final long LONGEST_LINGER_NANOS = 10_000_000;
 
     /**
      * The steps whose owner still has its domain, in a database that still has all that this owner has written. The
@@ -114,11 +116,27 @@ final class LogWriter implements AutoCloseable {
                 if (all || !steps.isEmpty()) {
                     checked = all ? now : checked;
                     session.attempt(sql -> round(sql, steps));
+                    linger(steps, now);
                 } else {
                     LockSupport.parkNanos(this, checked + CHECK_NANOS - now);
                 }
             } catch (SQLException | IOException | RuntimeException | Error e) { // without this thread nothing recovers
                 failed(now, e);
+            }
+        }
+    }
+
+    /**
+     * Lets the domains just released join the next round. Otherwise they would form groups that take turns, and each
+     * statement would cost the database a flush for few commits. A lone caller never waits here.
+     */
+    private void linger(List<Step> steps, long begin) {
+        List<Backlog> released = steps.stream().filter(step -> step.commit() != null).map(Step::backlog).toList();
+        if (released.size() >= SMALLEST_GROUP) {
+            long end = System.nanoTime();
+            long deadline = end + Math.min(2 * (end - begin), LONGEST_LINGER_NANOS);
+            while (deadline - System.nanoTime() > 0 && !released.stream().allMatch(Backlog::hasWork)) {
+                LockSupport.parkNanos(this, deadline - System.nanoTime());
             }
         }
     }

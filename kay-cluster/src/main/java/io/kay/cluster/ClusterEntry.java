@@ -11,7 +11,8 @@ import java.util.List;
 public sealed interface ClusterEntry permits ClusterEntry.Join, ClusterEntry.Up, ClusterEntry.Leave,
         ClusterEntry.Remove, ClusterEntry.Move, ClusterEntry.Moved, ClusterEntry.Abort, ClusterEntry.Restore,
         ClusterEntry.Restored, ClusterEntry.Lost, ClusterEntry.BeginSnapshot, ClusterEntry.SnapshotStep,
-        ClusterEntry.SnapshotFailed, ClusterEntry.RollBack, ClusterEntry.RollBackDomain, HostEntry, OperatorEntry, PodEntry {
+        ClusterEntry.SnapshotFailed, ClusterEntry.RollBack, ClusterEntry.RollBackDomain, HostEntry, OperatorEntry,
+        PodEntry {
 
     /** Instead of a domain: the machine has no directory with one. */
     int NO_DOMAIN = -1;

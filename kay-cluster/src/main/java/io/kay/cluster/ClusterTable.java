@@ -196,8 +196,10 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 .filter(ClusterDomain::isVacant)
                 .map(vacant -> hasFronts() ? "Domain " + number + " waits for a machine that can take it"
                         : "No machine runs domain " + number + ". Start " + vacant.home() + " with its volume, or"
-                        + " move the domain to a machine that has the folder " + DomainFolder.name(number) + " of "
-                        + vacant.owner() + ", shared or copied. If its state is gone for good, give the domain up");
+                                + " move the domain to a machine that has the folder " + DomainFolder.name(number)
+                                + " of "
+                                + vacant.owner()
+                                + ", shared or copied. If its state is gone for good, give the domain up");
     }
 
     /**

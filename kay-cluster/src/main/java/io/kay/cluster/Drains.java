@@ -61,7 +61,9 @@ record Drains(ClusterTable table) {
                 .map(ClusterDomain::number)
                 .map(number -> name + " is not drained: it still has domain " + number + ". "
                         + table.whyNotMoved(number).map(reason -> reason + ". ").orElse("")
-                        + (table.hasFronts() ? "Start a machine that can take it" : "Without shared storage: stop " + name + ", copy its folder " + DomainFolder.name(number)
-                        + " into the kay.snapshot.directory of another machine, and move the domain there"));
+                        + (table.hasFronts() ? "Start a machine that can take it"
+                                : "Without shared storage: stop " + name + ", copy its folder "
+                                        + DomainFolder.name(number)
+                                        + " into the kay.snapshot.directory of another machine, and move the domain there"));
     }
 }

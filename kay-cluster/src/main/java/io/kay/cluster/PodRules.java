@@ -37,11 +37,11 @@ record PodRules(ClusterTable table) {
                     .map(this::without)
                     .orElse(table)
                     .accepted();
-            case ClusterEntry.Join _, HostEntry.Arrive _, OperatorEntry.ChangeVoters _ ->
+            case ClusterEntry.Join _,HostEntry.Arrive _,OperatorEntry.ChangeVoters _ ->
                 table.refused("A cluster with kay.cluster.domains has no voters, as its database decides");
-            case ClusterEntry.Lost _, OperatorEntry.GiveUp _ -> table.refused("With kay.cluster.domains, no domain can"
+            case ClusterEntry.Lost _,OperatorEntry.GiveUp _ -> table.refused("With kay.cluster.domains, no domain can"
                     + " be given up. Start a version that reads its state, or restore the database");
-            case ClusterEntry.BeginSnapshot _, ClusterEntry.RollBack _ -> table.refused("A cluster with"
+            case ClusterEntry.BeginSnapshot _,ClusterEntry.RollBack _ -> table.refused("A cluster with"
                     + " kay.cluster.domains has no snapshots of its own. Back up and restore its database instead");
             default -> null;
         });

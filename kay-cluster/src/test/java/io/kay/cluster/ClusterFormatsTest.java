@@ -115,7 +115,8 @@ class ClusterFormatsTest {
                 .isEqualTo(written(table(), ENTRIES));
         assertThat(properties(ROOT.resolve("label-" + LabelFile.VERSION))).as(ADVICE)
                 .isEqualTo(properties(directory));
-        assertThat(Stream.concat(ENTRIES.stream(), OF_PODS.stream()).map(entry -> entry.getClass().getName())).as(ADVICE)
+        assertThat(Stream.concat(ENTRIES.stream(), OF_PODS.stream()).map(entry -> entry.getClass().getName()))
+                .as(ADVICE)
                 .containsAll(kinds(ClusterEntry.class).map(Class::getName).toList());
     }
 

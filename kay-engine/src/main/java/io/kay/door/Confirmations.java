@@ -199,7 +199,8 @@ final class Confirmations {
         long deadline = System.nanoTime() + Durations.nanos(gate.timeout());
         while (!Interrupts.setAside(() -> streams.awaitConfirmed(domain, channel, deadline - System.nanoTime()))) {
             if (deadline - System.nanoTime() <= 0) {
-                throw KayException.inDoubt(new JournalException("Domain " + domain + " has not confirmed a commit within "
+                throw KayException.inDoubt(new JournalException("Domain " + domain
+                        + " has not confirmed a commit within "
                         + gate.timeout() + " (kay.inbox.max-wait); the health of the cluster tells why. The call may"
                         + " take effect or not; repeat it only with a request id"));
             }

@@ -68,17 +68,18 @@ final class Literals {
     }
 
     private static InvalidQueryException mismatch(FieldPath field) {
-        return new InvalidQueryException(field.name() + " is compared with a wrong value; use " + switch (field.kind()) {
-            case BOOLEAN -> "true or false";
-            case CHAR -> "one character, such as 'a'";
-            case ENUM -> "one of " + String.join(", ", field.value().constants());
-            case ID -> "an id, such as 0.1.17.1";
-            case INSTANT, ALARM -> "an instant, such as 2030-01-31T12:00:00Z";
-            case DURATION -> "a duration, such as PT90S";
-            case LOCAL_DATE -> "a date, such as 2030-01-31";
-            case UUID -> "a UUID, such as 123e4567-e89b-12d3-a456-426614174000";
-            case TEXT, STRING -> "a text, such as 'pear'";
-            default -> "a number of up to " + MAX_DIGITS + " digits, such as 3 or 19.99";
-        }, field.name());
+        return new InvalidQueryException(
+                field.name() + " is compared with a wrong value; use " + switch (field.kind()) {
+                    case BOOLEAN -> "true or false";
+                    case CHAR -> "one character, such as 'a'";
+                    case ENUM -> "one of " + String.join(", ", field.value().constants());
+                    case ID -> "an id, such as 0.1.17.1";
+                    case INSTANT, ALARM -> "an instant, such as 2030-01-31T12:00:00Z";
+                    case DURATION -> "a duration, such as PT90S";
+                    case LOCAL_DATE -> "a date, such as 2030-01-31";
+                    case UUID -> "a UUID, such as 123e4567-e89b-12d3-a456-426614174000";
+                    case TEXT, STRING -> "a text, such as 'pear'";
+                    default -> "a number of up to " + MAX_DIGITS + " digits, such as 3 or 19.99";
+                }, field.name());
     }
 }

@@ -233,7 +233,8 @@ public final class QuerySchema {
         if (!field.isText() && Set.of(Operator.CONTAINS, Operator.EMPTY, Operator.LIKE, Operator.LIKE_IGNORING_CASE)
                 .contains(operator)) {
             throw new InvalidQueryException(
-                    name + " is of kind " + field.kind() + ", not a text; use =, !=, <, <=, >, >=, between or in", name);
+                    name + " is of kind " + field.kind() + ", not a text; use =, !=, <, <=, >, >=, between or in",
+                    name);
         }
         List<Object> converted = values.stream().map(value -> Literals.convert(field, value)).toList();
         return switch (operator) {

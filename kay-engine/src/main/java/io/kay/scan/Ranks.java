@@ -48,7 +48,7 @@ record Ranks(FieldPath field, long distance) {
         return switch (value) {
             case null -> BigDecimal.valueOf(RowAlarm.NEVER);
             case BigDecimal exact -> exact;
-            case Float _, Double _ -> BigDecimal.valueOf(of(((Number) value).doubleValue()));
+            case Float _,Double _ -> BigDecimal.valueOf(of(((Number) value).doubleValue()));
             case Number whole -> BigDecimal.valueOf(whole.longValue());
             case Boolean flag -> flag ? BigDecimal.ONE : BigDecimal.ZERO;
             case Character letter -> BigDecimal.valueOf((long) letter);

@@ -23,7 +23,8 @@ public final class FieldAccess {
     public static int count(Tails tails, MemorySegment chunk, long row, StateField field) {
         int size = tails.count(chunk, row, field);
         return size == 0 || !field.kind().isSlotted() ? size
-                : tail(tails, chunk, row, field).get(RowAccess.INT, start(tails, chunk, row, field) + SlottedPage.COUNT);
+                : tail(tails, chunk, row, field).get(RowAccess.INT,
+                        start(tails, chunk, row, field) + SlottedPage.COUNT);
     }
 
     public static long firstEntry(long page) {

@@ -48,8 +48,10 @@ public final class FrontTimers extends TimerSetter {
             return ofCaller().set(spec);
         }
         // Beside its recipient, whose death then ends it
-        String name = TimerNames.placedIn(domain < OtherDomains.FIRST_GUEST && !system.registry.fronts().contains(domain)
-                ? domain : system.registry.homes().first(ThreadLocalRandom.current().nextLong()));
+        String name =
+                TimerNames.placedIn(domain < OtherDomains.FIRST_GUEST && !system.registry.fronts().contains(domain)
+                        ? domain
+                        : system.registry.homes().first(ThreadLocalRandom.current().nextLong()));
         ofCaller().set(new TimerSpec(name, spec.repeat(), spec.interval(), spec.to(), spec.tag(), spec.payload()));
         return timer(name);
     }

@@ -258,7 +258,8 @@ class SamplerTest {
             system.sendAfter(ofSeconds(2), all, new Note("later"));
             pass(ofSeconds(3));
 
-            assertThat(seen(watch)).extracting(WatchedMessage::message, WatchedMessage::sender, WatchedMessage::sentCount)
+            assertThat(seen(watch))
+                    .extracting(WatchedMessage::message, WatchedMessage::sender, WatchedMessage::sentCount)
                     .containsExactly(tuple(new Wake(1), OUTSIDE, 0L), tuple("alarm bell", TIMER, 1L),
                             tuple(new Note("relayed"), RELAY, 0L), tuple(new Note("later"), TIMER, 0L));
         }

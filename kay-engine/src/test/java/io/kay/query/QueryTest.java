@@ -93,8 +93,9 @@ class QueryTest {
             List<Id<Crate>> walked = new ArrayList<>();
 
             List<Id<Crate>> swept = churn(kit, alive, crates(kit.system()).ids());
-            assertThat(swept.size()).as("some died before they were read, some after").isStrictlyBetween(alive.size(),
-                    10_000);
+            assertThat(swept.size()).as("some died before they were read, some after")
+                    .isStrictlyBetween(alive.size(),
+                            10_000);
             assertOnce(alive, swept);
             while (cursor.hasNext()) {
                 churn(kit, alive, cursor.next()).forEach(row -> walked.add(row.id()));

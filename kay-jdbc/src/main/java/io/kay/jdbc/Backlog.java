@@ -126,7 +126,8 @@ final class Backlog {
     }
 
     synchronized Step next() {
-        return new Step(this, head, snapshot, commits.peek(), hasUnsavedFiles() ? Map.copyOf(files) : Map.of(), revision,
+        return new Step(this, head, snapshot, commits.peek(), hasUnsavedFiles() ? Map.copyOf(files) : Map.of(),
+                revision,
                 checks);
     }
 

@@ -49,7 +49,8 @@ final class Cache implements AutoCloseable {
     /** Takes the first folder that no running process has, so that what a crash leaves is used again. */
     Cache(@Nullable Path configured) {
         temporary = configured == null;
-        Path parent = (configured == null ? Path.of(System.getProperty("java.io.tmpdir")) : configured).toAbsolutePath();
+        Path parent =
+                (configured == null ? Path.of(System.getProperty("java.io.tmpdir")) : configured).toAbsolutePath();
         try {
             root = lockFolder(parent);
         } catch (IOException e) {

@@ -166,8 +166,9 @@ public final class JdbcConsensus implements Consensus {
             }
         }
         if (applied.seq > 0 || !rows.isEmpty()) {
-            throw new ClusterException("The database has lost decisions of the cluster, as after a restore or a failover"
-                    + " to an asynchronous standby. Stop all machines, and start them again");
+            throw new ClusterException(
+                    "The database has lost decisions of the cluster, as after a restore or a failover"
+                            + " to an asynchronous standby. Stop all machines, and start them again");
         }
         return rows;
     }
@@ -192,7 +193,8 @@ public final class JdbcConsensus implements Consensus {
     private void beat(Sql sql) throws SQLException {
         long begun = System.nanoTime();
         sql.update("insert into kay_machine (name, incarnation, seen) values (?, ?, clock_timestamp())"
-                + " on conflict (name, incarnation) do update set seen = excluded.seen", self.name(), self.incarnation());
+                + " on conflict (name, incarnation) do update set seen = excluded.seen", self.name(),
+                self.incarnation());
         List<Map.Entry<Peer, Boolean>> machines = sql.query(
                 "select name, incarnation, seen > now() - ? * interval '1 ms' from kay_machine order by joined",
                 row -> Map.entry(new Peer(row.getString(1), row.getLong(2)), row.getBoolean(3)), detection.toMillis());
@@ -228,7 +230,8 @@ public final class JdbcConsensus implements Consensus {
     /** The decisions of one step follow one another. */
     @Override
     public CompletableFuture<?> decide(byte[] entry) {
-        long afterOwn = proposals.stream().filter(one -> !one.answer.isDone()).mapToLong(one -> one.behind + 1).max().orElse(0);
+        long afterOwn =
+                proposals.stream().filter(one -> !one.answer.isDone()).mapToLong(one -> one.behind + 1).max().orElse(0);
         return enqueue(entry, Math.max(applied.seq, afterOwn));
     }
 

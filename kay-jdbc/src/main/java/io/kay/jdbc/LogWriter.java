@@ -37,22 +37,24 @@ final class LogWriter implements AutoCloseable {
      * The steps whose owner still has its domain, in a database that still has all that this owner has written. The
      * subqueries are scalar, so that no plan joins the whole log.
      */
-    private static final String OWNED = """
-            from unnest(?::int[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bytea[]) n(domain, owner, head, snapshot, body)
-            join kay_domain d on d.domain = n.domain and d.owner = n.owner
-            where d.epoch = (select l.epoch from kay_log l where l.domain = d.domain and l.seq = n.head)
-              and n.snapshot <= coalesce((select s.number from kay_snapshot s where s.domain = n.domain), 0)
-            """;
+    private static final String OWNED =
+            """
+                    from unnest(?::int[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bytea[]) n(domain, owner, head, snapshot, body)
+                    join kay_domain d on d.domain = n.domain and d.owner = n.owner
+                    where d.epoch = (select l.epoch from kay_log l where l.domain = d.domain and l.seq = n.head)
+                      and n.snapshot <= coalesce((select s.number from kay_snapshot s where s.domain = n.domain), 0)
+                    """;
     private static final String CHECK = "select d.owner " + OWNED;
     /**
      * Without the lock, a claim could read the log between this check and this commit. A repetition updates its row
      * instead of just finding it: only a write waits for the standby. It returns the owners that have passed.
      */
-    private static final String APPEND = "with owned as (select d.domain, d.epoch, d.owner, n.head, n.body " + OWNED + """
-            for share of d),
-            appended as (insert into kay_log select domain, head + 1, epoch, body from owned where octet_length(body) > 0
-                         on conflict (domain, seq) do update set epoch = excluded.epoch)
-            select owner from owned""";
+    private static final String APPEND = "with owned as (select d.domain, d.epoch, d.owner, n.head, n.body " + OWNED
+            + """
+                    for share of d),
+                    appended as (insert into kay_log select domain, head + 1, epoch, body from owned where octet_length(body) > 0
+                                 on conflict (domain, seq) do update set epoch = excluded.epoch)
+                    select owner from owned""";
     private static final String SAVE = """
             insert into kay_file as f select domain, ?, epoch, ?, ? from kay_domain
             where domain = ? and owner = ? for share on conflict (domain, name)

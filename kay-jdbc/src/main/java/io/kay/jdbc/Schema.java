@@ -36,7 +36,8 @@ final class Schema {
 
     void open() throws SQLException, IOException {
         List<String> found = sql.query("select relname from pg_class where relnamespace = to_regnamespace(?)"
-                + " and relname = any(?::text[])", row -> row.getString(1), sql.schema(), TABLES.toArray(String[]::new));
+                + " and relname = any(?::text[])", row -> row.getString(1), sql.schema(),
+                TABLES.toArray(String[]::new));
         if (found.isEmpty()) {
             create();
         } else {
@@ -78,17 +79,22 @@ final class Schema {
     }
 
     private void requireRights(List<String> tables) throws SQLException {
-        List<String> missing = sql.exists("select where has_schema_privilege(to_regnamespace(?), 'usage')", sql.schema())
-                ? sql.query("""
-                        select string_agg(r, ', ') || ' on ' || t
-                        from unnest(?::text[]) t, unnest(array['select', 'insert', 'update', 'delete']) r
-                        where not has_table_privilege(t, r) group by t order by t""", row -> row.getString(1),
-                        (Object) tables.stream().map(table -> sql.schema() + "." + table).toArray(String[]::new))
-                : List.of("usage on schema " + sql.schema());
+        List<String> missing =
+                sql.exists("select where has_schema_privilege(to_regnamespace(?), 'usage')", sql.schema())
+                        ? sql.query("""
+                                select string_agg(r, ', ') || ' on ' || t
+                                from unnest(?::text[]) t, unnest(array['select', 'insert', 'update', 'delete']) r
+                                where not has_table_privilege(t, r) group by t order by t""", row -> row.getString(1),
+                                (Object) tables.stream()
+                                        .map(table -> sql.schema() + "." + table)
+                                        .toArray(String[]::new))
+                        : List.of("usage on schema " + sql.schema());
         if (!missing.isEmpty()) {
             String role = sql.role();
             throw new SnapshotException("The role " + role + " lacks rights that kay needs. Run: "
-                    + missing.stream().map(right -> "grant " + right + " to " + role).collect(Collectors.joining("; ")));
+                    + missing.stream()
+                            .map(right -> "grant " + right + " to " + role)
+                            .collect(Collectors.joining("; ")));
         }
     }
 

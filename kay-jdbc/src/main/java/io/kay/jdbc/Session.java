@@ -27,7 +27,8 @@ final class Session implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
     private static final String LOCK_TIMEOUT = "55P03";
     /** Connection, conflict, restart, too many clients, lock, read-only, idle; tables created by another pod. */
-    private static final Pattern TRANSIENT = Pattern.compile("(08|40|57)...|53300|55P03|25006|25P03|23505|42P0[67]|42710");
+    private static final Pattern TRANSIENT =
+            Pattern.compile("(08|40|57)...|53300|55P03|25006|25P03|23505|42P0[67]|42710");
 
     private final DataSource source;
     private final JdbcStoreSettings settings;

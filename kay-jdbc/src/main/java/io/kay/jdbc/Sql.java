@@ -268,7 +268,8 @@ final class Sql {
                               where l.pid = a.pid and c.relnamespace = to_regnamespace(?))""",
                 row -> row.getInt(1), "kay:" + IMPORT, schema());
         if (!ended.isEmpty()) {
-            LOG.warn("kay's database connections {} were ended, as they held locks in {} for too long", ended, schema());
+            LOG.warn("kay's database connections {} were ended, as they held locks in {} for too long", ended,
+                    schema());
         }
     }
 

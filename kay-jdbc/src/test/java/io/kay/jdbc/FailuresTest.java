@@ -82,7 +82,8 @@ class FailuresTest extends StoreFixture {
         JdbcStore store = store();
         Session claims = closing(store.session("claims"));
         LogWriter writer = closing(new LogWriter(store.session("commits"), LONG));
-        Supplier<Ownership> claim = () -> claims.call("No claim", sql -> sql.transaction(_ -> Ownership.take(sql, 0, 0)));
+        Supplier<Ownership> claim =
+                () -> claims.call("No claim", sql -> sql.transaction(_ -> Ownership.take(sql, 0, 0)));
         Ownership owner = claim.get();
         for (int takeover = 0; takeover < 200; takeover++) {
             Backlog backlog = new Backlog(owner);

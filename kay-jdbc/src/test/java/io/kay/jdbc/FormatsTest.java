@@ -25,8 +25,7 @@ class FormatsTest {
 
     private static final HexFormat HEX = HexFormat.of();
 
-    @TempDir
-    Path temp;
+    @TempDir Path temp;
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 7, 8, 9, 1001, Pieces.BYTES, Pieces.BYTES + 3})

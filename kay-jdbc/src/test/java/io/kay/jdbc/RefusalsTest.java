@@ -37,21 +37,22 @@ class RefusalsTest extends StoreFixture {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            update kay_store set version = 2                         | has version 2 of kay's tables, but this kay needs version 1. Run the newer
-            delete from kay_store                                    | has version 0
-            drop table kay_piece                                     | lacks the tables [kay_piece]
-            update kay_store set application = 'bank'                | application [bank], but this is [shop]. Give each
-            update kay_store set domains = 8                         | Set kay.cluster.enabled=true and kay.cluster.domains=8
-            update kay_piece set body = substr(body, 2)              | in kay_piece is damaged. Restore
-            delete from kay_piece                                    | in kay_piece is missing
-            update kay_log set body = substr(body, 2) where seq = 2  | Row 2 of domain 0 in kay_log is damaged
-            delete from kay_log where seq = 2                        | Row 2 of domain 0 in kay_log is missing
-            delete from kay_log                                      | in kay_log is missing
-            update kay_snapshot set files = substr(files, 2)         | in kay_snapshot is damaged
-            delete from kay_snapshot                                 | continues a snapshot that is missing
-            update kay_file set body = ''                            | in kay_file is damaged
-            """)
+    @CsvSource(delimiter = '|', quoteCharacter = '"',
+            textBlock = """
+                    update kay_store set version = 2                         | has version 2 of kay's tables, but this kay needs version 1. Run the newer
+                    delete from kay_store                                    | has version 0
+                    drop table kay_piece                                     | lacks the tables [kay_piece]
+                    update kay_store set application = 'bank'                | application [bank], but this is [shop]. Give each
+                    update kay_store set domains = 8                         | Set kay.cluster.enabled=true and kay.cluster.domains=8
+                    update kay_piece set body = substr(body, 2)              | in kay_piece is damaged. Restore
+                    delete from kay_piece                                    | in kay_piece is missing
+                    update kay_log set body = substr(body, 2) where seq = 2  | Row 2 of domain 0 in kay_log is damaged
+                    delete from kay_log where seq = 2                        | Row 2 of domain 0 in kay_log is missing
+                    delete from kay_log                                      | in kay_log is missing
+                    update kay_snapshot set files = substr(files, 2)         | in kay_snapshot is damaged
+                    delete from kay_snapshot                                 | continues a snapshot that is missing
+                    update kay_file set body = ''                            | in kay_file is damaged
+                    """)
     void tablesThatAreForeignOrDamagedAreRefused(String change, String refusal) {
         try (JdbcStore store = store()) {
             Engine system = start(store);

@@ -40,8 +40,7 @@ abstract class StoreFixture {
 
     final String schema = Postgres.newName();
     final PGSimpleDataSource database = Postgres.source(Postgres.port());
-    @TempDir
-    Path temp;
+    @TempDir Path temp;
     private final List<AutoCloseable> opened = new ArrayList<>();
     private Connection admin;
 

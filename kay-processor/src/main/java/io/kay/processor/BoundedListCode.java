@@ -25,7 +25,8 @@ final class BoundedListCode {
         return CodeBlock.builder()
                 .add("new $T$L(tails, $L, $L, $S$L) {\n", list.kind().boundedView(),
                         list.type() instanceof ParameterizedTypeName ? "<>" : "", field.offset(), field.maxLength(),
-                        name, list.element().map(record -> CodeBlock.of(", $L", codecs.apply(record)))
+                        name, list.element()
+                                .map(record -> CodeBlock.of(", $L", codecs.apply(record)))
                                 .orElse(CodeBlock.of("")))
                 .add("@$T protected long word(int index) { return $L(index); }\n", Override.class, word(field))
                 .add("@$T protected void word(int index, long value) { $L(index, value); }\n}", Override.class,

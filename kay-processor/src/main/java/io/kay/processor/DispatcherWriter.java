@@ -317,7 +317,8 @@ final class DispatcherWriter {
                 .addParameter(Names.WORLD, "world");
         return method.addCode(switchOnHandler("return ", received(),
                 handler -> CodeBlock.of("each$L(($T) message, row, count$L)",
-                        loopNames.get(handler), handler.messageName(), worldArgument(handler)))).build();
+                        loopNames.get(handler), handler.messageName(), worldArgument(handler))))
+                .build();
     }
 
     // @Override

@@ -42,7 +42,8 @@ final class Mirrors {
     }
 
     /** The syntax trees, null if the compiler is not javac. */
-    @Nullable Trees trees() {
+    @Nullable
+    Trees trees() {
         return trees;
     }
 

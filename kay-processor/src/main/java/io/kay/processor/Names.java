@@ -85,7 +85,8 @@ final class Names {
     static final ClassName MAP = ClassName.get(Map.class);
     static final ClassName OPTIONAL = ClassName.get(Optional.class);
 
-    private static final Pattern GENERATED_NAME = Pattern.compile(".*__(Codecs?|BrowserCodec|ActorType|ActorTrait|Fields)");
+    private static final Pattern GENERATED_NAME =
+            Pattern.compile(".*__(Codecs?|BrowserCodec|ActorType|ActorTrait|Fields)");
 
     private Names() {}
 

@@ -37,7 +37,8 @@ final class Criterion {
                 || (part.shouldIgnoreCase() == Part.IgnoreCaseType.WHEN_POSSIBLE && field.isText()
                         && part.getNumberOfArguments() > 0);
         if (ignoresCase && operator != Operator.IN && operator != Operator.LIKE) {
-            throw new IllegalArgumentException("IgnoreCase does not go with " + keyword + " of " + name + "; remove it");
+            throw new IllegalArgumentException(
+                    "IgnoreCase does not go with " + keyword + " of " + name + "; remove it");
         }
         if (!field.isText() && (ignoresCase || operator == Operator.LIKE)) {
             throw new IllegalArgumentException(name + " is not a text; compare it by Is, LessThan, Between or In");

@@ -123,7 +123,8 @@ final class DerivedQuery<A> {
                 IntStream.range(0, arguments.length).filter(this::isValue).mapToObj(i -> arguments[i]).iterator();
         if (byKey) {
             return find(values.next())
-                    .thenApply(id -> query.where(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, id.stream().toArray())));
+                    .thenApply(id -> query
+                            .where(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, id.stream().toArray())));
         }
         return CompletableFuture.completedFuture(query.where(alternatives.stream()
                 .map(all -> all.stream().map(one -> one.<A>bind(values)).reduce(Condition.always(), Condition::and))

@@ -55,7 +55,8 @@ public final class KayRepositories {
                 } else if (Modifier.isAbstract(method.getModifiers())) {
                     DerivedQuery<A> query = new DerivedQuery<>(actors, names, method, repository);
                     methods.put(method,
-                            new RepositoryMethod<>(query, ResolvableType.forMethodReturnType(method, repository))::call);
+                            new RepositoryMethod<>(query,
+                                    ResolvableType.forMethodReturnType(method, repository))::call);
                 }
             } catch (IllegalArgumentException e) {
                 throw new InvalidRepositoryException(repository.getName() + "." + method.getName(), e);

@@ -35,7 +35,10 @@ final class MethodNames {
         if (key != null) {
             add(key.name(), key.name());
         }
-        schema.paths().stream().filter(path -> path.part() != FieldPath.Part.SIZE).forEach(path -> add(path.name(), path.name()));
+        schema.paths()
+                .stream()
+                .filter(path -> path.part() != FieldPath.Part.SIZE)
+                .forEach(path -> add(path.name(), path.name()));
         schema.paths()
                 .stream()
                 .filter(path -> path.part() == FieldPath.Part.SIZE)

@@ -49,7 +49,8 @@ final class RepositoryMethod<A> {
     RepositoryMethod(DerivedQuery<A> derived, ResolvableType type) {
         this.derived = derived;
         returned = type.toClass();
-        ResolvableType inner = FUTURES.contains(returned) || returned.getName().equals(MONO) ? type.getGeneric(0) : type;
+        ResolvableType inner =
+                FUTURES.contains(returned) || returned.getName().equals(MONO) ? type.getGeneric(0) : type;
         result = ClassUtils.resolvePrimitiveIfNecessary(inner.toClass());
         element = MANY.contains(result) || result == Optional.class || returned == Stream.class
                 || returned.getName().equals(FLUX) ? inner.getGeneric(0).toClass() : result;

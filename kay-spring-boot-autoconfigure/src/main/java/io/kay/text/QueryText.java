@@ -96,7 +96,8 @@ public final class QueryText {
                 throw e.at(key.start(1) + 1);
             }
             if (key.end() < text.length() && text.charAt(key.end()) != ',') {
-                throw new InvalidQueryException("Expected asc, desc or a comma after " + field, field).at(key.end() + 1);
+                throw new InvalidQueryException("Expected asc, desc or a comma after " + field, field)
+                        .at(key.end() + 1);
             }
         }
         return ordered;

@@ -46,8 +46,7 @@ import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
 @Testcontainers(disabledWithoutDocker = true)
 class PodsTests {
 
-    @Container
-    private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
+    @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
     private static final int TILLS = 30;
     private static final List<Panic> PANICS = new CopyOnWriteArrayList<>();
 

@@ -48,8 +48,7 @@ import io.kay.spring.boot.autoconfigure.StateExportedException;
 @ExtendWith(OutputCaptureExtension.class)
 class JdbcStoreTests {
 
-    @Container
-    private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
+    @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
     private static final AtomicInteger SCHEMAS = new AtomicInteger();
 
     static {

@@ -98,8 +98,9 @@ record Requests(boolean joined) implements Scenario {
                     sum += answer(socket);
                 }
                 if (round < scale.rounds()) {
-                    socket.getOutputStream().write(("GET /" + path + "/t" + keys.nextInt(scale.count())
-                            + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(US_ASCII));
+                    socket.getOutputStream()
+                            .write(("GET /" + path + "/t" + keys.nextInt(scale.count())
+                                    + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(US_ASCII));
                 }
             }
         }

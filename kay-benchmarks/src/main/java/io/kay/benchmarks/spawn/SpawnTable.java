@@ -22,7 +22,8 @@ public final class SpawnTable {
                 List.of(new Case("10M born", TEN, kay(false)),
                         new Case("10M die and are born again", TEN, kay(true)),
                         new Case("1M born", new Scale(1_000_000, 1, 2, 3),
-                                List.of(new Side("kay", new KaySpawn(false, 0)), new Side("Pekko", new PekkoSpawn())))));
+                                List.of(new Side("kay", new KaySpawn(false, 0)),
+                                        new Side("Pekko", new PekkoSpawn())))));
     }
 
     private static List<Side> kay(boolean renewed) {

@@ -47,7 +47,8 @@ public final class PostgresAskerTable {
 
     public static Table table() {
         return new Table("postgres-askers", "Durable updates of a million things", List.of("-Xmx2g"),
-                List.of(TIME, RATE, CPU, SERVER), List.of(of("1 asker", 1), of("64 askers", 64), of("1024 askers", 1024)));
+                List.of(TIME, RATE, CPU, SERVER),
+                List.of(of("1 asker", 1), of("64 askers", 64), of("1024 askers", 1024)));
     }
 
     private static Case of(String name, int askers) {
@@ -59,7 +60,8 @@ public final class PostgresAskerTable {
 
     private static Updater journal(Site site, int things) {
         return gauges(List.of(site.start(
-                Site.builder(site.directory.resolve("state")).journal(JournalSettings.of(JournalSync.ALWAYS)))), things);
+                Site.builder(site.directory.resolve("state")).journal(JournalSettings.of(JournalSync.ALWAYS)))),
+                things);
     }
 
     /** Askers call the domains directly, without a front. The domains share the cores. */
@@ -113,7 +115,8 @@ public final class PostgresAskerTable {
             double thousandfold = 1e3 * ask(updater, scale, scale.repeats());
             double micros = (System.nanoTime() - begin) / thousandfold;
             return new Outcome(Map.of(TIME.name(), micros, RATE.name(), 1e6 / micros, CPU.name(),
-                    (site.cpuNanos() - cpu) / thousandfold, SERVER.name(), (site.serverNanos() - server) / thousandfold),
+                    (site.cpuNanos() - cpu) / thousandfold, SERVER.name(),
+                    (site.serverNanos() - server) / thousandfold),
                     scale.count());
         }
 

@@ -116,7 +116,10 @@ public final class Pod {
             return started ? Goal.RUN : Goal.PREPARE;
         }
         boolean handsOver = started && !stopping && domain.isRunning() && domain.owner().equals(name)
-                && table.machines().keySet().stream().anyMatch(other -> !other.equals(name) && table.isFit(other, domain));
+                && table.machines()
+                        .keySet()
+                        .stream()
+                        .anyMatch(other -> !other.equals(name) && table.isFit(other, domain));
         return handsOver ? Goal.RUN : Goal.STOP;
     }
 
@@ -129,7 +132,8 @@ public final class Pod {
                 .toList();
         unlinked.keySet().retainAll(missing);
         List<String> dead = missing.stream()
-                .filter(other -> now - unlinked.computeIfAbsent(other, _ -> now) >= Durations.nanos(settings.detection()))
+                .filter(other -> now - unlinked.computeIfAbsent(other, _ -> now)
+                        >= Durations.nanos(settings.detection()))
                 .toList();
         if (!dead.equals(table.pods().deadLinksOf(name))) {
             entries.want(new DeadLinks(name, entry.incarnation(), dead), now);

@@ -33,7 +33,7 @@ final class StoreRuntime implements PodRuntime {
 
     /** For each wait in the pause of a move. Together they stay below the default timeout of asks. */
     private static final Duration GRACE = Duration.ofSeconds(1);
-    
+
     /** Open questions get this part of the time for a handover, by default two seconds. */
     private static final int QUIESCE_SHARE = 10;
     private static final long POLL_NANOS = 1_000_000;

@@ -85,8 +85,10 @@ final class StoredLayout {
                         + " keys may collide. Nothing was changed. Use another kay.store.jdbc.schema");
             }
             Path copy = store.prefetch(number);
-            StoredNumbers.read(copy).ifPresent(
-                    found -> stored = new SingleSystemState(copy, declared, Disk.REAL).added(stored, found, stored));
+            StoredNumbers.read(copy)
+                    .ifPresent(
+                            found -> stored =
+                                    new SingleSystemState(copy, declared, Disk.REAL).added(stored, found, stored));
         }
         shares.keySet().removeAll(lost);
     }
@@ -119,8 +121,9 @@ final class StoredLayout {
             }
         }
         if (shares.lastKey() >= Fronts.FIRST) {
-            throw refusal("The store has domain " + shares.lastKey() + ", but kay.cluster.domains needs the numbers from "
-                    + Fronts.FIRST + " for fronts. Nothing was changed. Go on without that property");
+            throw refusal(
+                    "The store has domain " + shares.lastKey() + ", but kay.cluster.domains needs the numbers from "
+                            + Fronts.FIRST + " for fronts. Nothing was changed. Go on without that property");
         }
         int last = Collections.max(shares.values()) + 1;
         shares.replaceAll((_, since) -> since == ClusterDomain.NOT_YET ? last : since);

@@ -185,7 +185,7 @@ final class Clauses<A> {
     private static String literal(Object value) {
         return switch (value) {
             case Object[] many -> Stream.of(many).map(Clauses::literal).collect(Collectors.joining(", "));
-            case String _, Character _ -> "'" + value.toString().replace("'", "''") + "'";
+            case String _,Character _ -> "'" + value.toString().replace("'", "''") + "'";
             default -> value.toString();
         };
     }

@@ -166,7 +166,7 @@ class RandomQueriesTests {
 
     private static void checkSum(Summary<Object, Object> summary, List<Object> values) {
         switch (summary.min()) {
-            case Double _, Float _ -> {
+            case Double _,Float _ -> {
                 double sum = values.stream().mapToDouble(value -> ((Number) value).doubleValue()).sum();
                 assertThat((Double) summary.sum()).isCloseTo(sum, within(1e-9));
                 assertThat((Double) summary.mean()).isCloseTo(sum / values.size(), within(1e-9));
@@ -194,15 +194,19 @@ class RandomQueriesTests {
                 .map(key -> Clauses.property(key.field()) + (key.descending() ? "Desc" : "Asc"))
                 .collect(Collectors.joining());
         List<Object> arguments = Stream.concat(clause.arguments().stream(), Stream.of(page, Data.class)).toList();
-        MethodType method = MethodType.methodType(Page.class, arguments.stream().<Class<?>>map(Object::getClass).toList());
-        Class<?> repository = MethodHandles.lookup().defineClass(ClassFile.of().build(
-                ClassDesc.of(type.getPackageName(), "Things" + REPOSITORIES.incrementAndGet()),
-                things -> things.withFlags(ClassFile.ACC_INTERFACE | ClassFile.ACC_ABSTRACT)
-                        .withInterfaceSymbols(ClassDesc.of(KayRepository.class.getName()))
-                        .with(SignatureAttribute.of(ClassSignature.parseFrom("Ljava/lang/Object;"
-                                + "Lio/kay/repository/KayRepository<" + type.descriptorString() + "Ljava/lang/String;>;")))
-                        .withMethod(name, method.describeConstable().orElseThrow(),
-                                ClassFile.ACC_PUBLIC | ClassFile.ACC_ABSTRACT, _ -> {})));
+        MethodType method =
+                MethodType.methodType(Page.class, arguments.stream().<Class<?>>map(Object::getClass).toList());
+        Class<?> repository = MethodHandles.lookup()
+                .defineClass(ClassFile.of()
+                        .build(
+                                ClassDesc.of(type.getPackageName(), "Things" + REPOSITORIES.incrementAndGet()),
+                                things -> things.withFlags(ClassFile.ACC_INTERFACE | ClassFile.ACC_ABSTRACT)
+                                        .withInterfaceSymbols(ClassDesc.of(KayRepository.class.getName()))
+                                        .with(SignatureAttribute.of(ClassSignature.parseFrom("Ljava/lang/Object;"
+                                                + "Lio/kay/repository/KayRepository<" + type.descriptorString()
+                                                + "Ljava/lang/String;>;")))
+                                        .withMethod(name, method.describeConstable().orElseThrow(),
+                                                ClassFile.ACC_PUBLIC | ClassFile.ACC_ABSTRACT, _ -> {})));
         return (Page<?>) repository.getMethod(name, method.parameterArray())
                 .invoke(KayRepositories.create(system, repository), arguments.toArray());
     }

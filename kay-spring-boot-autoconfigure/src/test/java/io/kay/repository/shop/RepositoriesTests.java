@@ -57,7 +57,8 @@ class RepositoriesTests {
     private static final Sort CHEAPEST = Sort.by("price");
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class, KayRepositoriesAutoConfiguration.class))
+            .withConfiguration(
+                    AutoConfigurations.of(KayAutoConfiguration.class, KayRepositoriesAutoConfiguration.class))
             .withUserConfiguration(Shop.class);
 
     @AutoClose private final ActorTestKit kit = ActorTestKit.of(Product.class).machines(3).inOrder();

@@ -81,7 +81,8 @@ final class IneffectiveProperties {
         }
         if (!text("kay.cluster.domains").isEmpty()) {
             for (String name : List.of("failover", "directory", "accept-loss")) {
-                report("kay.cluster." + name, "with kay.cluster.domains, which always resume from the database. Remove it");
+                report("kay.cluster." + name,
+                        "with kay.cluster.domains, which always resume from the database. Remove it");
             }
         } else if (isOn("kay.cluster.failover", false) && properties.snapshot().directory() == null) {
             report("kay.cluster.failover", "without state to resume. Set kay.snapshot.directory to a directory that"

@@ -59,12 +59,16 @@ final class RepositoriesRegistrar implements ImportBeanDefinitionRegistrar {
         packages().flatMap(name -> scanner.findCandidateComponents(name).stream())
                 .map(found -> Objects.requireNonNull(found.getBeanClassName()))
                 .distinct()
-                .forEach(name -> register(ClassUtils.resolveClassName(name, resourceLoader.getClassLoader()), registry));
+                .forEach(
+                        name -> register(ClassUtils.resolveClassName(name, resourceLoader.getClassLoader()), registry));
     }
 
     private Stream<String> packages() {
         return Stream.concat(
-                Binder.get(environment).bind("kay.packages", Bindable.listOf(String.class)).orElseGet(List::of).stream(),
+                Binder.get(environment)
+                        .bind("kay.packages", Bindable.listOf(String.class))
+                        .orElseGet(List::of)
+                        .stream(),
                 AutoConfigurationPackages.has(beanFactory) ? AutoConfigurationPackages.get(beanFactory).stream()
                         : Stream.empty());
     }

@@ -37,8 +37,9 @@ record StoreConnections(DataSource source, Runnable closing) implements AutoClos
         try {
             return beans.resolveNamedBean(DataSource.class).getBeanName();
         } catch (NoSuchBeanDefinitionException _) { // as a cause, Spring Boot would report it instead
-            throw new SnapshotException("kay.store.type=jdbc needs one DataSource, but the application has " + all + ". "
-                    + (all.isEmpty() ? "Set spring.datasource.url" : "Name one in kay.store.jdbc.data-source"));
+            throw new SnapshotException(
+                    "kay.store.type=jdbc needs one DataSource, but the application has " + all + ". "
+                            + (all.isEmpty() ? "Set spring.datasource.url" : "Name one in kay.store.jdbc.data-source"));
         }
     }
 

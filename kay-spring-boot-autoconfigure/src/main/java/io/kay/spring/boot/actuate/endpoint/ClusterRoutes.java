@@ -44,7 +44,10 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
 
     /** A front lists the panics of its pod as its own. */
     private List<ClusterDomain> elsewhere() {
-        return cluster.otherDomains().stream().filter(one -> !own.isFront() || !cluster.runsHere(one.number())).toList();
+        return cluster.otherDomains()
+                .stream()
+                .filter(one -> !own.isFront() || !cluster.runsHere(one.number()))
+                .toList();
     }
 
     /** Whether the answer of a front would be empty. */

@@ -39,7 +39,8 @@ final class DomainViews {
             Function<ChangeRequest, OperationResponseBody> changer) {
         if (ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", DomainViews.class.getClassLoader())) {
             RemoteViews views = new RemoteViews(clustered.machine(),
-                    clustered.table().hasFronts() ? null : clustered.network(), clustered.system().gate().calls(), server);
+                    clustered.table().hasFronts() ? null : clustered.network(), clustered.system().gate().calls(),
+                    server);
             offer(RemoteViews.VIEWS, (_, request) -> views.serve(request));
             offer(RemoteViews.CHANGES, (_, request) -> RemoteViews.change(request, changer));
             remote = views;

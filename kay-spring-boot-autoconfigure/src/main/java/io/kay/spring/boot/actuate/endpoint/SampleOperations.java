@@ -28,7 +28,10 @@ record SampleOperations(Inspector inspector, StateSanitizer sanitizer, Waiting w
         List<RatePoint> points = inspector.sampler().rates();
         int workers = workers();
         return new RatesDescriptor(points.stream().map(RatePoint::time).toList(),
-                inspector.types().stream().map(type -> RatesDescriptor.Series.of(type.name(), points, workers)).toList());
+                inspector.types()
+                        .stream()
+                        .map(type -> RatesDescriptor.Series.of(type.name(), points, workers))
+                        .toList());
     }
 
     FlowDescriptor flow(@Nullable Integer seconds) {
@@ -68,7 +71,8 @@ record SampleOperations(Inspector inspector, StateSanitizer sanitizer, Waiting w
                     group.samples().stream().map(sample -> describe(group.type(), sample, show)).toList();
             groups.add(new DeadLettersDescriptor.Group(group.type(), group.message(), group.count(), samples));
             samples.forEach(sample -> last.add(
-                    new DeadLettersDescriptor.Letter(sample.time(), group.type(), sample.recipient(), group.message())));
+                    new DeadLettersDescriptor.Letter(sample.time(), group.type(), sample.recipient(),
+                            group.message())));
         }
         last.sort(Comparator.comparing(DeadLettersDescriptor.Letter::time).reversed());
         return new DeadLettersDescriptor(view.total(), view.notCounted(), groups, last.stream().limit(most).toList());

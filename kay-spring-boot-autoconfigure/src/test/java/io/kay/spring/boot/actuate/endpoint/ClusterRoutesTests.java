@@ -75,7 +75,9 @@ class ClusterRoutesTests {
     }
 
     private List<Id<Safe>> on(int machine) {
-        return safes.stream().filter(id -> Id.domain(id.bits()) == cluster.cities().get(machine).system().domain()).toList();
+        return safes.stream()
+                .filter(id -> Id.domain(id.bits()) == cluster.cities().get(machine).system().domain())
+                .toList();
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.stream.IntStream;
-
 import javax.sql.DataSource;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.jdbc.DataSourceBuilder;
@@ -59,7 +59,8 @@ class FrontRoutesTests {
     void aFrontAnswersForItsPodAndForAllDomainsAlsoAfterAMove() throws Exception {
         try (RunningCity first = pod("pod-a")) {
             EndpointClient kay = new EndpointClient(first);
-            List<Id<Safe>> safes = IntStream.range(0, 40).mapToObj(n -> EndpointClient.build(first, "s" + n, n)).toList();
+            List<Id<Safe>> safes =
+                    IntStream.range(0, 40).mapToObj(n -> EndpointClient.build(first, "s" + n, n)).toList();
             await().forever().until(() -> kay.json("system").get("instances").asInt() == 40);
             assertThat(kay.json("types/Safe").at("/counters/instances").asInt()).isEqualTo(40);
 

@@ -33,7 +33,7 @@ public final class DecimalWords {
             return NONE;
         }
         // Unlike unscaledValue(), this makes no BigInteger.
-        return ZERO | (value.scaleByPowerOfTen(scale).longValue() << Byte.SIZE) | (scale & 0xFF);
+        return word(value.scaleByPowerOfTen(scale).longValue(), scale);
     }
 
     /** Whether a word is a number, which the other methods require. */
@@ -71,14 +71,44 @@ public final class DecimalWords {
         return value;
     }
 
-    /** What a tail would hold for the number: a zero, which marks a text as Latin-1, and its digits. */
+    // Every page in WebAssembly reaches the methods below. They avoid BigDecimal, which would add a third to its size.
+
+    /** What a tail would hold for the number: a zero, which marks a text as Latin-1, and its {@code toString}. */
     static byte[] content(long word) {
-        return ("\0" + unpack(word)).getBytes(StandardCharsets.ISO_8859_1);
+        StringBuilder text = new StringBuilder().append(Math.abs(unscaled(word)));
+        int scale = scale(word);
+        int exponent = text.length() - 1 - scale;
+        if (scale < 0 || exponent < -6) {
+            text.insert(1, text.length() > 1 ? "." : "").append(exponent > 0 ? "E+" : "E").append(exponent);
+        } else if (scale > 0) {
+            text.insert(0, "0".repeat(Math.max(0, -exponent)));
+            text.insert(text.length() - scale, '.');
+        }
+        return text.insert(0, unscaled(word) < 0 ? "\0-" : "\0").toString().getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** The word for the content of a tail; {@link #NONE} also for the empty one of a field that was never set. */
     static long ofContent(byte[] content) {
-        return content.length == 0 || content.length > TEXT_BYTES || content[0] != 0 ? NONE
-                : pack(new BigDecimal(new String(content, 1, content.length - 1, StandardCharsets.ISO_8859_1)));
+        if (content.length < 2 || content.length > TEXT_BYTES || content[0] != 0) {
+            return NONE;
+        }
+        String text = new String(content, 1, content.length - 1, StandardCharsets.ISO_8859_1);
+        int end = text.indexOf('E') < 0 ? text.length() : text.indexOf('E');
+        int point = text.indexOf('.');
+        boolean negative = text.charAt(0) == '-';
+        long unscaled = 0;
+        for (int i = negative ? 1 : 0; i < end && unscaled < LIMIT; i++) {
+            if (i != point) {
+                int digit = text.charAt(i) - '0';
+                unscaled = digit < 0 || digit > 9 ? LIMIT : 10 * unscaled + digit;
+            }
+        }
+        long exponent = end == text.length() ? 0 : Long.parseLong(text.substring(end + 1));
+        long scale = (point < 0 ? 0 : end - point - 1) - exponent;
+        return unscaled >= LIMIT || scale != (byte) scale ? NONE : word(negative ? -unscaled : unscaled, (int) scale);
+    }
+
+    private static long word(long unscaled, int scale) {
+        return ZERO | (unscaled << Byte.SIZE) | (scale & 0xFF);
     }
 }

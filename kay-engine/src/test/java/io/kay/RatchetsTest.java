@@ -60,6 +60,7 @@ class RatchetsTest {
                 names.keySet()
                         .stream()
                         .filter(name -> !name.startsWith("io.kay.run.")) // the engine under its deprecated name
+                        .filter(name -> !name.equals("io.kay.engine.Front")) // a kind of engine, not a part of it
                         .filter(name -> names.get(name).stream().anyMatch(named -> named.endsWith(".Engine")))
                         .toList());
     }

@@ -140,7 +140,7 @@ record PodRules(ClusterTable table) {
     }
 
     Outcome deadLinks(DeadLinks dead) {
-        List<String> peers = dead.peers().stream().filter(table.machines()::containsKey).toList();
+        List<String> peers = dead.peers().stream().filter(peer -> table.machines().containsKey(peer)).toList();
         return table.ofMachine(dead.machine(), dead.incarnation(),
                 pod -> table.with(table.facts().with(table.pods().withDeadLinks(pod.name(), peers))).accepted());
     }

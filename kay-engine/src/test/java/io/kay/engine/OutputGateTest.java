@@ -217,6 +217,7 @@ class OutputGateTest {
     void aCutWithinATurnDoesNotHideItsChanges() {
         Assembly parts = system.parts();
         outside.call = () -> {
+            CutProbe.partition(system, "Purse").turn().dispatcher().flush(); // as at the end of a handler
             long commit = parts.commits.open();
             parts.commits.want(commit);
             while (parts.commits.open() == commit) { // as between this handler and the next

@@ -34,6 +34,8 @@ abstract class Account implements Actor<Account> {
 
     record Refuse() implements Message<Account> {}
 
+    record Raise() implements Message<Account> {}
+
     record Limit() implements Question<Account, Integer> {}
 
     protected abstract int limit();
@@ -72,6 +74,11 @@ abstract class Account implements Actor<Account> {
     @Receive
     void refuse(Refuse refuse) {
         throw refusal(limit());
+    }
+
+    @Receive
+    void raise(Raise raise) {
+        limit(limit() + 1);
     }
 
     @Receive

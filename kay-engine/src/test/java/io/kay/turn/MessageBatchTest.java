@@ -66,7 +66,7 @@ class MessageBatchTest {
 
     private Block messagesTo(int... rows) {
         for (int row : rows) {
-            system.send(new Id<Account>(store.id(row)), new Account.Refuse());
+            system.send(new Id<Account>(store.id(row)), new Account.Raise());
         }
         partition.fetchFromIngress();
         return Objects.requireNonNull(partition.turn().user().current());

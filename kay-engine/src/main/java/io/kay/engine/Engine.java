@@ -49,6 +49,7 @@ import io.kay.persistence.CommitThread;
 import io.kay.persistence.Committer;
 import io.kay.persistence.JournalReplay;
 import io.kay.persistence.Snapshots;
+import io.kay.remote.ClaimedDomain;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.MessageFinder;
 import io.kay.route.RegisteredType;
@@ -454,6 +455,11 @@ public class Engine implements ActorSystem {
     public DomainStreams streams() {
         gate();
         return Objects.requireNonNull(parts.streams);
+    }
+
+    /** {@return its right to the state in a store; empty if it has a directory, or no state} */
+    public Optional<ClaimedDomain> claim() {
+        return Optional.ofNullable(parts.committer).map(Committer::claim);
     }
 
     /** {@return where pages of browsers join this system; empty if it was built without guests} */

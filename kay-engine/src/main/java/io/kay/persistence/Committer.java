@@ -152,6 +152,10 @@ public final class Committer {
         fences.add(check);
     }
 
+    public @Nullable ClaimedDomain claim() {
+        return claim;
+    }
+
     public CommitStatistics statistics() {
         Throwable refused = refusal;
         return new CommitStatistics(count.get(), budget.written(), budget.bytes(), Duration.ofNanos(pauseNanos.get()),

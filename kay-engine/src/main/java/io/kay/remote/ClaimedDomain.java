@@ -2,6 +2,7 @@ package io.kay.remote;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.SnapshotException;
@@ -23,6 +24,11 @@ public interface ClaimedDomain extends AutoCloseable {
 
     /** {@return completes with the reason if another owner has come, or the store has lost acknowledged writes} */
     CompletableFuture<SnapshotException> lost();
+
+    /** {@return why the store failed at the last attempt, empty if it answered} It does not wait. */
+    default Optional<SnapshotException> failure() {
+        return Optional.empty();
+    }
 
     /**
      * Adds a commit to the log, without waiting.

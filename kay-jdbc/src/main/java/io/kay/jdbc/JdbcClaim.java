@@ -58,6 +58,11 @@ final class JdbcClaim implements ClaimedDomain {
     }
 
     @Override
+    public Optional<SnapshotException> failure() {
+        return writer.failure();
+    }
+
+    @Override
     public void append(ByteBuffer commit) {
         backlog.append(Body.of(commit));
         writer.wake();

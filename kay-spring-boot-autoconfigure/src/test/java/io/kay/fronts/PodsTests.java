@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
+import io.kay.spring.boot.health.KayClusterHealthIndicator;
 
 /** Applications with {@code kay.cluster.domains} on one PostgreSQL. */
 @FromTier(Tier.CI)
@@ -133,11 +135,19 @@ class PodsTests {
                 + pods.getFirst().getEnvironment().getProperty("local.server.port") + "/actuator/kay/");
         assertThat(kay.get().uri("types/Till/find?limit=0").retrieve().body(String.class))
                 .contains("\"count\":" + TILLS);
+        assertThat(kay.post().uri("snapshots").body(Map.of()).retrieve().body(String.class)).contains("\"instances\"");
+        MeterRegistry meters = pods.getFirst().getBean(MeterRegistry.class);
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> meters.get("kay.snapshot.taken").functionCounter().count() > 0);
+        assertThat(meters.get("kay.commits.written").functionCounter().count()).isPositive();
         system.send(system.all(Till.class), new Till.Jam());
         await().atMost(Duration.ofMinutes(2)).until(() -> PANICS.size() == TILLS);
 
         assertThat(kay.get().uri("cluster/panics").retrieve().body(String.class))
                 .contains(PANICS.stream().map(panic -> "\"number\":" + panic.number() + ",").toList());
+        assertThat(pods.getFirst().getBean(KayClusterHealthIndicator.class).health().toString())
+                .as("Panics of instances are below kay.panic.health-scope")
+                .doesNotContain("panicked");
         long own = system.panics().getFirst().number();
         kay.post().uri("panics/" + own).body(Map.of("action", "skip-message")).retrieve().toBodilessEntity();
 

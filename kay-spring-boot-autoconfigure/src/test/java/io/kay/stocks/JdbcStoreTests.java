@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -38,9 +43,13 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.jdbc.JdbcStore;
+import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.StateExportedException;
+import io.kay.spring.boot.autoconfigure.health.KayHealthContributorAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.metrics.KayMetricsAutoConfiguration;
+import io.kay.spring.boot.health.KayStoreHealthIndicator;
 
 /** One pod with {@code kay.store.type=jdbc}. */
 @FromTier(Tier.CI)
@@ -158,6 +167,37 @@ class JdbcStoreTests {
             admin.execute("select pg_terminate_backend(pid) from pg_stat_activity where usename = 'rotating'");
 
             assertThat(deliver(context)).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void anIdleSystemTellsThatItsDatabaseIsAway() {
+        JdbcTemplate admin = new JdbcTemplate(unpooled());
+        admin.execute("create role absent superuser login password 'absent'");
+        bare.withBean(DataSource.class, () -> new DriverManagerDataSource(DATABASE.getJdbcUrl(), "absent", "absent"))
+                .withBean(SimpleMeterRegistry.class)
+                .withConfiguration(AutoConfigurations.of(KayHealthContributorAutoConfiguration.class,
+                        KayMetricsAutoConfiguration.class, MetricsAutoConfiguration.class))
+                .run(context -> {
+                    deliver(context);
+                    admin.execute("alter role absent nologin");
+                    admin.execute("select pg_terminate_backend(pid) from pg_stat_activity where usename = 'absent'");
+                    awaitAvailable(context, false);
+
+                    admin.execute("alter role absent login");
+                    awaitAvailable(context, true);
+                });
+    }
+
+    private static void awaitAvailable(ApplicationContext context, boolean available) {
+        Engine system = context.getBean(Engine.class);
+        var endpoint = new KayEndpoint(system, system.inspector(), List.of(), Show.NEVER, Duration.ofMinutes(1));
+        await().atMost(Duration.ofMinutes(2)).ignoreExceptions().untilAsserted(() -> {
+            assertThat(context.getBean(KayStoreHealthIndicator.class).health().getStatus())
+                    .isEqualTo(available ? Status.UP : Status.DOWN);
+            assertThat(context.getBean(SimpleMeterRegistry.class).get("kay.store.available").gauge().value())
+                    .isEqualTo(available ? 1 : 0);
+            assertThat(endpoint.snapshots().commits().store().available()).isEqualTo(available);
         });
     }
 

@@ -27,6 +27,23 @@ final class ClusterFindings {
     private final List<String> degraded = new ArrayList<>();
     private final Map<String, Object> details = new LinkedHashMap<>();
 
+    /** In the place of {@link #leader}, if the database decides. */
+    void database(Optional<String> leader, String obstacle) {
+        leader.ifPresentOrElse(name -> details.put("leader", name),
+                () -> down.add("The database does not answer this machine"
+                        + (obstacle.isEmpty() ? "" : ". " + obstacle)));
+    }
+
+    /** In the place of {@link #self}: a pod that was removed joins again by itself, or says why it cannot. */
+    void pod(Optional<ClusterMachine.State> state, Optional<String> whyNotServing) {
+        if (state.isPresent()) {
+            self(state, whyNotServing);
+        } else {
+            details.put("state", "REMOVED");
+            outOfService.add(whyNotServing.orElse("This machine joins the cluster again"));
+        }
+    }
+
     void leader(Optional<String> leader, String obstacle) {
         leader.ifPresentOrElse(name -> details.put("leader", name),
                 () -> down.add("No majority of the voters is connected" + (obstacle.isEmpty() ? "" : ". " + obstacle)));
@@ -49,11 +66,20 @@ final class ClusterFindings {
 
     /** Takes the result of a {@link KayHealthIndicator}. */
     void takenOver(int domain, Health health) {
+        domain(domain, "has taken over", health);
+    }
+
+    /** Likewise, for a domain of a pod. */
+    void hosted(int domain, Health health) {
+        domain(domain, "runs", health);
+    }
+
+    private void domain(int domain, String relation, Health health) {
         if (!health.getStatus().equals(Status.DOWN)) {
             return;
         }
         Map<String, Object> found = health.getDetails();
-        StringBuilder reason = new StringBuilder("Domain " + domain + ", which this machine has taken over, is down");
+        StringBuilder reason = new StringBuilder("Domain " + domain + ", which this machine " + relation + ", is down");
         if (found.containsKey("panics")) {
             reason.append(". It is panicked; see cluster/domains/" + domain + "/panics of the endpoint kay");
         }

@@ -28,6 +28,7 @@ import io.kay.guard.Durations;
  * <li>It is {@link #DEGRADED} while any domain does not run, a link of this machine is not connected, or its Raft log
  * cannot be written.</li>
  * </ul>
+ * With PostgreSQL, the database takes the place of the voters, and all domains that the pod runs are judged here.
  */
 public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
 
@@ -37,6 +38,7 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
     private final ClusteredSystem clustered;
     private final @Nullable Duration oldestSnapshot;
     private final StatusAggregator aggregator;
+    private final PanicScope smallestScope;
     private final MovePauses pauses = new MovePauses(System::nanoTime);
 
     /**
@@ -58,7 +60,21 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
      */
     public KayClusterHealthIndicator(ClusteredSystem clustered, @Nullable Duration oldestSnapshot,
             StatusAggregator aggregator) {
+        this(clustered, oldestSnapshot, aggregator, PanicScope.TYPE);
+    }
+
+    /**
+     * Creates an indicator that may be that of a pod.
+     *
+     * @param clustered this machine's part of the cluster
+     * @param oldestSnapshot the age above which a domain's last snapshot is too old, more than zero; null for any age
+     * @param aggregator that of the application. If it ignores {@link #DEGRADED}, the indicator is down instead
+     * @param smallestScope the smallest scope of a panic in a pod's domains that takes the health down
+     */
+    public KayClusterHealthIndicator(ClusteredSystem clustered, @Nullable Duration oldestSnapshot,
+            StatusAggregator aggregator, PanicScope smallestScope) {
         super("kay cluster health check failed");
+        this.smallestScope = smallestScope;
         this.clustered = clustered;
         this.oldestSnapshot =
                 oldestSnapshot == null ? null : Durations.requirePositive("oldestSnapshot", oldestSnapshot);
@@ -72,10 +88,18 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
         ClusterTable table = clustered.table();
         Optional<ClusterMachine.State> state = state(cluster);
         ClusterFindings findings = new ClusterFindings();
-        findings.leader(cluster.leader(), cluster.obstacle());
-        findings.self(state, clustered.whyNotServing());
+        if (table.hasFronts()) {
+            findings.database(cluster.leader(), cluster.obstacle());
+            findings.pod(state, clustered.whyNotServing());
+        } else {
+            findings.leader(cluster.leader(), cluster.obstacle());
+            findings.self(state, clustered.whyNotServing());
+        }
         for (Engine system : clustered.systems()) {
-            if (!system.equals(clustered.system())) {
+            if (table.hasFronts()) {
+                findings.hosted(system.domain(),
+                        new KayHealthIndicator(system.inspector(), oldestSnapshot, smallestScope).health());
+            } else if (!system.equals(clustered.system())) {
                 findings.takenOver(system.domain(),
                         new KayHealthIndicator(system.inspector(), oldestSnapshot, PanicScope.INSTANCE).health());
             }

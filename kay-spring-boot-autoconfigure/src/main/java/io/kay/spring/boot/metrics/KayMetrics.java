@@ -26,6 +26,7 @@ public final class KayMetrics implements MeterBinder {
     private static final String NOBODY = "nobody";
 
     private final Inspector inspector;
+    private final boolean stored;
     private final MeteredSystems systems = new MeteredSystems();
 
     /**
@@ -34,6 +35,17 @@ public final class KayMetrics implements MeterBinder {
      * @param inspector inspects the system
      */
     public KayMetrics(Inspector inspector) {
+        this(inspector, false);
+    }
+
+    /**
+     * Creates the meters of a system that may be a front.
+     *
+     * @param inspector inspects the system
+     * @param stored whether systems that are added later have commits and snapshots, even if this one has none
+     */
+    public KayMetrics(Inspector inspector, boolean stored) {
+        this.stored = stored;
         this.inspector = inspector;
         systems.add(inspector);
     }
@@ -74,10 +86,10 @@ public final class KayMetrics implements MeterBinder {
                 .description("Off-heap memory of timers")
                 .baseUnit(BaseUnits.BYTES)
                 .register(registry);
-        if (inspector.commits().isPresent()) {
+        if (stored || inspector.commits().isPresent()) {
             new CommitMeters(inspector, systems, registry).register();
         }
-        if (inspector.persistence().isPresent()) {
+        if (stored || inspector.persistence().isPresent()) {
             new PersistenceMeters(inspector, systems, registry).register();
         }
     }

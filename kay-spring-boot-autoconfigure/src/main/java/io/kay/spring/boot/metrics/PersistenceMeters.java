@@ -33,7 +33,7 @@ record PersistenceMeters(Inspector inspector, MeteredSystems systems, MeterRegis
         bytes("kay.snapshot.written", "Bytes written for the last snapshot", last(Snapshot::written));
         counter("kay.snapshot.taken", "Snapshots taken", PersistenceView::taken);
         counter("kay.snapshot.failures", "Failed snapshots", PersistenceView::failures);
-        if (view(inspector).journal().isPresent()) {
+        if (inspector.persistence().flatMap(PersistenceView::journal).isPresent()) {
             bytes("kay.journal.bytes", "Bytes of the journal that a restart would read",
                     view -> journal(view).bytes());
             counter("kay.journal.records", "Messages written to the journal", view -> journal(view).records());
@@ -47,15 +47,11 @@ record PersistenceMeters(Inspector inspector, MeteredSystems systems, MeterRegis
     }
 
     private DoubleStream each(ToDoubleFunction<PersistenceView> figure) {
-        return systems.each(one -> figure.applyAsDouble(view(one)));
+        return systems.each(one -> one.persistence().map(figure::applyAsDouble).orElse(Double.NaN));
     }
 
     private Total total(ToLongFunction<PersistenceView> count) {
-        return systems.total(one -> count.applyAsLong(view(one)));
-    }
-
-    private static PersistenceView view(Inspector system) {
-        return system.persistence().orElseThrow();
+        return systems.total(one -> one.persistence().map(count::applyAsLong).orElse(0L));
     }
 
     private static JournalStatistics journal(PersistenceView view) {

@@ -63,6 +63,20 @@ class ClusterFindingsTests {
     }
 
     @Test
+    void aPodMissesItsDatabaseAndNoVoters() {
+        findings.database(Optional.empty(), "Connection refused");
+
+        assertThat(is(Status.DOWN, "database", "Connection refused").toString()).doesNotContain("voters");
+    }
+
+    @Test
+    void aRemovedPodNeedsNoRestart() {
+        findings.pod(Optional.empty(), Optional.of("a joins the cluster"));
+
+        assertThat(is(Status.OUT_OF_SERVICE, "a joins")).containsEntry("state", "REMOVED");
+    }
+
+    @Test
     void aDomainThatDoesNotRunIsNamed() {
         findings.domains(afterACrashOfB(), pauses);
 

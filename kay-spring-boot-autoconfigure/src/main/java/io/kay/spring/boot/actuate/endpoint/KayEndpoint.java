@@ -259,7 +259,7 @@ public class KayEndpoint {
 
     /** Takes a snapshot and waits for it, up to the timeout of the endpoint. The snapshot continues after that. */
     public TakenSnapshotDescriptor takeSnapshot() {
-        return snapshots.take();
+        return snapshots.take(isFront());
     }
 
     /** The machines and domains of the cluster. */

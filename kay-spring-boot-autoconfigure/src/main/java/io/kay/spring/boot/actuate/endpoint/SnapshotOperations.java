@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import io.kay.ActorSystem;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.engine.Engine;
 import io.kay.guard.Durations;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.PersistenceView;
@@ -19,7 +20,9 @@ record SnapshotOperations(ActorSystem system, Inspector inspector, Waiting waiti
 
     SnapshotsDescriptor all() {
         PersistenceView persistence = persistence();
-        CommitsDescriptor commits = inspector.commits().map(CommitsDescriptor::of).orElse(null);
+        CommitsDescriptor.Store store =
+                system instanceof Engine engine ? engine.claim().map(CommitsDescriptor.Store::of).orElse(null) : null;
+        CommitsDescriptor commits = inspector.commits().map(view -> CommitsDescriptor.of(view, store)).orElse(null);
         return read(() -> SnapshotsDescriptor.of(persistence, commits, inspector.snapshots()));
     }
 
@@ -43,8 +46,10 @@ record SnapshotOperations(ActorSystem system, Inspector inspector, Waiting waiti
     }
 
     /** Takes a snapshot and waits for it, up to the usual timeout. The snapshot continues after that. */
-    TakenSnapshotDescriptor take() {
-        persistence();
+    TakenSnapshotDescriptor take(boolean front) {
+        if (!front) { // which takes those of its pod's domains
+            persistence();
+        }
         CompletableFuture<Snapshot> taken = system.snapshot();
         try {
             return SnapshotDescriptor.of(taken.get(Durations.nanos(waiting.timeout()), TimeUnit.NANOSECONDS));

@@ -6,6 +6,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
@@ -20,13 +21,16 @@ import org.springframework.core.env.Environment;
 
 import io.kay.cluster.ClusteredSystem;
 import io.kay.inspect.Inspector;
+import io.kay.jdbc.JdbcStore;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayProperties;
+import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
 import io.kay.spring.boot.health.KayClusterHealthIndicator;
 import io.kay.spring.boot.health.KayHealthIndicator;
+import io.kay.spring.boot.health.KayStoreHealthIndicator;
 
 /** Auto-configuration for {@link KayHealthIndicator}. */
-@AutoConfiguration(after = KayAutoConfiguration.class,
+@AutoConfiguration(after = {KayAutoConfiguration.class, KayStoreAutoConfiguration.class},
         before = {HealthContributorAutoConfiguration.class, HealthEndpointAutoConfiguration.class})
 @ConditionalOnClass(Health.class)
 @ConditionalOnEnabledHealthIndicator("kay")
@@ -39,6 +43,18 @@ public final class KayHealthContributorAutoConfiguration {
     @ConditionalOnMissingBean(name = "kayHealthIndicator")
     KayHealthIndicator kayHealthIndicator(Inspector inspector, KayProperties properties) {
         return new KayHealthIndicator(inspector, properties.snapshot().oldest(), properties.panic().healthScope());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(JdbcStore.class)
+    @ConditionalOnSingleCandidate(JdbcStore.class)
+    static class Stored {
+
+        @Bean
+        @ConditionalOnMissingBean(name = "kayStoreHealthIndicator")
+        KayStoreHealthIndicator kayStoreHealthIndicator(JdbcStore store) {
+            return new KayStoreHealthIndicator(store);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -63,7 +79,7 @@ public final class KayHealthContributorAutoConfiguration {
         KayClusterHealthIndicator kayClusterHealthIndicator(ClusteredSystem clustered, KayProperties properties,
                 ObjectProvider<StatusAggregator> aggregator) {
             return new KayClusterHealthIndicator(clustered, properties.snapshot().oldest(),
-                    aggregator.getIfUnique(StatusAggregator::getDefault));
+                    aggregator.getIfUnique(StatusAggregator::getDefault), properties.panic().healthScope());
         }
     }
 }

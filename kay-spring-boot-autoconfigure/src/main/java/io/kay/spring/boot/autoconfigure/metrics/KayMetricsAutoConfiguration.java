@@ -1,6 +1,8 @@
 package io.kay.spring.boot.autoconfigure.metrics;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -8,6 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -17,8 +20,11 @@ import io.kay.cluster.ClusteredSystem;
 import io.kay.cluster.DomainListener;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
+import io.kay.jdbc.JdbcStore;
+import io.kay.remote.DomainStore;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
 import io.kay.spring.boot.browser.BrowserGateway;
 import io.kay.spring.boot.metrics.KayBrowserMetrics;
 import io.kay.spring.boot.metrics.KayClusterMetrics;
@@ -27,7 +33,7 @@ import io.kay.spring.boot.metrics.KayMetrics;
 /** Auto-configuration for the meters of the actor system, if there is a {@link MeterRegistry} bean. */
 @AutoConfiguration(
         after = {KayAutoConfiguration.class, KayBrowserAutoConfiguration.class, MetricsAutoConfiguration.class,
-                CompositeMeterRegistryAutoConfiguration.class})
+                CompositeMeterRegistryAutoConfiguration.class, KayStoreAutoConfiguration.class})
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean({MeterRegistry.class, Inspector.class})
 public final class KayMetricsAutoConfiguration {
@@ -36,8 +42,21 @@ public final class KayMetricsAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    KayMetrics kayMetrics(Inspector inspector) {
-        return new KayMetrics(inspector);
+    KayMetrics kayMetrics(Inspector inspector, ObjectProvider<DomainStore> store) {
+        return new KayMetrics(inspector, store.getIfUnique() != null);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(JdbcStore.class)
+    @ConditionalOnSingleCandidate(JdbcStore.class)
+    static class Stored {
+
+        @Bean
+        MeterBinder kayStoreMetrics(JdbcStore store) {
+            return registry -> Gauge.builder("kay.store.available", store, one -> one.failure().isEmpty() ? 1 : 0)
+                    .description("1 while the database answers, else 0")
+                    .register(registry);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

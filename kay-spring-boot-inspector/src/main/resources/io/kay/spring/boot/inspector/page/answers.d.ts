@@ -77,6 +77,7 @@ export interface Snapshots {
     commits?: {
         count: number; bytes: number; failures: number; waiting: number; meanPauseMillis: number;
         meanFlushMillis: number; meanWaitMillis: number; problem?: string;
+        store?: { available: boolean; problem?: string };
     };
 }
 export interface Cluster {

@@ -15,13 +15,23 @@ export function storageView() {
     return [
         heading("Storage", "snapshots, commits and the journal"),
         live.problem?.status === 404 ? card("Snapshots", "", empty(live.problem.message))
-            : loaded(live, domains => [domains.map(problems), commits(domains), journal(domains), snapshots(domains)]),
+            : loaded(live, domains =>
+                [domains.map(problems), database(domains), commits(domains), journal(domains), snapshots(domains)]),
     ];
 }
 
 /** @param {Domain} domain */
 const problems = domain => [domain.commits?.problem, domain.journal?.problem, domain.failure]
     .map(problem => warning(problem && `${format.origin(domain)}: ${problem}`));
+
+/** @param {Domain[]} domains */
+function database(domains) {
+    const rows = rowsOf(domains, domain => domain.commits?.store ? [domain.commits.store] : []);
+    return rows.length === 0 ? nothing : card("Database", "as each domain sees it", table("Database", rows, [
+        ...originColumn(), ["state", row => row.available ? badge("answers", "good") : badge("away", "bad")],
+        ["problem", row => row.problem ?? ""],
+    ]));
+}
 
 /** @param {Domain[]} domains */
 function commits(domains) {

@@ -53,6 +53,23 @@
             <artifactId>spring-boot-starter-webmvc</artifactId>
         </dependency>
 
+        <!-- Only for the Spring profile "pods". -->
+        <dependency>
+            <groupId>io.kay</groupId>
+            <artifactId>kay-cluster</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.kay</groupId>
+            <artifactId>kay-jdbc</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-jdbc</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-webmvc-test</artifactId>
@@ -74,6 +91,11 @@
             <!-- UpgradeTests compiles the second version. -->
             <groupId>io.kay</groupId>
             <artifactId>kay-processor</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.testcontainers</groupId>
+            <artifactId>testcontainers-postgresql</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>
@@ -118,4 +140,13 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>soak</id>
+            <properties>
+                <argLine>-Dtest.tier=soak</argLine>
+            </properties>
+        </profile>
+    </profiles>
 </project>

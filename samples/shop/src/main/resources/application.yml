@@ -1,6 +1,4 @@
 kay:
-  snapshot:
-    directory: data
   commits:
     enabled: true
 
@@ -11,3 +9,11 @@ management:
 shop:
   hold: 30m # how long an untouched cart holds its stock
   restock: 1d
+
+---
+# Only the profile "pods" has a database.
+spring:
+  config.activate.on-profile: "!pods"
+  autoconfigure.exclude: org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration
+
+kay.snapshot.directory: data

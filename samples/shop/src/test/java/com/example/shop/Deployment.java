@@ -1,0 +1,179 @@
+package com.example.shop;
+
+import static com.example.shop.ShopProcess.EVENTUALLY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.example.shop.ShopProcess.Outcome;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Plays Kubernetes: each pod is a process with a new name, address and disk, and requests go to the pods in turn. */
+final class Deployment implements AutoCloseable {
+
+    record Pod(Process process, String url, Path log, AtomicInteger openRequests) {}
+
+    /** The attempts that had to be repeated. */
+    final Queue<String> failures = new ConcurrentLinkedQueue<>();
+
+    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final List<Pod> started = new ArrayList<>();
+    private final List<Pod> serving = new ArrayList<>();
+    private final Path folder;
+    private final String database;
+    private int turn;
+
+    Deployment(Path folder, String database) throws IOException {
+        this.folder = folder;
+        this.database = database;
+        Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
+        run("bash", "kubernetes/make-certificate", "shop", folder.toString());
+    }
+
+    /** Starts them side by side, and waits until they are ready. */
+    void add(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            started.add(start(started.size() + 2));
+        }
+        for (Pod pod : started.subList(started.size() - count, started.size())) {
+            EVENTUALLY.ignoreExceptionsInstanceOf(IOException.class).until(() -> {
+                assertThat(pod.process.isAlive()).as("Alive; see %s", pod.log).isTrue();
+                return actuator(pod, "health/readiness").status() == 200;
+            });
+            synchronized (this) {
+                serving.add(pod);
+            }
+        }
+    }
+
+    private Pod start(int number) throws IOException {
+        String address = "127.0.0." + number;
+        String host = address.replace('.', '-') + ".shop.pod.cluster.local";
+        Files.writeString(folder.resolve("hosts"), address + " " + host + "\n", StandardOpenOption.APPEND);
+        int http;
+        int link;
+        try (var first = new ServerSocket(0, 1, InetAddress.ofLiteral(address));
+                var second = new ServerSocket(0, 1, InetAddress.ofLiteral(address))) {
+            http = first.getLocalPort();
+            link = second.getLocalPort();
+        }
+        Path disk = Files.createDirectory(folder.resolve("shop-" + number));
+        Path log = folder.resolve("shop-" + number + ".log");
+        String bundle = "--spring.ssl.bundle.pem.pods.";
+        ProcessBuilder java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Djava.io.tmpdir=" + disk,
+                "-Djdk.net.hosts.file=" + folder.resolve("hosts"), "-cp", System.getProperty("java.class.path"),
+                ShopApplication.class.getName(), "--spring.profiles.active=pods,kubernetes",
+                "--spring.datasource.url=" + database, "--spring.datasource.username=test",
+                "--spring.datasource.password=test", "--server.address=" + address, "--server.port=" + http,
+                "--management.server.port=" + http, "--kay.cluster.machine=shop-" + number,
+                "--kay.cluster.host=" + host, "--kay.cluster.port=" + link,
+                bundle + "keystore.certificate=" + folder.resolve("tls.crt"),
+                bundle + "keystore.private-key=" + folder.resolve("tls.key"),
+                bundle + "truststore.certificate=" + folder.resolve("ca.crt"), "--shop.hold=5s",
+                "--kay.snapshot.interval=" + (number % 3 == 0 ? "5s" : "1h"));
+        return new Pod(java.directory(disk.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start(),
+                "http://" + address + ":" + http, log, new AtomicInteger());
+    }
+
+    /** The oldest first. */
+    synchronized List<Pod> pods() {
+        return List.copyOf(serving);
+    }
+
+    synchronized void kill(Pod pod) {
+        serving.remove(pod);
+        pod.process.destroyForcibly().onExit().join();
+    }
+
+    /** Their requests end first, as the manifest's {@code preStop} lets them. */
+    void stop(List<Pod> pods) {
+        synchronized (this) {
+            serving.removeAll(pods);
+        }
+        EVENTUALLY.until(() -> pods.stream().allMatch(pod -> pod.openRequests.get() == 0));
+        pods.forEach(pod -> pod.process.destroy());
+        EVENTUALLY.until(() -> pods.stream().noneMatch(pod -> pod.process.isAlive()));
+    }
+
+    /** A frozen pod still gets requests, which it finds when it wakes. */
+    void signal(Pod pod, String signal) throws IOException {
+        run("bash", "-c", "kill -" + signal + " " + pod.process.pid());
+    }
+
+    private static void run(String... command) throws IOException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = process.inputReader().readAllAsString();
+        assertThat(process.onExit().join().exitValue()).as(output).isZero();
+    }
+
+    Outcome actuator(Pod pod, String path) throws IOException, InterruptedException {
+        return send(pod, "/actuator/" + path, HttpRequest.newBuilder());
+    }
+
+    JsonNode get(String path) {
+        return EVENTUALLY.until(() -> attempt(path, HttpRequest.newBuilder()), Objects::nonNull).body();
+    }
+
+    Outcome post(String path, String key, String json) {
+        return EVENTUALLY.until(() -> attempt(path, HttpRequest.newBuilder()
+                .header("Idempotency-Key", key)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json))), Objects::nonNull);
+    }
+
+    /** Returns null if the outcome is unknown. */
+    private Outcome attempt(String path, HttpRequest.Builder request) throws InterruptedException {
+        Pod pod;
+        synchronized (this) {
+            if (serving.isEmpty()) {
+                return null;
+            }
+            pod = serving.get(turn++ % serving.size());
+            pod.openRequests.incrementAndGet();
+        }
+        try {
+            Outcome outcome = send(pod, path, request);
+            if (outcome.status() == 503 || outcome.status() == 504) {
+                throw new IOException(outcome.toString());
+            }
+            return outcome;
+        } catch (IOException e) {
+            failures.add(LocalTime.now() + " " + pod.url + path + ": " + e);
+            return null;
+        } finally {
+            pod.openRequests.decrementAndGet();
+        }
+    }
+
+    private Outcome send(Pod pod, String path, HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpResponse<String> response =
+                client.send(request.uri(URI.create(pod.url + path)).timeout(Duration.ofSeconds(30)).build(),
+                        HttpResponse.BodyHandlers.ofString());
+        return new Outcome(response.statusCode(), JsonMapper.shared().readTree(response.body()));
+    }
+
+    @Override
+    public void close() {
+        started.forEach(this::kill);
+        client.shutdownNow();
+    }
+}

@@ -28,7 +28,7 @@ module io.kay.engine {
     exports io.kay.link; // DomainIdentity, LinkView, Topology
     exports io.kay.persistence; // Snapshots
     exports io.kay.remote; // DomainStore, ClaimedDomain
-    exports io.kay.route; // DuplicateNameException, GuestType
+    exports io.kay.route; // ContextPropagator, DuplicateNameException, GuestType
     exports io.kay.turn; // Watch.End
 
     // For kay's other modules

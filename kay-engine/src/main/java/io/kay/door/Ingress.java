@@ -19,6 +19,7 @@ import io.kay.link.DomainStreams;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.Moment;
+import io.kay.message.TraceContext;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
@@ -29,6 +30,7 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.Scheduler;
+import io.kay.route.Tracing;
 
 /**
  * The door for all that is not a turn. A message passes it in five steps:
@@ -61,6 +63,9 @@ public final class Ingress {
     private final OutputGate gate;
     /** Whether the gate is on: one load for a plain send. */
     private final boolean gated;
+    private final @Nullable Tracing tracing;
+    /** Whether even a plain send needs an {@link Entry}. */
+    private final boolean needsEntry;
     /** One for each group of external threads, a power of two, then the one for the replay of a journal. */
     private final IngressOutbox[] outboxes;
     /** Whether messages from outside wait until the journal is replayed. Volatile: cleared by the thread that replays it. */
@@ -79,6 +84,8 @@ public final class Ingress {
         this.log = new IngressLog(registry, workers, run);
         this.gate = new OutputGate(lifeCycle.commits(), execution, workers, backpressure.patience);
         this.gated = gate.isOn();
+        this.tracing = routing.tracing();
+        this.needsEntry = gated || tracing != null;
         this.confirmations = new Confirmations(registry, log, gate, workers, backpressure.patience);
         int count = Math.min(MAX_OUTBOXES, Integer.highestOneBit(4 * Runtime.getRuntime().availableProcessors()));
         outboxes = new IngressOutbox[count + 1];
@@ -140,6 +147,8 @@ public final class Ingress {
     }
 
     Entry admit(Policy policy, IngressOutbox outbox) {
+        // Only the application waits. The engine also writes for others than the thread that it runs on.
+        TraceContext context = tracing != null && policy.waits() ? tracing.capture() : null;
         Entry entry = new Entry(outbox, log, confirmations, policy);
         outbox.lock.lock();
         try {
@@ -149,6 +158,9 @@ public final class Ingress {
             }
             if (log.isOn() && outbox == outboxes[0]) {
                 setMoment(policy);
+            }
+            if (tracing != null) {
+                outbox.trace(context);
             }
             return entry;
         } catch (Throwable refused) { // nobody will close the entry
@@ -218,7 +230,7 @@ public final class Ingress {
      * between, and its counters lie in the cache of the processor that empties it.
      */
     public void send(long to, MessageType type, Object message) {
-        if (type.runsUserCode() || log.isOn() || gated) {
+        if (type.runsUserCode() || log.isOn() || needsEntry) {
             submit(Policy.USER, encode(Envelope.MESSAGE, to, type, message));
             return;
         }

@@ -10,6 +10,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Moment;
 import io.kay.message.Origin;
+import io.kay.message.TraceContext;
 import io.kay.route.Mailbox;
 import io.kay.route.Outbox;
 import io.kay.route.PendingOutboxes;
@@ -66,11 +67,23 @@ final class IngressOutbox implements Outbox.Publisher {
 
     /** Begins a moment. All of the one before is published, so nothing later can overtake it. */
     void begin(Moment moment) {
+        publishWritten();
+        outbox.moment(moment);
+    }
+
+    /** The same for the trace context. */
+    void trace(@Nullable TraceContext context) {
+        if (context != outbox.trace()) {
+            publishWritten();
+            outbox.trace(context);
+        }
+    }
+
+    private void publishWritten() {
         for (int lane = written.nextSetBit(0); lane >= 0; lane = written.nextSetBit(lane + 1)) {
             publish(lane);
         }
         written.clear();
-        outbox.moment(moment);
     }
 
     /** Has the recipients learn of all that was appended. */
@@ -139,6 +152,7 @@ final class IngressOutbox implements Outbox.Publisher {
         long now = now();
         batch.fill(now);
         batch.origin(Origin.OUTSIDE);
+        batch.trace(outbox.trace());
         outbox.tap().publishes(lane, batch);
         if (batch.messages() == 0) { // its only message could not be written
             outbox.shelf().release(batch);

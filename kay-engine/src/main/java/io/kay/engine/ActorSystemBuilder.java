@@ -36,8 +36,10 @@ import io.kay.persistence.Persistence;
 import io.kay.persistence.StateLocation;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
+import io.kay.route.ContextPropagator;
 import io.kay.route.GuestType;
 import io.kay.route.OtherDomains;
+import io.kay.route.Tracing;
 import io.kay.store.ChunkStorage;
 
 /**
@@ -89,6 +91,7 @@ public final class ActorSystemBuilder {
     };
     private final List<Consumer<? super DeadLetter>> deadLetters = new ArrayList<>();
     private final List<PanicListener> panicListeners = new ArrayList<>();
+    private @Nullable Tracing tracing;
 
     /** A builder with the default of each setting. */
     public ActorSystemBuilder() {}
@@ -456,6 +459,17 @@ public final class ActorSystemBuilder {
     }
 
     /**
+     * Lets the context of a sender, such as its trace, travel with its messages. By default none does.
+     *
+     * @param value captures and restores contexts
+     * @return this builder
+     */
+    public ActorSystemBuilder contextPropagator(ContextPropagator value) {
+        tracing = new Tracing(Objects.requireNonNull(value, "contextPropagator"));
+        return this;
+    }
+
+    /**
      * Runs the system other than on threads of its own: step by step, with simulated time.
      *
      * @param value the execution
@@ -532,7 +546,7 @@ public final class ActorSystemBuilder {
         return new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
-                List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun);
+                List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun, tracing);
     }
 
     private Engine buildWhole(boolean dryRun) {

@@ -183,7 +183,7 @@ final class Assembly {
         deadLetters = new DeadLetters(execution.deadLetters(settings.deadLetters()),
                 new DeadLetterSamples(sampling, execution));
         routing = new Routing(registry, blocks, operations, new MisdirectedMessages(registry, deadLetters, execution),
-                sampling);
+                sampling, settings.tracing());
         panics = new Panics(registry, execution, settings.panicListeners());
         Diagnosis.Source diagnoses = this::diagnosis;
         InboxRoom room = new InboxRoom(registry, settings.inboxLimit(), settings.inboxTotal());

@@ -14,6 +14,7 @@ import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.link.DomainIdentity;
 import io.kay.route.GuestType;
+import io.kay.route.Tracing;
 
 /** The settings a system was built with. See {@link ActorSystemBuilder} for the meaning of each. */
 record Settings(String name, int domain, @Nullable DomainIdentity identity,
@@ -24,7 +25,7 @@ record Settings(String name, int domain, @Nullable DomainIdentity identity,
         PanicScope panicScope,
         Map<String, PanicScope> panicScopes, ThreadFactory threads,
         List<Consumer<? super DeadLetter>> deadLetters, List<PanicListener> panicListeners,
-        LongConsumer allocations, long memoryLimit, int maxMessageBytes, boolean commits) {
+        LongConsumer allocations, long memoryLimit, int maxMessageBytes, boolean commits, @Nullable Tracing tracing) {
 
     /** A number that a setting may have. */
     static int checked(String setting, int value, int min, int max) {

@@ -76,23 +76,24 @@ public final class InboxReader {
         }
         assert taken.readOffset() == 0 : Invariants.broken("a block leaves whole");
         next();
-        if (fitsAfter(taken.end(), pool)) {
+        if (fitsAfter(taken, taken.end(), pool)) {
             taken = joined(taken, pool);
         }
         inbox.handled(taken.messages(), taken.end());
         return taken;
     }
 
-    private boolean fitsAfter(int bytes, BlockPool pool) {
+    private boolean fitsAfter(Block head, int bytes, BlockPool pool) {
         Block next = current();
-        return next != null && next.end() <= Math.min(pool.smallBytes(), pool.blockBytes() - bytes);
+        return next != null && next.trace() == head.trace()
+                && next.end() <= Math.min(pool.smallBytes(), pool.blockBytes() - bytes);
     }
 
     /** A new block, as a snapshot may still read the others. */
     private Block joined(Block head, BlockPool pool) {
         List<Block> parts = new ArrayList<>(List.of(head));
         int bytes = head.end();
-        while (fitsAfter(bytes, pool)) {
+        while (fitsAfter(head, bytes, pool)) {
             parts.add(Objects.requireNonNull(current));
             bytes += parts.getLast().end();
             next();
@@ -104,6 +105,7 @@ public final class InboxReader {
             readFirst(parts.subList(1, parts.size()));
             return head;
         }
+        joined.trace(head.trace());
         for (Block part : parts) {
             joined.copyFrom(part, 0, joined.end(), part.end());
             joined.appendAll(joined.end() + part.end(), part.messages());

@@ -125,6 +125,9 @@ final class Arrivals {
     void deliver(Arrival arrival, PeerMessages theirs) {
         Block block = arrival.messages();
         adoption.adoptAll(block, theirs);
+        if (routing.tracing() != null) {
+            outbox.trace(block.trace());
+        }
         if (log.isOn()) {
             outbox.moment(ingress.arrival());
         }

@@ -24,6 +24,7 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.AskFuture;
+import io.kay.reply.SystemFuture;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
@@ -104,6 +105,7 @@ public final class Asks {
                 return questions.refused(meanwhile);
             }
             AskFuture answer = expiry.expect(question.to(), question.type(), timeout);
+            SystemFuture.continueIn(answer, ingress.routing().tracing(), entry.outbox().trace());
             if (birth == null) {
                 entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
             } else {
@@ -170,7 +172,10 @@ public final class Asks {
         }
         EncodedMessage encoded = to.isAll() || type.runsUserCode() ? ingress.encoded(type, question) : null;
         try (Entry entry = ingress.admit(Policy.QUERY, to.bits(), type)) {
-            return questions.collect(entry.outbox(), null, to.bits(), type, question, encoded, collector);
+            CompletableFuture<X> result =
+                    questions.collect(entry.outbox(), null, to.bits(), type, question, encoded, collector);
+            SystemFuture.continueIn(result, ingress.routing().tracing(), entry.outbox().trace());
+            return result;
         }
     }
 

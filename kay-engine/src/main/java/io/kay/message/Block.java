@@ -39,6 +39,7 @@ public final class Block {
     private long filledSince;
     private @Nullable Moment moment;
     private int origin;
+    private @Nullable TraceContext trace;
     private int cursor;
     /**
      * Whether a snapshot retains the block. Set during a cut, cleared under the lock of this object by the last of reader
@@ -142,6 +143,18 @@ public final class Block {
         origin = sender;
     }
 
+    /** The context in which all its messages were sent; null if they have none. */
+    public @Nullable TraceContext trace() {
+        return trace;
+    }
+
+    /** Sets the {@link #trace()}. */
+    public void trace(@Nullable TraceContext context) {
+        if (context != trace) { // as for the moment
+            trace = context;
+        }
+    }
+
     /** Empties the block. */
     public void clear() {
         end = 0;
@@ -150,6 +163,7 @@ public final class Block {
         spawns = false;
         origin = 0;
         moment(null);
+        trace(null);
     }
 
     /** The underlying bytes, for callers that write them elsewhere. */
@@ -176,6 +190,7 @@ public final class Block {
         filledSince = source.filledSince;
         origin = source.origin;
         moment(source.moment);
+        trace(source.trace);
     }
 
     // Shared by its reader and a snapshot

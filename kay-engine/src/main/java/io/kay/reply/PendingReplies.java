@@ -18,9 +18,11 @@ import io.kay.guard.UserCode;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.route.ContextPropagator.Scope;
 import io.kay.route.Mailbox;
 import io.kay.route.Operation;
 import io.kay.route.Routing;
+import io.kay.route.TurnTrace;
 
 /**
  * The replies that the instances of one partition wait for. A reply to an ask sits in a slot, and its number contains
@@ -35,6 +37,7 @@ public final class PendingReplies {
     private final Asker partition;
     private final Mailbox mailbox;
     private final Diagnosis.Source diagnoses;
+    private final @Nullable TurnTrace trace;
     private final ArrayList<@Nullable PendingReply<Object>> asked = new ArrayList<>(FEW);
     /** By slot. Kept apart from the replies, as the search for expired ones reads them all. */
     private long[] deadlines = new long[FEW];
@@ -57,8 +60,11 @@ public final class PendingReplies {
      * The replies of one start of a system.
      *
      * @param start where the numbers of its questions begin
+     * @param trace null unless contexts travel with messages
      */
-    public PendingReplies(Asker partition, Mailbox mailbox, Diagnosis.Source diagnoses, long start) {
+    public PendingReplies(Asker partition, Mailbox mailbox, Diagnosis.Source diagnoses, long start,
+            @Nullable TurnTrace trace) {
+        this.trace = trace;
         this.sequence = start;
         this.partition = partition;
         this.mailbox = mailbox;
@@ -160,6 +166,9 @@ public final class PendingReplies {
     }
 
     private void begun(PendingReply<?> reply) {
+        if (trace != null) {
+            reply.trace = trace.current();
+        }
         if (commits != null) {
             commits.begun(reply);
         }
@@ -228,6 +237,11 @@ public final class PendingReplies {
         @SuppressWarnings("unchecked") // this class made it
         PendingReply<Object> reply = (PendingReply<Object>) pending;
         partition.leaveInstance();
+        Scope scope = null;
+        if (trace != null) {
+            scope = trace.resume(reply.trace);
+            reply.trace = null;
+        }
         try {
             if (failure == null) {
                 reply.succeed(value, partition.world());
@@ -236,6 +250,10 @@ public final class PendingReplies {
             }
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
             panic(reply, thrown);
+        } finally {
+            if (scope != null) {
+                scope.close(null);
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import io.kay.World;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.message.Envelope;
+import io.kay.message.TraceContext;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Registry;
@@ -53,6 +54,9 @@ public final class PendingReply<R> implements Reply<R> {
     private @Nullable Function<? super Throwable, ?> onFailure;
     /** The message made by {@link #onFailure}, if it is always the same. */
     private @Nullable Object failureMessage;
+    /** The context of the handler that waits. An answer may come in another one, or in none. */
+    @Nullable
+    TraceContext trace;
 
     /** A reply not yet in use. */
     PendingReply(Asker partition, @Nullable ReplyLog<PendingReply<?>> log) {

@@ -7,6 +7,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import org.jspecify.annotations.Nullable;
+
+import io.kay.message.TraceContext;
+import io.kay.route.ContextPropagator.Scope;
+import io.kay.route.Tracing;
+
 /**
  * A result that workers complete, or a future derived from one. Waiting where it cannot complete, on a worker or before
  * the system was started, fails at once. A timeout says what was awaited.
@@ -20,6 +26,10 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
     private boolean internal;
     /** Whether an outcome has reached the gate. */
     private volatile boolean decided;
+    /** The context for its continuations. Immutable, so a thread that races with the asker at most misses it. */
+    private @Nullable Traced traced;
+
+    private record Traced(Tracing tracing, TraceContext context) {}
 
     SystemFuture(Results results) {
         this.results = results;
@@ -27,6 +37,41 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
 
     /** What the result is, and why it is missing. Any thread. */
     public abstract String about();
+
+    /** Has the continuations of a result run in the context of its asker, if that has one. */
+    public static void continueIn(CompletableFuture<?> result, @Nullable Tracing tracing,
+            @Nullable TraceContext context) {
+        if (tracing != null && context != null && result instanceof SystemFuture<?> own) {
+            own.traced = new Traced(tracing, context);
+        }
+    }
+
+    @Override
+    public boolean complete(T value) {
+        Traced asker = traced;
+        if (asker == null) {
+            return super.complete(value);
+        }
+        Scope scope = asker.tracing.restore(asker.context);
+        try {
+            return super.complete(value);
+        } finally {
+            asker.tracing.close(scope, null);
+        }
+    }
+
+    private boolean fail(Throwable reason) {
+        Traced asker = traced;
+        if (asker == null) {
+            return super.completeExceptionally(reason);
+        }
+        Scope scope = asker.tracing.restore(asker.context);
+        try {
+            return super.completeExceptionally(reason);
+        } finally {
+            asker.tracing.close(scope, null);
+        }
+    }
 
     final Results results() {
         return results;
@@ -104,7 +149,7 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
     /** {@link #orTimeout} fails a future with an exception that has no message. */
     @Override
     public boolean completeExceptionally(Throwable reason) {
-        return super.completeExceptionally(
+        return fail(
                 reason instanceof TimeoutException && reason.getMessage() == null && !isDone()
                         ? new TimeoutException(about())
                         : reason);

@@ -12,6 +12,7 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.Moment;
+import io.kay.message.TraceContext;
 import io.kay.state.RowAccess;
 import io.kay.store.SlotRange;
 
@@ -44,6 +45,7 @@ public final class Outbox {
     private boolean births;
     private int origin;
     private @Nullable Moment moment;
+    private @Nullable TraceContext trace;
 
     /** Takes the blocks to their inboxes: at the end of a turn, or as the recipients ask for them. */
     public interface Publisher {
@@ -91,6 +93,19 @@ public final class Outbox {
             publishTouched();
             origin = next;
         }
+    }
+
+    /** The same for the {@linkplain Block#trace() trace context}. */
+    public void trace(@Nullable TraceContext next) {
+        if (next != trace) {
+            publishTouched();
+            trace = next;
+        }
+    }
+
+    /** The trace context of what is written. */
+    public @Nullable TraceContext trace() {
+        return trace;
     }
 
     private void publishTouched() {
@@ -402,6 +417,7 @@ public final class Outbox {
             block.fill(publisher.now());
             block.moment(moment);
             block.origin(origin);
+            block.trace(trace);
             open[lane] = block;
         }
         if (!isTouched[lane]) {

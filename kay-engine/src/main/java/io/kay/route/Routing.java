@@ -1,5 +1,7 @@
 package io.kay.route;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.inbox.BlockPool;
 import io.kay.sample.Sampling;
 
@@ -11,6 +13,7 @@ import io.kay.sample.Sampling;
  * @param operations keeps the operations under way
  * @param unrouted gets the messages that no partition of this system can take
  * @param sampling gets samples while somebody looks
+ * @param tracing null unless contexts travel with messages
  */
 public record Routing(Registry registry, BlockPool blocks, Operations operations, MisdirectedMessages unrouted,
-        Sampling sampling) {}
+        Sampling sampling, @Nullable Tracing tracing) {}

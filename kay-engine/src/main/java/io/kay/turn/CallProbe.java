@@ -9,6 +9,8 @@ import io.kay.message.Origin;
 import io.kay.route.Mailbox;
 import io.kay.route.Routing;
 import io.kay.route.SentMessages;
+import io.kay.route.Tracing;
+import io.kay.route.TurnTrace;
 import io.kay.sample.Sampling;
 import io.kay.sample.Second;
 import io.kay.sample.Thinning;
@@ -27,7 +29,8 @@ public final class CallProbe {
     private final int subjects;
     private final Sampling sampling;
     private final TimeSource time;
-    /** The worker of this turn; null if nobody looked when it began. */
+    private final @Nullable TurnTrace trace;
+    /** The worker of this turn; null if nobody looked when it began, and tracing is off. */
     private @Nullable Runner runner;
     private @Nullable Thinning thinning;
     /** Of the message that is read; unknown and 0 for a call that does not follow directly from an inbox. */
@@ -47,11 +50,23 @@ public final class CallProbe {
         this.subjects = Math.max(routing.registry().messages().size(), mailbox.type().definition().alarms().size());
         this.sampling = routing.sampling();
         this.time = time;
+        Tracing tracing = routing.tracing();
+        this.trace = tracing == null ? null
+                : new TurnTrace(tracing, mailbox.type().name(), routing.registry().messages());
+    }
+
+    /** Null unless contexts travel with messages. */
+    @Nullable
+    TurnTrace trace() {
+        return trace;
     }
 
     /** Learns whether somebody looks. Between two handlers. */
     void update(Runner worker) {
-        if (sampling.current() != null) {
+        if (sampling.current() != null || trace != null) {
+            if (trace != null) {
+                trace.begin(worker.outbox());
+            }
             runner = worker;
             timed = null;
             recording = false;
@@ -78,6 +93,9 @@ public final class CallProbe {
             sender = Origin.of(block, block.readOffset());
             queuedSince = block.filledSince();
             sent = null;
+            if (trace != null) {
+                trace.reads(block.trace());
+            }
         }
     }
 
@@ -86,6 +104,9 @@ public final class CallProbe {
         if (runner != null) {
             sender = Origin.UNKNOWN;
             queuedSince = 0;
+            if (trace != null) {
+                trace.reads(null);
+            }
         }
     }
 
@@ -98,8 +119,13 @@ public final class CallProbe {
         }
     }
 
-    /** Calls of one handler follow. Returns whether they are rare enough to be timed one by one. */
+    /** Calls of one handler follow. Returns whether they are traced, or rare enough to be timed, one by one. */
     boolean before(MessageKind kind, int subject, boolean watched) {
+        boolean traced = trace != null && kind != MessageKind.ALARM && trace.beforeCall((short) subject);
+        return sample(kind, subject, watched) || traced;
+    }
+
+    private boolean sample(MessageKind kind, int subject, boolean watched) {
         Second second = sampling.current();
         if (second == null || runner == null) {
             return false;
@@ -133,6 +159,13 @@ public final class CallProbe {
         }
     }
 
+    /** The running call has thrown; {@link #after} follows. */
+    void failed(Throwable thrown) {
+        if (trace != null) {
+            trace.afterCall(thrown);
+        }
+    }
+
     private void end(Runner worker, int calls) {
         if (timed != null) {
             long took = time.nanoTime() - began;
@@ -147,6 +180,9 @@ public final class CallProbe {
             recording = false;
             worker.publishSent();
             worker.outbox().tap().recordTo(null);
+        }
+        if (trace != null) {
+            trace.afterCall(null);
         }
     }
 

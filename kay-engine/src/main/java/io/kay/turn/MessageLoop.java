@@ -148,6 +148,7 @@ final class MessageLoop {
                     }
                 }
             } catch (Throwable thrown) { // everything: JVM errors are panics too
+                probe.failed(thrown);
                 probe.after(1);
                 panic(thrown, from, block, current);
             }
@@ -330,6 +331,7 @@ final class MessageLoop {
                     turn.world());
         } catch (Throwable thrown) { // rethrown, after recording which message failed
             int failed = dispatcher.reached();
+            probe.failed(thrown);
             probe.after(failed - first + 1);
             counters.handled += failed - first;
             reached(block, batch.offset(failed), batch.end(failed), failed - first + 1);

@@ -92,7 +92,8 @@ public final class Partition implements Asker {
         this.counters = mailbox.counters();
         this.turn = new TurnState(mailbox, store, routing, time, new PartitionTime(timers.ticks()),
                 services.sender().gate());
-        this.replies = new PendingReplies(this, mailbox, services.diagnoses(), services.firstAsk());
+        this.replies = new PendingReplies(this, mailbox, services.diagnoses(), services.firstAsk(),
+                turn.probe().trace());
         this.gate = new IngressGate(mailbox, services.sender());
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,

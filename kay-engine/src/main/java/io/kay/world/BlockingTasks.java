@@ -7,9 +7,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.KayException;
 import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
+import io.kay.message.TraceContext;
+import io.kay.route.ContextPropagator.Scope;
+import io.kay.route.Tracing;
 import io.kay.turn.ExitDetector;
 
 /** Blocking work offloaded by handlers. Any thread. */
@@ -26,6 +31,21 @@ public final class BlockingTasks {
     public BlockingTasks(ExecutorService threads, OutputGate gate) {
         this.threads = threads;
         this.gate = gate;
+    }
+
+    /** The same work in a trace context, if there is one. */
+    static <R> Callable<R> within(@Nullable Tracing tracing, @Nullable TraceContext context, Callable<R> work) {
+        if (tracing == null || context == null) {
+            return work;
+        }
+        return () -> {
+            Scope scope = tracing.restore(context);
+            try {
+                return work.call();
+            } finally {
+                tracing.close(scope, null);
+            }
+        };
     }
 
     /** Runs work; with commits, once no crash can undo the handler that offloaded it. */

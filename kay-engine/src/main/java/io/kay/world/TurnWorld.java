@@ -278,7 +278,8 @@ public final class TurnWorld implements World {
         here();
         Objects.requireNonNull(work, "work");
         CompletableFuture<R> future = new CompletableFuture<>();
-        worker.completions().afterTurn(() -> services.offloaded.run(work, future));
+        Callable<R> traced = BlockingTasks.within(services.sender.routing().tracing(), outbox.trace(), work);
+        worker.completions().afterTurn(() -> services.offloaded.run(traced, future));
         return deliver(null, future);
     }
 

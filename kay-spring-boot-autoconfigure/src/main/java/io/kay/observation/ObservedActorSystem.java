@@ -47,6 +47,7 @@ public final class ObservedActorSystem implements ActorSystem {
     private final ObservationRegistry registry;
     private final @Nullable KayObservationConvention convention;
     private final RecipientNames recipients;
+    private final boolean scoped;
 
     /**
      * Creates a decorator that observes a system.
@@ -57,6 +58,20 @@ public final class ObservedActorSystem implements ActorSystem {
      */
     public ObservedActorSystem(ActorSystem system, ObservationRegistry registry,
             @Nullable KayObservationConvention convention) {
+        this(system, registry, convention, false);
+    }
+
+    /**
+     * Creates a decorator whose observations can be the parents of those of handlers.
+     *
+     * @param system what sends and asks
+     * @param registry where observations are recorded
+     * @param convention null for the default
+     * @param scoped whether an observation is the current one while its question is sent
+     */
+    public ObservedActorSystem(ActorSystem system, ObservationRegistry registry,
+            @Nullable KayObservationConvention convention, boolean scoped) {
+        this.scoped = scoped;
         this.system = system;
         this.registry = registry;
         this.convention = convention;
@@ -134,12 +149,26 @@ public final class ObservedActorSystem implements ActorSystem {
             return request.get();
         }
         try {
-            CompletableFuture<T> future = request.get();
+            CompletableFuture<T> future = scoped ? within(observation, request) : request.get();
             UserCode.whenDone(future, (_, failure) -> stop(observation, failure));
             return future;
         } catch (RuntimeException | Error e) {
             stop(observation, e);
             throw e;
+        }
+    }
+
+    private static <T> T within(Observation observation, Supplier<T> request) {
+        UserCode.Outcome<Observation.Scope> opened = UserCode.call(observation::openScope);
+        Observation.Scope scope = opened.value();
+        if (scope == null) {
+            UserCode.report("Observation.openScope", observation, Objects.requireNonNull(opened.failure()));
+            return request.get();
+        }
+        try {
+            return request.get();
+        } finally {
+            UserCode.run("Observation.Scope.close", observation, scope::close);
         }
     }
 

@@ -27,6 +27,9 @@ final class FrameCodec {
     private static final byte CONFIRM = 5;
     private static final byte REOPEN = 6;
     private static final byte CALL = 7;
+    /** Precedes a frame of messages that have a trace context. Its payload is the text of that, in UTF-8. */
+    static final byte TRACE = 8;
+    static final int MOST_TRACE_BYTES = 8192;
 
     /** For frames that belong to no stream. */
     private static final StreamId NO_STREAM = new StreamId(0, 0, Channel.ESSENTIAL);
@@ -56,6 +59,10 @@ final class FrameCodec {
         };
     }
 
+    static FrameHeader traceHeader(int length) {
+        return new FrameHeader(length, TRACE, NO_STREAM, 0, 0, 0, 0, 0, 0);
+    }
+
     /** The bytes after the header. */
     static ByteBuffer payload(Frame frame) {
         return switch (frame) {
@@ -77,6 +84,7 @@ final class FrameCodec {
             case HELLO -> Hello.MOST_BYTES;
             case MESSAGES -> Messages.MOST_BYTES;
             case CALL -> CallPiece.MOST_BYTES;
+            case TRACE -> MOST_TRACE_BYTES;
             default -> 0;
         };
         if (header.length() > most) {

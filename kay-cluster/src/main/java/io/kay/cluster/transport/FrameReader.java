@@ -4,11 +4,13 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 
 import io.kay.inbox.BlockPool;
 import io.kay.link.Frame;
 import io.kay.link.MalformedFrameException;
 import io.kay.message.Block;
+import io.kay.message.TraceContext;
 
 /**
  * Reads frames from a connection. Its buffer grows only with bytes that have arrived, whatever length a frame claims. One
@@ -64,6 +66,25 @@ final class FrameReader implements AutoCloseable {
      * @throws EOFException if the connection has ended
      */
     Frame next() throws IOException {
+        FrameHeader header = awaitFrame();
+        TraceContext context = null;
+        if (header.kind() == FrameCodec.TRACE && header.equals(FrameCodec.traceHeader(header.length()))) {
+            byte[] text = new byte[header.length()];
+            buffer.copyTo(from, text, 0, text.length);
+            from += text.length;
+            context = new TraceContext(new String(text, StandardCharsets.UTF_8), null);
+            header = awaitFrame();
+        }
+        Frame frame = FrameCodec.frame(header, buffer.bytes().asSlice(from, header.length()));
+        from += header.length();
+        if (frame instanceof Frame.Messages messages) {
+            messages.block().trace(context);
+        }
+        return frame;
+    }
+
+    /** Reads a header, and waits until the buffer has the intact payload. */
+    private FrameHeader awaitFrame() throws IOException {
         require(FrameHeader.BYTES);
         ByteBuffer head = ByteBuffer.allocate(FrameHeader.BYTES).order(ByteOrder.nativeOrder());
         head.put(0, view, from, FrameHeader.BYTES);
@@ -73,9 +94,7 @@ final class FrameReader implements AutoCloseable {
         require(header.length());
         FrameHeader.verify(head,
                 FrameHeader.covered(view.duplicate().limit(from + header.length()).position(from), wire));
-        Frame frame = FrameCodec.frame(header, buffer.bytes().asSlice(from, header.length()));
-        from += header.length();
-        return frame;
+        return header;
     }
 
     /** Number of bytes read since the last call. */

@@ -3,8 +3,12 @@ package io.kay.cluster.transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.link.Frame;
+import io.kay.message.TraceContext;
 
 /** Writes frames to a connection, several at once, straight from their blocks. One thread. */
 final class FrameWriter {
@@ -15,9 +19,10 @@ final class FrameWriter {
     private final Wire wire;
     private final ByteBuffer headers =
             ByteBuffer.allocateDirect(MOST * FrameHeader.BYTES).order(ByteOrder.nativeOrder());
-    private final ByteBuffer[] buffers = new ByteBuffer[2 * MOST];
+    private final ByteBuffer[] buffers = new ByteBuffer[3 * MOST];
     private int count;
     private long bytes;
+    private boolean traces;
 
     FrameWriter(Wire wire) {
         this.wire = wire;
@@ -30,6 +35,9 @@ final class FrameWriter {
 
     /** Adds a frame to those to be written; at most {@link #MOST}. */
     void add(Frame frame) {
+        if (traces && frame instanceof Frame.Messages messages) {
+            addTrace(messages.block().trace());
+        }
         ByteBuffer payload = FrameCodec.payload(frame);
         int start = headers.position();
         FrameCodec.header(frame, payload.remaining()).write(headers, FrameHeader.covered(payload, wire));
@@ -37,6 +45,24 @@ final class FrameWriter {
         buffers[count++] = headers.slice(start, FrameHeader.BYTES);
         if (payload.hasRemaining()) {
             buffers[count++] = payload;
+        }
+    }
+
+    /** Says whether the other side understands trace contexts. Before the first messages. */
+    void sendTraces(boolean understood) {
+        traces = understood;
+    }
+
+    private void addTrace(@Nullable TraceContext context) {
+        if (context == null) {
+            return;
+        }
+        byte[] text = context.text().getBytes(StandardCharsets.UTF_8);
+        if (text.length <= FrameCodec.MOST_TRACE_BYTES) {
+            ByteBuffer frame = ByteBuffer.allocate(FrameHeader.BYTES + text.length).order(ByteOrder.nativeOrder());
+            FrameCodec.traceHeader(text.length).write(frame, FrameHeader.covered(ByteBuffer.wrap(text), wire));
+            buffers[count++] = frame.put(text).flip();
+            bytes += frame.remaining();
         }
     }
 

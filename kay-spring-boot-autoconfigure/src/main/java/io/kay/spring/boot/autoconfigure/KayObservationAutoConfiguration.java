@@ -29,7 +29,7 @@ public final class KayObservationAutoConfiguration {
     @Primary
     @ConditionalOnMissingBean
     ObservedActorSystem kayObservedActorSystem(Engine engine, ObservationRegistry registry,
-            ObjectProvider<KayObservationConvention> convention) {
-        return new ObservedActorSystem(engine, registry, convention.getIfAvailable());
+            ObjectProvider<KayObservationConvention> convention, ObjectProvider<KayTracingAutoConfiguration> tracing) {
+        return new ObservedActorSystem(engine, registry, convention.getIfAvailable(), tracing.getIfAvailable() != null);
     }
 }

@@ -192,7 +192,7 @@ class KayPropertiesTests {
                 "kay.snapshot.keep", "kay.snapshot.max-age", "kay.snapshot.on-shutdown", "kay.snapshot.patience",
                 "kay.snapshot.verify", "kay.store.application", "kay.store.cache", "kay.store.export-to",
                 "kay.store.import-from", "kay.store.jdbc.data-source", "kay.store.jdbc.initialize-schema",
-                "kay.store.jdbc.schema", "kay.store.jdbc.timeout", "kay.store.type",
+                "kay.store.jdbc.schema", "kay.store.jdbc.timeout", "kay.store.type", "kay.tracing.enabled",
                 "kay.turn-messages", "kay.workers", "management.endpoint.kay.access",
                 "management.endpoint.kay.cache.time-to-live", "management.endpoint.kay.roles",
                 "management.endpoint.kay.show-values", "management.endpoint.kay.timeout",

@@ -1,0 +1,115 @@
+package io.kay.spring.boot.autoconfigure;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import io.micrometer.context.ContextSnapshot;
+import io.micrometer.context.ContextSnapshotFactory;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.transport.ReceiverContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.MDC;
+
+import io.kay.message.TraceContext;
+import io.kay.route.ContextPropagator;
+
+/** Propagates the MDC, the trace and Micrometer's thread-local values, and observes the handlers that get them. */
+final class MicrometerPropagator implements ContextPropagator {
+
+    /** Actors that keep each other busy would stay in the trace that started them for ever. */
+    static final int MAX_DEPTH = 100;
+
+    /** How many handlers and continuations have led to the running code. */
+    private static final ThreadLocal<Integer> depth = ThreadLocal.withInitial(() -> 0);
+
+    private final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().build();
+    private final Supplier<ObservationRegistry> registry;
+    private final Supplier<Map<String, String>> headers;
+
+    private record Local(TraceCarrier carrier, ContextSnapshot threadLocals) {}
+
+    MicrometerPropagator(Supplier<ObservationRegistry> registry, Supplier<Map<String, String>> headers) {
+        this.registry = registry;
+        this.headers = headers;
+    }
+
+    @Override
+    public @Nullable TraceContext capture() {
+        TraceCarrier carrier = new TraceCarrier(depth.get(), headers.get(), mdc());
+        if (carrier.depth() >= MAX_DEPTH || (carrier.mdc().isEmpty() && !isObserved(carrier))) {
+            return null;
+        }
+        return new TraceContext(carrier.encode(), new Local(carrier, snapshots.captureAll()));
+    }
+
+    private boolean isObserved(TraceCarrier carrier) {
+        return !carrier.headers().isEmpty() || registry.get().getCurrentObservation() != null;
+    }
+
+    private static Map<String, String> mdc() {
+        return Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of());
+    }
+
+    private static TraceCarrier carrier(TraceContext context) {
+        return context.local() instanceof Local local ? local.carrier() : TraceCarrier.decode(context.text());
+    }
+
+    @Override
+    public Scope restore(TraceContext context) {
+        return restore(context, carrier(context));
+    }
+
+    private static Scope restore(TraceContext context, TraceCarrier carrier) {
+        Map<String, String> mdcBefore = mdc();
+        int depthBefore = depth.get();
+        ContextSnapshot.Scope threadLocals =
+                context.local() instanceof Local local ? local.threadLocals().setThreadLocals() : () -> {};
+        MDC.setContextMap(new HashMap<>(carrier.mdc()));
+        depth.set(carrier.depth() + 1);
+        return _ -> {
+            try {
+                threadLocals.close();
+            } finally {
+                MDC.setContextMap(new HashMap<>(mdcBefore));
+                depth.set(depthBefore);
+            }
+        };
+    }
+
+    @Override
+    public Scope handle(TraceContext context, String actorType, Class<?> message) {
+        TraceCarrier carrier = carrier(context);
+        Scope restored = restore(context, carrier);
+        try {
+            return isObserved(carrier) ? observe(carrier, actorType, message.getSimpleName(), restored) : restored;
+        } catch (RuntimeException | Error e) {
+            restored.close(null);
+            throw e;
+        }
+    }
+
+    private Scope observe(TraceCarrier carrier, String actorType, String message, Scope restored) {
+        ReceiverContext<Map<String, String>> received = new ReceiverContext<>(Map::get);
+        received.setCarrier(carrier.headers());
+        Observation observation = Observation.createNotStarted("kay.handler", () -> received, registry.get())
+                .contextualName(actorType + " " + message)
+                .lowCardinalityKeyValue("kay.recipient", actorType)
+                .lowCardinalityKeyValue("kay.message", message)
+                .start();
+        Observation.Scope scope = observation.openScope();
+        return failure -> {
+            try {
+                scope.close();
+                if (failure != null) {
+                    observation.error(failure);
+                }
+                observation.stop();
+            } finally {
+                restored.close(null);
+            }
+        };
+    }
+}

@@ -55,8 +55,7 @@ public final class PendingReply<R> implements Reply<R> {
     /** The message made by {@link #onFailure}, if it is always the same. */
     private @Nullable Object failureMessage;
     /** The context of the handler that waits. An answer may come in another one, or in none. */
-    @Nullable
-    TraceContext trace;
+    @Nullable TraceContext trace;
 
     /** A reply not yet in use. */
     PendingReply(Asker partition, @Nullable ReplyLog<PendingReply<?>> log) {

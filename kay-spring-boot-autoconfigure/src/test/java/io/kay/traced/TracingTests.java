@@ -96,7 +96,8 @@ class TracingTests {
 
             lines.clear();
             assertThat(first.get("/order/2").body()).isEqualTo("7");
-            assertThat(lines).map(Line::user).as("by way of a machine that has it off")
+            assertThat(lines).map(Line::user)
+                    .as("by way of a machine that has it off")
                     .containsExactly("Ada", null, "Ada", "Ada");
 
             eachMessageHasOnlyItsOwnContext(first.system(), relays.get(0), relays.get(1));

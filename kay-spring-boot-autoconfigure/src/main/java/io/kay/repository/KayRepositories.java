@@ -44,6 +44,7 @@ public final class KayRepositories {
         return create(system.actors(type), repository);
     }
 
+    @SuppressWarnings("NullAway") // an interceptor may return null, which the checker does not see in every build
     private static <A, R> R create(Actors<A> actors, Class<R> repository) {
         Query<A> all = Query.from(actors);
         MethodNames names = new MethodNames(all.schema(), ActorTypeDefinitions.of(actors.type()).key());

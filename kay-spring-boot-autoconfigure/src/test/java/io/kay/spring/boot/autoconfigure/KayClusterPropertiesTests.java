@@ -94,7 +94,7 @@ class KayClusterPropertiesTests {
                         .matcher(Files.readString(Path.of("").toAbsolutePath().resolveSibling("docs/cluster.md")))
                         .results()
                         .map(found -> found.group(1))
-                        .filter(name -> !name.matches("kay\\.cluster\\.(machines|domains|majority)"))
+                        .filter(name -> !name.matches("kay\\.cluster\\.(machines|majority)"))
                         .collect(Collectors.toCollection(TreeSet::new));
 
         assertThat(described).isEqualTo(KayPropertiesTests.names("kay.cluster."));

@@ -38,7 +38,7 @@ module io.kay.engine {
     exports io.kay.guard to io.kay.cluster, io.kay.gateway, io.kay.jdbc, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.guest to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure;
     exports io.kay.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;
-    exports io.kay.ingress to io.kay.cluster, io.kay.test;
+    exports io.kay.ingress to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.journal to io.kay.jdbc;
     exports io.kay.reply to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.store to io.kay.cluster, io.kay.test;

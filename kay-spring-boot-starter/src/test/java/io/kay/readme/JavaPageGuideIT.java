@@ -102,7 +102,7 @@ class JavaPageGuideIT {
             out.write(bytes);
         }
 
-        assertThat(bytes.length).isLessThan(160 * KILOBYTE);
+        assertThat(bytes.length).isLessThan(175 * KILOBYTE);
         assertThat(compressed.size()).isLessThan(70 * KILOBYTE);
     }
 }

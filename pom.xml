@@ -71,6 +71,7 @@
 
         <spring-boot.version>4.1.2</spring-boot.version>
         <archunit.version>1.5.0</archunit.version>
+        <checker-qual.version>3.55.1</checker-qual.version>
         <commons-compress.version>1.28.0</commons-compress.version>
         <error-prone.version>2.52.0</error-prone.version>
         <japicmp.version>0.27.0</japicmp.version>

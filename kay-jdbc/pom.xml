@@ -34,6 +34,13 @@
             <artifactId>postgresql</artifactId>
         </dependency>
         <dependency>
+            <!-- The driver's annotations. NullAway reads them, and javac warns if their classes are missing. -->
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+            <version>${checker-qual.version}</version>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
         </dependency>

@@ -45,6 +45,7 @@ public final class JdbcConsensus implements Consensus {
     private static final int SNAPSHOT_EVERY = 256;
     private static final long ANYWHERE = -1;
 
+    private final JdbcStore store;
     private final Session session;
     private final Peer self;
     private final Duration detection;
@@ -52,7 +53,7 @@ public final class JdbcConsensus implements Consensus {
     private final Semaphore news = new Semaphore(0);
 
     // Volatile: written by the thread that polls, read by any.
-    private volatile Row applied = new Row(0, SNAPSHOT, new byte[0]);
+    private volatile Row applied = Row.NONE;
     private volatile @Nullable View view;
     private volatile String obstacle = "";
 
@@ -66,7 +67,18 @@ public final class JdbcConsensus implements Consensus {
     private long judgesFrom = System.nanoTime();
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Row(long seq, long token, byte[] body) {}
+    private record Row(long seq, long token, byte[] body) {
+
+        static final Row NONE = new Row(0, SNAPSHOT, new byte[0]);
+
+        byte[] content() {
+            try {
+                return Body.content(body, "Row " + seq + " of kay_entry");
+            } catch (SnapshotException e) {
+                throw refusal(e);
+            }
+        }
+    }
 
     /** @param behind the entry that it must follow, or {@link #ANYWHERE} */
     @SuppressWarnings("ArrayRecordComponent") // likewise
@@ -83,6 +95,7 @@ public final class JdbcConsensus implements Consensus {
      * @param incarnation of this start of the machine
      */
     public JdbcConsensus(JdbcStore store, ClusterSettings settings, long incarnation) {
+        this.store = store;
         this.session = store.session("membership");
         this.self = new Peer(settings.machine(), incarnation);
         this.detection = settings.detection();
@@ -92,6 +105,7 @@ public final class JdbcConsensus implements Consensus {
     @Override
     public void start(Replica replica) {
         replica.clear();
+        applied = Row.NONE;
         try {
             session.call("The cluster's table cannot be read", sql -> apply(unread(sql), replica));
         } catch (SnapshotException e) {
@@ -131,6 +145,9 @@ public final class JdbcConsensus implements Consensus {
         var _ = apply(rows, replica);
         proposals.removeIf(one -> one.answer.isDone());
         Proposal next = proposals.peek();
+        if (store.missesCommits()) { // after the peek: that proposal may hand the damaged domain to another machine
+            throw LossMark.set(sql);
+        }
         if (next != null && next.behind != ANYWHERE && (next.behind != applied.seq || next.term != term())) {
             proposals.stream()
                     .filter(one -> one.behind != ANYWHERE)
@@ -150,13 +167,17 @@ public final class JdbcConsensus implements Consensus {
         sql.update("""
                 insert into kay_entry select ?, ?, ?
                 where coalesce((select seq = ? and token = ? from kay_entry order by seq desc limit 1), ?)
-                on conflict do nothing""", applied.seq + 1, token, body, applied.seq, applied.token, applied.seq == 0);
+                on conflict do nothing""", applied.seq + 1, token, Body.of(body), applied.seq, applied.token,
+                applied.seq == 0);
     }
 
     /** What follows the last applied row; if that is gone, the newest snapshot and what follows it. */
     private List<Row> unread(Sql sql) throws SQLException {
         List<Row> rows = sql.query("select seq, token, body from kay_entry where seq >= ? order by seq",
                 row -> new Row(row.getLong(1), row.getLong(2), row.getBytes(3)), applied.seq);
+        if (rows.stream().anyMatch(row -> row.token == LossMark.TOKEN)) {
+            throw LossMark.refusal();
+        }
         if (!rows.isEmpty() && rows.getFirst().seq == applied.seq && rows.getFirst().token == applied.token) {
             return rows.subList(1, rows.size());
         }
@@ -165,22 +186,34 @@ public final class JdbcConsensus implements Consensus {
                 return rows.subList(i, rows.size());
             }
         }
-        if (applied.seq > 0 || !rows.isEmpty()) {
-            throw new ClusterException(
-                    "The database has lost decisions of the cluster, as after a restore or a failover"
-                            + " to an asynchronous standby. Stop all machines, and start them again");
+        if (applied.seq > 0) {
+            throw LossMark.set(sql);
+        }
+        if (!rows.isEmpty()) {
+            throw missing(rows.getFirst().seq - 1);
         }
         return rows;
+    }
+
+    private static ClusterException missing(long seq) {
+        return refusal(Body.damaged("Row " + seq + " of kay_entry is missing"));
+    }
+
+    /** Unlike its cause, this ends the polls. */
+    private static ClusterException refusal(SnapshotException damage) {
+        return new ClusterException(String.valueOf(damage.getMessage()), damage);
     }
 
     private boolean apply(List<Row> rows, Replica replica) {
         for (Row row : rows) {
             if (row.token == SNAPSHOT) {
-                replica.restore(row.body);
+                replica.restore(row.content());
                 lastSnapshot = row.seq;
                 applied = row;
+            } else if (row.seq != applied.seq + 1) {
+                throw missing(row.seq - 1);
             } else {
-                String answer = replica.apply(row.body);
+                String answer = replica.apply(row.content());
                 applied = row;
                 proposals.stream().filter(one -> one.token == row.token).forEach(one -> one.answer.complete(answer));
             }

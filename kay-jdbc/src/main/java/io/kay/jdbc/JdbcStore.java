@@ -80,6 +80,10 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         return new Session(source, settings, purpose);
     }
 
+    boolean missesCommits() {
+        return writer.missesCommits();
+    }
+
     /** {@return the settings with which it was opened} */
     public JdbcStoreSettings settings() {
         return settings;

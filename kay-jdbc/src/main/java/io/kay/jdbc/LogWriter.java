@@ -67,6 +67,8 @@ final class LogWriter implements AutoCloseable {
     private final Thread thread = Thread.ofPlatform().name("kay-store").daemon().unstarted(this::run);
     /** Volatile: written by the thread, read by those that wait. */
     private volatile @Nullable Failure failure;
+    /** Volatile: written by the thread before a domain learns of it, so whoever sees that domain stop sees this. */
+    private volatile boolean missesCommits;
     /** Volatile: written before the thread is woken. */
     private volatile boolean closed;
 
@@ -88,6 +90,11 @@ final class LogWriter implements AutoCloseable {
 
     void wake() {
         LockSupport.unpark(thread);
+    }
+
+    /** Whether the database has ever lacked what an owner here had written. */
+    boolean missesCommits() {
+        return missesCommits;
     }
 
     /** Why the last round failed. */
@@ -201,7 +208,7 @@ final class LogWriter implements AutoCloseable {
         }
     }
 
-    private static void lose(Sql sql, Step step) throws SQLException {
+    private void lose(Sql sql, Step step) throws SQLException {
         Ownership own = step.ownership();
         long epoch = sql.number("select epoch from kay_domain where domain = ?", own.domain());
         SnapshotException reason = new SnapshotException(epoch > own.epoch()
@@ -211,6 +218,9 @@ final class LogWriter implements AutoCloseable {
                         + " an asynchronous standby or a restored backup. This system acknowledges and answers nothing"
                         + " more. Stop all pods; then bring the missing transactions back, or start with the loss");
         LOG.atLevel(epoch > own.epoch() ? Level.WARN : Level.ERROR).log(reason.getMessage());
+        if (epoch <= own.epoch()) {
+            missesCommits = true;
+        }
         step.backlog().lost.complete(reason);
         step.backlog().close();
     }

@@ -253,6 +253,29 @@ public final class Ingress {
         }
     }
 
+    /** The same by key. In a cluster such a message may need a stamp, which only an entry gives. */
+    public void sendByKey(KeyedRecipient key, MessageType type, Object message) {
+        int lane = registry.lane(key.to(), type);
+        if (type.runsUserCode() || log.isOn() || needsEntry || !registry.isAlone() || lane == registry.lanes()) {
+            submit(Policy.USER, encode(Envelope.MESSAGE, key, type, message));
+            return;
+        }
+        IngressOutbox shared = outbox(Policy.USER);
+        shared.lock.lock();
+        try {
+            if (!shared.isFilling(lane) && !room.isFor(type, lane)) {
+                awaitRoomUnlocked(shared, key.to(), type);
+            }
+            lifeCycle.requireBefore(Phase.STOPPING);
+            shared.outbox.put(Envelope.MESSAGE, lane, key.to(),
+                    EncodedMessage.keyed(shared.outbox.shelf(), type, message, key.suffix()), Outbox.UNUSED,
+                    Outbox.UNUSED);
+            shared.announce(lane);
+        } finally {
+            shared.unlock();
+        }
+    }
+
     private void awaitRoomUnlocked(IngressOutbox outbox, long to, MessageType type) {
         outbox.release();
         try {

@@ -244,8 +244,7 @@ public class Engine implements ActorSystem {
 
     @Override
     public <A> void send(KeyAddress<A> to, Message<? super A> message) {
-        ingress.submit(Policy.USER, ingress.encode(Envelope.MESSAGE, parts.registry.recipient(to),
-                finder.find(message.getClass()), limits.checked(message)));
+        ingress.sendByKey(parts.registry.recipient(to), finder.find(message.getClass()), limits.checked(message));
     }
 
     @Override

@@ -153,6 +153,16 @@ public final class KeyFormat {
         return lastByte;
     }
 
+    /** Reads ahead for {@link #matches}, if the key is one text outside the row. Otherwise 0. */
+    public byte firstByteInTail(MemorySegment chunk, long row, Tails tails) {
+        StateField field = only;
+        if (field == null || field.kind() != FieldKind.STRING || tails.size(chunk, row, field.offset()) == 0) {
+            return 0;
+        }
+        int ref = tails.ref(chunk, row, field.offset());
+        return tails.chunk(ref).get(RowAccess.BYTE, tails.offset(ref));
+    }
+
     /** The key in a row. */
     public byte[] read(MemorySegment chunk, long row, Tails tails) {
         byte[][] parts = new byte[fields.size()][];

@@ -68,9 +68,9 @@ public final class KeyedRows {
     }
 
     /**
-     * Brings into the processor's caches what {@link #find} will read for several keys: first their entries, then their
-     * rows. No read of a step depends on another, so they wait for memory together (group prefetching: Chen, Ailamaki,
-     * Gibbons and Mowry, 2004).
+     * Brings into the processor's caches what {@link #find} will read for several keys: their entries, then their rows,
+     * then their texts. No read of a step depends on another, so they wait for memory together (group prefetching: Chen,
+     * Ailamaki, Gibbons and Mowry, 2004).
      *
      * @param hashes of the keys; overwritten
      * @param count how many they are
@@ -91,6 +91,10 @@ public final class KeyedRows {
         for (int i = 0; i < found; i++) {
             int row = (int) rows[i];
             sum += store.id(row) + store.chunk(row).get(RowAccess.BYTE, store.offset(row) + format.lastByte());
+        }
+        for (int i = 0; i < found; i++) {
+            int row = (int) rows[i];
+            sum += format.firstByteInTail(store.chunk(row), store.offset(row), store.tails());
         }
         prefetched = sum;
     }

@@ -87,6 +87,20 @@ record CommitFormat(long run, long number) {
         return record(MARK_AT, MARK, flushed);
     }
 
+    /**
+     * Whether the mark is the beginning of the one for an offset, written over an earlier one. A write that fails can
+     * leave that, and no record follows it. A power cut cannot, as a sector is written whole or not at all.
+     */
+    boolean hasPartialMark(ByteBuffer file, int flushed) {
+        ByteBuffer found = file.slice(MARK_AT, RECORDS_AT - MARK_AT);
+        int written = found.mismatch(mark(flushed));
+        if (written < 0 || written >= RECORD_HEADER) {
+            return true; // the checksum alone vouches for the offset
+        }
+        long earlier = file.getLong(MARK_AT + RECORD_HEADER);
+        return earlier < flushed && found.position(written).equals(record(MARK_AT, MARK, earlier).position(written));
+    }
+
     /** Where the record at an offset ends; -1 if there is no intact one. */
     int endOf(ByteBuffer file, int offset) {
         int room = file.capacity() - offset - RECORD_HEADER;

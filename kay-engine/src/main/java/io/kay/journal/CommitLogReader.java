@@ -109,11 +109,11 @@ public final class CommitLogReader implements AutoCloseable {
                 throw withoutSnapshot(path);
             }
         }
-        // A sector is written whole or not at all, so the mark is never torn.
         if (format.endOf(file, CommitFormat.MARK_AT) < 0) {
-            throw refused(path, "is damaged in its header");
-        }
-        if (value(file, CommitFormat.MARK_AT) > at) {
+            if (!format.hasPartialMark(file, at)) {
+                throw refused(path, "is damaged in its header");
+            }
+        } else if (value(file, CommitFormat.MARK_AT) > at) {
             throw refused(path, "is damaged at byte " + at);
         }
         return 0;

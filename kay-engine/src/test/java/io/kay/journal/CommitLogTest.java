@@ -92,6 +92,27 @@ class CommitLogTest {
     }
 
     @Test
+    void aMarkThatWasWrittenInPartLosesNothingAndStillRevealsDamage() throws IOException {
+        int end = CommitFormat.RECORDS_AT + 2 * (CommitFormat.RECORD_HEADER + 9 + Long.BYTES);
+        try (SnapshotDirectory directory = open()) {
+            CommitLog.Start start = write(directory);
+            Path file = root.resolve("journal-2");
+            byte[] whole = Files.readAllBytes(file);
+            ByteBuffer mark = new CommitFormat(start.run(), 2).mark(end);
+            for (int written = 0; written <= mark.limit(); written++) {
+                byte[] bytes = whole.clone();
+                mark.get(0, bytes, CommitFormat.MARK_AT, written);
+                Files.write(file, bytes);
+                assertThat(read(directory, start, 1)).as("%d bytes", written).containsExactly(1L, 2L, 3L);
+
+                bytes[CommitFormat.RECORDS_AT + CommitFormat.RECORD_HEADER] ^= 1;
+                Files.write(file, bytes);
+                assertThatThrownBy(() -> read(directory, start, 1)).hasMessageContaining("journal-2 is damaged");
+            }
+        }
+    }
+
+    @Test
     void aMissingFileIsRefusedUnlessItWasNeverUsed() throws IOException {
         try (SnapshotDirectory directory = open()) {
             CommitLog.Start start = write(directory);

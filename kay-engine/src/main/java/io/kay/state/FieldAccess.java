@@ -46,7 +46,7 @@ public final class FieldAccess {
 
     /** Whether a text in a tail that begins with this byte has two bytes for each char, the upper one first. */
     public static boolean isWide(byte first) {
-        return Tails.charBytes(first) > 1;
+        return TextBytes.charBytes(first) > 1;
     }
 
     /** A field of a row as {@link StateReader#read} gives it, but null for an alarm that is not set. */

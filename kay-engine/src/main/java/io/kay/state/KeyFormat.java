@@ -90,8 +90,8 @@ public final class KeyFormat {
 
     private static byte[] bytes(Object part) {
         return switch (part) {
-            case String text -> Tails.encode(text);
-            case Enum<?> constant -> Tails.encode(constant.name());
+            case String text -> TextBytes.encode(text);
+            case Enum<?> constant -> TextBytes.encode(constant.name());
             case UUID uuid -> longs(uuid.getMostSignificantBits(), uuid.getLeastSignificantBits());
             case Number number -> longs(number.longValue());
             default -> throw new IllegalArgumentException("No key consists of " + part.getClass().getName());
@@ -170,7 +170,7 @@ public final class KeyFormat {
             StateField field = fields.get(i);
             parts[i] = switch (field.kind()) {
                 case STRING -> tails.content(chunk, row, field);
-                case TEXT -> Tails.encode(layout.columnar() ? Columns.getText(chunk, row, field.offset())
+                case TEXT -> TextBytes.encode(layout.columnar() ? Columns.getText(chunk, row, field.offset())
                         : RowAccess.getText(chunk, row + field.offset()));
                 default -> bytes(StateReader.value(field, chunk, row + layout.distance(field.offset()),
                         row + layout.distance(field.offset() + Long.BYTES)));
@@ -213,7 +213,7 @@ public final class KeyFormat {
         if (length == 0 || chars == 0) {
             return length == chars;
         }
-        int charBytes = Tails.charBytes(bytes.get(RowAccess.BYTE, at));
+        int charBytes = TextBytes.charBytes(bytes.get(RowAccess.BYTE, at));
         if (1 + chars * charBytes != length) {
             return false;
         }
@@ -239,8 +239,8 @@ public final class KeyFormat {
         long at = row + layout.distance(field.offset());
         switch (field.kind()) {
             case STRING -> tails.content(chunk, row, field, part);
-            case TEXT -> writeText(field, Tails.decode(part), chunk, row);
-            case ENUM -> chunk.set(RowAccess.SHORT, at, (short) field.constants().indexOf(Tails.decode(part)));
+            case TEXT -> writeText(field, TextBytes.decode(part), chunk, row);
+            case ENUM -> chunk.set(RowAccess.SHORT, at, (short) field.constants().indexOf(TextBytes.decode(part)));
             case INT -> chunk.set(RowAccess.INT, at, (int) MemorySegment.ofArray(part).get(RowAccess.LONG, 0));
             default -> layout.write(part, 0, chunk, row, field); // a long or a UUID
         }
@@ -279,7 +279,7 @@ public final class KeyFormat {
         return switch (field.kind()) {
             case STRING, ENUM -> isText(part);
             case TEXT -> isText(part)
-                    && FieldKind.TEXT.size() + Character.BYTES * Tails.decode(part).length() <= field.size();
+                    && FieldKind.TEXT.size() + Character.BYTES * TextBytes.decode(part).length() <= field.size();
             case UUID -> part.length == 2 * Long.BYTES;
             default -> part.length == Long.BYTES;
         };
@@ -287,8 +287,8 @@ public final class KeyFormat {
 
     /** A text has only one encoding, as keys are compared by their bytes. */
     private static boolean isText(byte[] part) {
-        boolean complete = part.length == 0 || Tails.charBytes(part) == 1 || part.length % Character.BYTES == 1;
-        return complete && Arrays.equals(part, Tails.encode(Tails.decode(part)));
+        boolean complete = part.length == 0 || TextBytes.charBytes(part) == 1 || part.length % Character.BYTES == 1;
+        return complete && Arrays.equals(part, TextBytes.encode(TextBytes.decode(part)));
     }
 
     /** A key as people write it. */
@@ -298,7 +298,7 @@ public final class KeyFormat {
             case INT, LONG -> Long.toString(MemorySegment.ofArray(part).get(RowAccess.LONG, 0));
             case UUID -> new UUID(MemorySegment.ofArray(part).get(RowAccess.LONG, 0),
                     MemorySegment.ofArray(part).get(RowAccess.LONG, Long.BYTES)).toString();
-            default -> Tails.decode(part);
+            default -> TextBytes.decode(part);
         }));
         return String.join(" ", parts);
     }

@@ -100,8 +100,8 @@ public final class StateReader {
         if (content.size() == 0) {
             return "";
         }
-        String first = Tails.decode(content.first());
-        int length = (content.size() - 1) / Tails.charBytes(content.first());
+        String first = TextBytes.decode(content.first());
+        int length = (content.size() - 1) / TextBytes.charBytes(content.first());
         return length <= Excerpt.MAX_LENGTH ? first
                 : new Excerpt(first.substring(0, Excerpt.MAX_LENGTH), Excerpt.MAX_LENGTH, length);
     }
@@ -182,8 +182,8 @@ public final class StateReader {
         MemorySegment content = MemorySegment.ofArray(bytes);
         return switch (field.kind()) {
             case BYTES -> bytes;
-            case STRING -> Tails.decode(bytes);
-            case DECIMAL -> RowAccess.decimal(Tails.decode(bytes));
+            case STRING -> TextBytes.decode(bytes);
+            case DECIMAL -> RowAccess.decimal(TextBytes.decode(bytes));
             case INT_LIST -> elements(field, bytes, at -> content.get(RowAccess.INT, at));
             case LONG_LIST -> elements(field, bytes, at -> content.get(RowAccess.LONG, at));
             case DOUBLE_LIST -> elements(field, bytes, at -> content.get(RowAccess.DOUBLE, at));
@@ -216,16 +216,16 @@ public final class StateReader {
     /** A map with text keys is a sorted map, which tells it from a record. */
     private static Object entries(StateField field, List<SlottedPage.Entry> entries) {
         if (field.kind() == FieldKind.TEXT_LIST) {
-            return entries.stream().map(entry -> Tails.decode(entry.value())).toList();
+            return entries.stream().map(entry -> TextBytes.decode(entry.value())).toList();
         }
         Map<Object, Object> map = field.kind() == FieldKind.TEXT_MAP ? new TreeMap<>() : new LinkedHashMap<>();
         for (SlottedPage.Entry entry : entries) {
             Object key = switch (field.kind()) {
-                case TEXT_MAP -> Tails.decode(entry.key());
+                case TEXT_MAP -> TextBytes.decode(entry.key());
                 case ID_TEXT_MAP -> new Id<>(number(entry.key()));
                 default -> number(entry.key());
             };
-            map.put(key, field.holdsTexts() ? Tails.decode(entry.value())
+            map.put(key, field.holdsTexts() ? TextBytes.decode(entry.value())
                     : element(field, MemorySegment.ofArray(entry.value()), 0));
         }
         return map;

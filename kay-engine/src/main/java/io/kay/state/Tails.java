@@ -2,7 +2,6 @@ package io.kay.state;
 
 import java.lang.foreign.MemorySegment;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,8 +27,6 @@ public abstract class Tails {
     /** Maximum size of a value, in bytes. */
     public static final int MAX_BYTES = 256 << 20;
 
-    private static final byte LATIN1 = 0;
-    private static final byte UTF16 = 1;
     /** Bytes of the longest text that is copied without a temporary array. */
     private static final int SHORT_TEXT = 128;
     /** Brings the size of a tail into the upper half of its word, in either byte order. */
@@ -486,38 +483,21 @@ public abstract class Tails {
         }
         if (size > 0 && size <= SHORT_TEXT) {
             MemorySegment.copy(chunk((int) word), RowAccess.BYTE, offset((int) word), shortText, 0, size);
-            if (shortText[0] == LATIN1) {
-                return new String(shortText, 1, size - 1, StandardCharsets.ISO_8859_1);
-            }
+            return TextBytes.decode(shortText, size);
         }
-        return decode(content(chunk, row, layout.at(offset)));
+        return TextBytes.decode(content(chunk, row, layout.at(offset)));
     }
 
     /** Replaces a {@code String} value. */
     public final void setString(MemorySegment chunk, long row, int offset, String value) {
-        if (encodeShort(value)) {
+        if (TextBytes.encodeShort(value, shortText)) {
             setText(chunk, row, offset, shortText, 1 + value.length());
             return;
         }
-        boolean narrow = isNarrow(value);
+        boolean narrow = TextBytes.isNarrow(value);
         requirePossible(offset, 1 + (long) value.length() * (narrow ? 1 : Character.BYTES)); // before allocation
-        byte[] bytes = encode(value, narrow);
+        byte[] bytes = TextBytes.encode(value, narrow);
         setText(chunk, row, offset, bytes, bytes.length);
-    }
-
-    /** Whether a text is short, narrow and not empty. If so, its bytes are now in {@link #shortText}. */
-    private boolean encodeShort(String value) {
-        if (value.isEmpty() || value.length() >= SHORT_TEXT) {
-            return false;
-        }
-        int all = 0;
-        shortText[0] = LATIN1;
-        for (int i = 0; i < value.length(); i++) {
-            char next = value.charAt(i);
-            all |= next;
-            shortText[1 + i] = (byte) next;
-        }
-        return all <= 0xFF;
     }
 
     private void setText(MemorySegment chunk, long row, int offset, byte[] bytes, int length) {
@@ -525,63 +505,6 @@ public abstract class Tails {
         if (length > 0) {
             MemorySegment.copy(bytes, 0, chunk(ref(chunk, row, offset)), RowAccess.BYTE, at, length);
         }
-    }
-
-    private static boolean isNarrow(String value) {
-        for (int i = 0; i < value.length(); i++) {
-            if (value.charAt(i) > 0xFF) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** The bytes of a text. */
-    static byte[] encode(String value) {
-        return encode(value, isNarrow(value));
-    }
-
-    static String decode(byte[] bytes) {
-        return bytes.length == 0 ? ""
-                : bytes[0] == LATIN1
-                        ? new String(bytes, 1, bytes.length - 1, StandardCharsets.ISO_8859_1)
-                        : wide(bytes);
-    }
-
-    /** Bytes per char of a non-empty text. */
-    static int charBytes(byte[] bytes) {
-        return charBytes(bytes[0]);
-    }
-
-    /** Bytes per char of a text that begins with this byte. */
-    static int charBytes(byte first) {
-        return first == LATIN1 ? 1 : Character.BYTES;
-    }
-
-    private static String wide(byte[] bytes) {
-        char[] chars = new char[bytes.length / Character.BYTES];
-        for (int i = 0; i < chars.length; i++) {
-            chars[i] = (char) (((bytes[2 * i + 1] & 0xFF) << 8) | (bytes[2 * i + 2] & 0xFF));
-        }
-        return new String(chars);
-    }
-
-    private static byte[] encode(String value, boolean narrow) {
-        if (value.isEmpty()) {
-            return new byte[0];
-        }
-        if (narrow) {
-            byte[] bytes = new byte[1 + value.length()];
-            System.arraycopy(value.getBytes(StandardCharsets.ISO_8859_1), 0, bytes, 1, value.length());
-            return bytes;
-        }
-        byte[] bytes = new byte[1 + Character.BYTES * value.length()];
-        bytes[0] = UTF16;
-        for (int i = 0; i < value.length(); i++) { // by hand, because charsets replace lone surrogates
-            bytes[2 * i + 1] = (byte) (value.charAt(i) >>> 8);
-            bytes[2 * i + 2] = (byte) value.charAt(i);
-        }
-        return bytes;
     }
 
     // Decimals

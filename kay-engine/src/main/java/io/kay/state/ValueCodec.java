@@ -10,12 +10,12 @@ public interface ValueCodec<V> {
     ValueCodec<String> TEXT = new ValueCodec<>() {
         @Override
         public byte[] encode(String value) {
-            return Tails.encode(Objects.requireNonNull(value, "A text in a list or map is null; use \"\" for no text"));
+            return TextBytes.encode(Objects.requireNonNull(value, "A text in a list or map is null; use \"\" for no text"));
         }
 
         @Override
         public String decode(byte[] bytes) {
-            return Tails.decode(bytes);
+            return TextBytes.decode(bytes);
         }
     };
 

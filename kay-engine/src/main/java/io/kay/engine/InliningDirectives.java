@@ -131,14 +131,16 @@ final class InliningDirectives {
 
     /**
      * The directive for the generated loops of these types. A handler is a method whose signature begins with its message.
-     * The JVM uses only the newest directive that matches a method, so this one repeats the one for all.
+     * The actor's other methods and its bounded lists are inlined too: instances that begin in one state make the code
+     * for the other states look rare. The JVM uses only the newest directive that matches a method, so this one repeats the one for all.
      */
     private static String forLoopsOf(List<ActorTypeDefinition<?>> types, CompileCommands commands) {
         List<String> loops = new ArrayList<>();
-        Set<String> handlers = new LinkedHashSet<>();
+        Set<String> handlers = new LinkedHashSet<>(List.of("io/kay/state/Bounded*.*"));
         for (ActorTypeDefinition<?> type : types) {
             String definition = type.getClass().getName().replace('.', '/');
             loops.addAll(List.of(definition + "$*.each*", definition + "$*.collect*", definition + "$*.receive*"));
+            handlers.add(type.type().getName().replace('.', '/') + ".*");
             for (MessageCodec<?> message : type.handled()) {
                 handlers.add("*.*(" + message.type().descriptorString());
             }

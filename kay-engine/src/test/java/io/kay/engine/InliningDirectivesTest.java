@@ -39,10 +39,12 @@ class InliningDirectivesTest {
                 "-XX:+PrintInlining", "-cp",
                 System.getProperty("java.class.path"), TwoSystems.class.getName(), way).redirectErrorStream(true)
                 .start();
-        List<String> lines = jvm.inputReader().lines().filter(line -> line.contains("Voter::count ")).toList();
+        List<String> lines = jvm.inputReader().lines().filter(line -> line.contains("Voter::count")).toList();
 
         assertThat(jvm.waitFor()).isZero();
-        assertThat(lines).anyMatch(line -> line.contains("force inline by CompileCommand"));
+        assertThat(lines).filteredOn(line -> line.contains("force inline by CompileCommand"))
+                .anyMatch(line -> line.contains("Voter::count "))
+                .anyMatch(line -> line.contains("Voter::counted "));
     }
 
     /** Asks all voters, or sends to each, until their loop is compiled, in the second system of a JVM. */

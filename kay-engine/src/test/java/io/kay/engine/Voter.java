@@ -27,6 +27,10 @@ abstract class Voter implements Actor<Voter> {
 
     @Receive
     long count(Count question) {
+        return counted();
+    }
+
+    private long counted() {
         return votes();
     }
 

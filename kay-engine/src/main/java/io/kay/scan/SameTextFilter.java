@@ -11,9 +11,12 @@ import io.kay.state.ValueCodec;
 
 /**
  * The most common comparison of a text, faster than char by char. Equal texts have equal bytes, so it compares the
- * lengths of all rows first, and then four bytes at a time, without a branch that depends on them.
+ * lengths of all rows first, then four of their bytes, and only then all, without a branch that depends on them.
  */
 final class SameTextFilter extends Filter {
+
+    /** One in so many. */
+    private static final int FEW = 16;
 
     private final StateField field;
     private final long lengthAt;
@@ -22,6 +25,8 @@ final class SameTextFilter extends Filter {
     private final int[] expected;
     private final long[] places;
     private final int[] masks;
+    /** Which four bytes are compared first. It moves on while they let many other texts pass. */
+    private int probe;
 
     SameTextFilter(StateField field, StateLayout layout, String text) {
         this.field = field;
@@ -42,10 +47,29 @@ final class SameTextFilter extends Filter {
 
     @Override
     int select(Batch batch, int[] rows, int count) {
-        int candidates = ofSameLength(batch.chunk, rows, count);
+        ints(batch.chunk, rows, count, lengthAt, batch.scratch);
+        int candidates = keep(batch.scratch, length, -1, rows, count);
         if (length == 0) {
             return candidates;
         }
+        int probed = ofSameProbe(batch, rows, candidates);
+        int kept = ofSameBytes(batch, rows, probed);
+        if (probed - kept > candidates / FEW) {
+            probe = (probe + 1) % expected.length;
+        }
+        return kept;
+    }
+
+    private int ofSameProbe(Batch batch, int[] rows, int count) {
+        if (field.hasTail()) {
+            FieldAccess.intsOfTails(batch.tails, batch.chunk, rows, count, field, places[probe], batch.scratch);
+        } else {
+            ints(batch.chunk, rows, count, places[probe], batch.scratch);
+        }
+        return keep(batch.scratch, expected[probe], masks[probe], rows, count);
+    }
+
+    private int ofSameBytes(Batch batch, int[] rows, int candidates) {
         boolean inTail = field.hasTail();
         int kept = 0;
         for (int i = 0; i < candidates; i++) {
@@ -57,12 +81,17 @@ final class SameTextFilter extends Filter {
         return kept;
     }
 
-    private int ofSameLength(MemorySegment chunk, int[] rows, int count) {
+    private static void ints(MemorySegment chunk, int[] rows, int count, long place, long[] target) {
+        for (int i = 0; i < count; i++) {
+            target[i] = chunk.get(RowAccess.INT, rows[i] + place);
+        }
+    }
+
+    private static int keep(long[] found, int wanted, int mask, int[] rows, int count) {
         int kept = 0;
         for (int i = 0; i < count; i++) {
-            int row = rows[i];
-            rows[kept] = row;
-            kept += oneIfZero(chunk.get(RowAccess.INT, row + lengthAt) ^ length);
+            rows[kept] = rows[i];
+            kept += oneIfZero(((int) found[i] ^ wanted) & mask);
         }
         return kept;
     }

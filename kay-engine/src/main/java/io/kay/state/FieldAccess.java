@@ -19,6 +19,16 @@ public final class FieldAccess {
         return tails.offset(tails.ref(chunk, row, field.offset()));
     }
 
+    /** Reads an int at one place in the tails of some rows. The loop is short, so that many of them are fetched at once. */
+    public static void intsOfTails(Tails tails, MemorySegment chunk, int[] rows, int count, StateField field,
+            long place, long[] target) {
+        int offset = field.offset();
+        for (int i = 0; i < count; i++) {
+            int ref = tails.ref(chunk, rows[i], offset);
+            target[i] = tails.chunk(ref).get(RowAccess.INT, tails.offset(ref) + place);
+        }
+    }
+
     /** The number of elements of a list or map, or of bytes of a text. */
     public static int count(Tails tails, MemorySegment chunk, long row, StateField field) {
         int size = tails.count(chunk, row, field);

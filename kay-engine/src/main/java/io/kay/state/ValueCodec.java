@@ -10,7 +10,8 @@ public interface ValueCodec<V> {
     ValueCodec<String> TEXT = new ValueCodec<>() {
         @Override
         public byte[] encode(String value) {
-            return TextBytes.encode(Objects.requireNonNull(value, "A text in a list or map is null; use \"\" for no text"));
+            return TextBytes
+                    .encode(Objects.requireNonNull(value, "A text in a list or map is null; use \"\" for no text"));
         }
 
         @Override

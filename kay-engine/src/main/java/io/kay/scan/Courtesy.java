@@ -3,6 +3,7 @@ package io.kay.scan;
 import io.kay.lifecycle.TimeSource;
 import io.kay.reply.PendingAsks;
 import io.kay.route.Mailbox;
+import io.kay.turn.Runner;
 import io.kay.worker.Workers;
 
 /** How queries make room for messages. Any thread. */
@@ -42,6 +43,13 @@ public final class Courtesy {
     /** Whether anything waits for the partition that is being read, or for a worker. */
     boolean isAwaited(Mailbox read) {
         return read.hasWork(false) || workers.hasReady();
+    }
+
+    /** Linux may wake an asker on the reader's processor although another is idle, and lets it wait there for milliseconds. */
+    void afterSlice(Runner runner) {
+        if (isAsked()) {
+            runner.waits();
+        }
     }
 
     /** Asks that were made while no query ran may come from the thread that now waits for one. */

@@ -209,6 +209,7 @@ final class Pass {
                 }
                 requireNonePaused(partition);
                 if (slice(source, partition.mailbox())) {
+                    host.courtesy.afterSlice(partition.turn().runner());
                     schedule(partition);
                 } else {
                     leave(partition, source);

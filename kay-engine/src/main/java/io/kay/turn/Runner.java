@@ -41,7 +41,7 @@ public interface Runner {
     /** Whether external messages that have gathered since the given time should gather longer. */
     boolean gathers(long since);
 
-    /** The turn has nothing to do except let messages gather. */
+    /** External threads may need this processor, so the runner yields it after the turn. */
     void waits();
 
     /** Whether it runs this partition next. */

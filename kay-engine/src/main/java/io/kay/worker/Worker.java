@@ -66,7 +66,7 @@ public class Worker implements Runnable, Runner {
 
     /** When the last turn ended, or, after an idle period, when the next one begins. */
     private long now;
-    /** Whether the turn only waited for external threads that write messages. */
+    /** Whether the turn has asked to let external threads run. */
     private boolean waited;
 
     /**

@@ -166,13 +166,19 @@ public final class QueryTables {
                 List.of(asking("without a pause", 0), asking("with pauses of 200 us", 200_000)));
     }
 
-    private static Case asking(String name, long pauseNanos) {
-        return new Case(name, new Scale(1_000_000, 500, 6, 4),
-                List.of(new Side("no query", scale -> ask(scale, pauseNanos, false)),
-                        new Side("beside queries", scale -> ask(scale, pauseNanos, true))));
+    /** A thread that only reads the clock shows what losing a processor costs by itself. */
+    private enum Load {
+        NONE, BUSY_THREAD, QUERIES
     }
 
-    private static Outcome ask(Scale scale, long pauseNanos, boolean querying) {
+    private static Case asking(String name, long pauseNanos) {
+        return new Case(name, new Scale(1_000_000, 500, 24, 6),
+                List.of(new Side("no query", scale -> ask(scale, pauseNanos, Load.NONE)),
+                        new Side("beside a busy thread", scale -> ask(scale, pauseNanos, Load.BUSY_THREAD)),
+                        new Side("beside queries", scale -> ask(scale, pauseNanos, Load.QUERIES))));
+    }
+
+    private static Outcome ask(Scale scale, long pauseNanos, Load load) {
         try (Engine system = Kay.builder(Article.class).start()) {
             Query<Article> all = filled(system, scale);
             List<Id<Article>> ids = all.limit(10_000).ids().join();
@@ -181,9 +187,11 @@ public final class QueryTables {
             long end = begin + round * scale.repeats();
             CompletableFuture<Long> queries = CompletableFuture.supplyAsync(() -> {
                 long measured = 0;
-                for (int i = 0; querying && System.nanoTime() - end < 0; i++) {
-                    var _ = (i % 2 == 0 ? COUNT : TOP).kay().applyAsLong(all);
-                    measured += System.nanoTime() - begin >= 0 ? 1 : 0;
+                for (int i = 0; load != Load.NONE && System.nanoTime() - end < 0; i++) {
+                    if (load == Load.QUERIES) {
+                        var _ = (i % 2 == 0 ? COUNT : TOP).kay().applyAsLong(all);
+                        measured += System.nanoTime() - begin >= 0 ? 1 : 0;
+                    }
                 }
                 return measured;
             }, Thread.ofPlatform()::start);

@@ -57,6 +57,32 @@ class FormatsTest {
         assertThat(new Pieces().unpack(packed)).isEqualTo(ByteBuffer.wrap(HEX.parseHex("01008000000000ff0007")));
     }
 
+    @Test
+    void aPieceWithALagIsRead() {
+        ByteBuffer packed = ByteBuffer.wrap(HEX.parseHex("0b000001" + "85" + "0180ff" + "83" + "0307ff"));
+
+        assertThat(new Pieces().unpack(packed)).isEqualTo(ByteBuffer.wrap(HEX.parseHex("01008000000000ff020780")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 40, 512})
+    void rowsThatResembleEachOtherTakeLittleRoom(int rowBytes) throws IOException, SQLException {
+        byte[] row = new byte[rowBytes];
+        new Random(rowBytes).nextBytes(row);
+        ByteBuffer content = ByteBuffer.allocate(1000 * rowBytes);
+        while (content.hasRemaining()) {
+            row[0]++;
+            content.put(row);
+        }
+
+        List<String> hashes = new Pieces().cut(Files.write(temp.resolve("rows"), content.array()), (_, piece) -> {
+            assertThat(piece.remaining()).isLessThan(content.capacity() / 3);
+            assertThat(new Pieces().unpack(piece)).isEqualTo(content.flip());
+        });
+
+        assertThat(hashes).hasSize(1);
+    }
+
     private static byte[] body(String hex) {
         byte[] rest = HEX.parseHex(hex);
         return ByteBuffer.allocate(4 + rest.length).putInt(Checksum.of(rest, rest.length)).put(rest).array();

@@ -43,6 +43,10 @@ abstract class Gauge implements Actor<Gauge> {
                 Collectors.counting()).join();
     }
 
+    static void varyAll(Engine engine, int round) {
+        engine.collect(engine.all(Gauge.class), new Varied(round), Collectors.counting()).join();
+    }
+
     @Spawn
     void install(Install install) {
         number(install.number());
@@ -53,6 +57,15 @@ abstract class Gauge implements Actor<Gauge> {
         last(measured.reading());
         return last();
     }
+
+    @Receive
+    boolean varied(Varied varied) {
+        last(Reading.random(new SplittableRandom(((long) varied.round() << Integer.SIZE) + number())));
+        return true;
+    }
+
+    /** Gives each a reading of its own. */
+    record Varied(int round) implements Question<Gauge, Boolean> {}
 
     record Install(long number) implements Spawning<Gauge> {}
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ObjIntConsumer;
 
 import io.kay.benchmarks.harness.Case;
 import io.kay.benchmarks.harness.Metric;
@@ -36,10 +37,15 @@ public final class PostgresSnapshotTable {
 
     public static Table table() {
         return new Table("postgres-snapshots", "Snapshots in which every row has changed", List.of("-Xmx1g"),
-                List.of(CPU, SERVER, WALL), List.of(new Case("10M instances", new Scale(10_000_000, 1, 1, 3),
-                        List.of(side("local snapshot", PostgresSnapshotTable::local),
-                                side("upload from the cache", PostgresSnapshotTable::upload),
-                                side("download and start", PostgresSnapshotTable::download)))));
+                List.of(CPU, SERVER, WALL),
+                List.of(of("10M equal readings", Gauge::changeAll), of("10M random readings", Gauge::varyAll)));
+    }
+
+    private static Case of(String name, ObjIntConsumer<Engine> change) {
+        return new Case(name, new Scale(10_000_000, 1, 2, 3),
+                List.of(side("local snapshot", (site, scale) -> local(site, scale, change)),
+                        side("upload from the cache", (site, scale) -> upload(site, scale, change)),
+                        side("download and start", (site, scale) -> download(site, scale, change))));
     }
 
     private static Side side(String name, Site.Use use) {
@@ -52,29 +58,30 @@ public final class PostgresSnapshotTable {
         return engine;
     }
 
-    private static Outcome local(Site site, Scale scale) throws IOException {
+    private static Outcome local(Site site, Scale scale, ObjIntConsumer<Engine> change) throws IOException {
         Engine engine = filled(site, site.directory.resolve("state"), scale);
         return new Outcome(median(site, scale, round -> {
-            Gauge.changeAll(engine, round);
+            change.accept(engine, round);
             return () -> engine.snapshot().join();
         }), Gauge.changeAll(engine, 0));
     }
 
     /** With the removal of the previous snapshot's pieces. */
-    private static Outcome upload(Site site, Scale scale) throws IOException {
+    private static Outcome upload(Site site, Scale scale, ObjIntConsumer<Engine> change) throws IOException {
         ClaimedDomain claim = site.store(0).claim(0, 0);
         Engine engine = filled(site, claim.directory(), scale);
         return new Outcome(median(site, scale, round -> {
-            Gauge.changeAll(engine, round);
+            change.accept(engine, round);
             Path snapshot = claim.directory().resolve(engine.snapshot().join().name());
             return () -> claim.upload(snapshot, claim.position());
         }), Gauge.changeAll(engine, 0));
     }
 
     /** With the dry run, the claim and the snapshot of a start. */
-    private static Outcome download(Site site, Scale scale) throws IOException {
+    private static Outcome download(Site site, Scale scale, ObjIntConsumer<Engine> change) throws IOException {
         Path state = site.directory.resolve("state");
         AtomicReference<Engine> running = new AtomicReference<>(filled(site, state, scale));
+        change.accept(running.get(), 1);
         running.get().snapshot().join();
         running.get().close();
         AtomicReference<JdbcStore> store = new AtomicReference<>(site.store(0));

@@ -18,8 +18,8 @@ import org.openqa.selenium.chrome.ChromeOptions;
 
 /**
  * Measures how soon the inspector shows its first picture of a running city, and how long the city's tick takes with
- * no, one and three pages, by turns. Sampling goes on for a minute after the last page, so "closed" is measured before
- * the first page and a minute after each round. For the ticks the browser gets only idle processor time, as a viewer
+ * no, one and three pages, by turns. Sampling goes on for a minute after the last page, so "closed" is measured
+ * a minute after each round. For the ticks the browser gets only idle processor time, as a viewer
  * has a computer of their own.
  *
  * <p>Start a city, and then {@code java -cp CLASSPATH demo-app/measure/InspectorCost.java [rounds] [address]} with the
@@ -72,7 +72,6 @@ final class InspectorCost {
         double cars = number(STATISTICS, "cars");
         browser.switchTo().newWindow(WindowType.WINDOW).switchTo().newWindow(WindowType.WINDOW);
         Thread.sleep(Duration.ofSeconds(SECONDS));
-        measure("closed", 2 * SECONDS);
         List<Long> firsts = new ArrayList<>();
         for (int load = 0; load < LOADS; load++) {
             browser.executeCdpCommand("Network.clearBrowserCache", Map.of());
@@ -81,18 +80,22 @@ final class InspectorCost {
             Thread.sleep(Duration.ofSeconds(5)); // else the server still has the last picture
         }
         System.out.printf("%,.0f cars; ms to the first picture, empty cache: %s%n", cars, firsts);
+        show(3);
+        Thread.sleep(Duration.ofMinutes(1)); // the JIT compiles the endpoint
         for (int round = 0; round < rounds; round++) {
             for (int pages : TURNS) {
                 show(pages);
                 measure(SIDES.get(pages), SECONDS);
             }
             Thread.sleep(Duration.ofSeconds(61 - SECONDS));
-            measure("closed", 2 * SECONDS);
+            measure("closed", 4 * SECONDS);
         }
-        System.out.printf("%-12s %13s %8s %8s %8s %11s%n", "", "mean tick, ms", "least", "most", "longer", "requests/s");
+        System.out.printf("%-12s %13s %8s %8s %8s %8s %11s%n", "", "mean tick, ms", "least", "median", "most",
+                "longer", "requests/s");
         double closed = mean(ticks.get("closed"));
-        ticks.forEach((side, millis) -> System.out.printf("%-12s %13.2f %8.2f %8.2f %+6.1f %% %11.1f%n", side,
-                mean(millis), Collections.min(millis), Collections.max(millis), 100 * (mean(millis) / closed - 1),
+        ticks.forEach((side, millis) -> System.out.printf("%-12s %13.2f %8.2f %8.2f %8.2f %+6.1f %% %11.1f%n", side,
+                mean(millis), Collections.min(millis), millis.stream().sorted().toList().get(millis.size() / 2),
+                Collections.max(millis), 100 * (mean(millis) / closed - 1),
                 requests.get(side) / millis.size()));
     }
 

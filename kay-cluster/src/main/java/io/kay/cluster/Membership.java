@@ -291,7 +291,10 @@ final class Membership {
                 giveUpJoining(new ClusterException(taken ? Reason.NAME : Reason.REFUSED, refusal, null));
             } else {
                 nameWasFree = !taken;
-                ask();
+                // In a database each request would outdate the leader's decision to remove the former process.
+                if (!taken || !table.hasFronts()) {
+                    ask();
+                }
             }
         }
     }

@@ -7,16 +7,21 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.cluster.AgreedNumbers;
 import io.kay.cluster.ClusterException;
+import io.kay.cluster.ClusterMember;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
 import io.kay.cluster.Discovery;
+import io.kay.cluster.PodEntry;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.remote.ClaimedDomain;
@@ -144,6 +149,22 @@ class JdbcConsensusTest extends StoreFixture {
         assertStartRefused(ACCEPT);
         sql(ACCEPT);
         assertThat(agreed("again").entries).containsExactly("kept", "again");
+    }
+
+    @Test
+    void theOnlyMachineJoinsUnderItsOldNameAfterACrash() {
+        ClusterSettings settings =
+                ClusterSettings.of("a", List.of("a"), "127.0.0.1", 7800, new Discovery.Jdbc(database), temp);
+        for (long start : new long[] {1, 2}) {
+            try (JdbcConsensus consensus = new JdbcConsensus(store(), settings, start)) {
+                ClusterMember member = closing(new ClusterMember(settings, start, consensus));
+
+                member.enter(() -> new PodEntry.Enter("a", start, "127.0.0.1", 7800, AgreedNumbers.NONE,
+                        new TreeMap<>(Map.of(0, 1)), 1, false));
+
+                assertThat(member.table().machine("a", start)).isPresent();
+            }
+        }
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 import com.example.shop.ShopProcess.Outcome;
 import tools.jackson.databind.JsonNode;
@@ -29,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Plays Kubernetes: each pod is a process with a new name, address and disk, and requests go to the pods in turn. */
 final class Deployment implements AutoCloseable {
 
-    record Pod(Process process, String url, Path log, AtomicInteger openRequests) {}
+    record Pod(String name, Process process, String url, Path log, AtomicInteger openRequests) {}
 
     /** The attempts that had to be repeated. */
     final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -50,10 +51,21 @@ final class Deployment implements AutoCloseable {
 
     /** Starts them side by side, and waits until they are ready. */
     void add(int count) throws IOException {
-        for (int i = 0; i < count; i++) {
-            started.add(start(started.size() + 2));
+        add(IntStream.range(0, count).mapToObj(i -> "shop-" + (started.size() + 2 + i)).toList());
+    }
+
+    /** A container that crashes comes back with the name of its pod. */
+    void crashAndRestartAll() throws IOException {
+        List<Pod> crashed = pods();
+        crashed.forEach(this::kill);
+        add(crashed.stream().map(Pod::name).toList());
+    }
+
+    private void add(List<String> names) throws IOException {
+        for (String name : names) {
+            started.add(start(name, started.size() + 2));
         }
-        for (Pod pod : started.subList(started.size() - count, started.size())) {
+        for (Pod pod : started.subList(started.size() - names.size(), started.size())) {
             EVENTUALLY.ignoreExceptionsInstanceOf(IOException.class).until(() -> {
                 assertThat(pod.process.isAlive()).as("Alive; see %s", pod.log).isTrue();
                 return actuator(pod, "health/readiness").status() == 200;
@@ -64,7 +76,7 @@ final class Deployment implements AutoCloseable {
         }
     }
 
-    private Pod start(int number) throws IOException {
+    private Pod start(String name, int number) throws IOException {
         String address = "127.0.0." + number;
         String host = address.replace('.', '-') + ".shop.pod.cluster.local";
         Files.writeString(folder.resolve("hosts"), address + " " + host + "\n", StandardOpenOption.APPEND);
@@ -84,13 +96,14 @@ final class Deployment implements AutoCloseable {
                 ShopApplication.class.getName(), "--spring.profiles.active=pods,kubernetes",
                 "--spring.datasource.url=" + database, "--spring.datasource.username=test",
                 "--spring.datasource.password=test", "--server.address=" + address, "--server.port=" + http,
-                "--management.server.port=" + http, "--kay.cluster.machine=shop-" + number,
+                "--management.server.port=" + http, "--kay.cluster.machine=" + name,
                 "--kay.cluster.host=" + host, "--kay.cluster.port=" + link,
                 bundle + "keystore.certificate=" + folder.resolve("tls.crt"),
                 bundle + "keystore.private-key=" + folder.resolve("tls.key"),
                 bundle + "truststore.certificate=" + folder.resolve("ca.crt"), "--shop.hold=5s",
                 "--kay.snapshot.interval=" + (number % 3 == 0 ? "5s" : "1h"));
-        return new Pod(java.directory(disk.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start(),
+        return new Pod(name,
+                java.directory(disk.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start(),
                 "http://" + address + ":" + http, log, new AtomicInteger());
     }
 

@@ -60,6 +60,8 @@ class PodsTests {
         shop.stop(shop.pods());
         shop.add(2);
         settle("no pod, then two");
+        shop.crashAndRestartAll();
+        settle("crash of all pods");
 
         database.crashPrimary();
         database.promoteStandby();

@@ -401,9 +401,10 @@ public final class Snapshots {
             underWay = false;
             LOG.atLevel(repeated ? Level.DEBUG : Level.ERROR)
                     .setCause(reason)
-                    .log("No snapshot was taken; {}", isLast
-                            ? "the system stops, and resumes from the previous one and its journal, if it has one"
-                            : "the system keeps running");
+                    .log("No snapshot was taken; {}", directory.isLost() ? "this system no longer owns its state"
+                            : isLast
+                                    ? "the system stops, and resumes from the previous one and its journal, if it has one"
+                                    : "the system keeps running");
             callbacks.fail(request.result, reason);
             request.outcome.complete(false);
         }

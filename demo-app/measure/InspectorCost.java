@@ -18,9 +18,8 @@ import org.openqa.selenium.chrome.ChromeOptions;
 
 /**
  * Measures how soon the inspector shows its first picture of a running city, and how long the city's tick takes with
- * no, one and three pages, by turns. Sampling goes on for a minute after the last page, so "closed" is measured
- * a minute after each round. For the ticks the browser gets only idle processor time, as a viewer
- * has a computer of their own.
+ * no, one and three pages, by turns. For the ticks the browser gets only idle processor time, as a viewer has a
+ * computer of their own.
  *
  * <p>Start a city, and then {@code java -cp CLASSPATH demo-app/measure/InspectorCost.java [rounds] [address]} with the
  * class path of the demo's tests. Needs Debian's Chromium.
@@ -30,9 +29,9 @@ final class InspectorCost {
     private static final String STATISTICS = "/api/statistics";
     private static final String REQUESTS = "/actuator/metrics/http.server.requests";
     private static final int LOADS = 3;
-    private static final int SECONDS = 4;
+    private static final int SECONDS = 8;
     private static final List<Integer> TURNS = List.of(0, 1, 3, 1, 0, 3, 1, 3, 0);
-    private static final Map<Integer, String> SIDES = Map.of(0, "just closed", 1, "one page", 3, "three pages");
+    private static final Map<Integer, String> SIDES = Map.of(0, "closed", 1, "one page", 3, "three pages");
     private static final String FIRST_PICTURE = """
             new PerformanceObserver(marks => arguments[0](marks.getEntries()[0].startTime))
                 .observe({type: 'mark', buffered: true});
@@ -87,8 +86,6 @@ final class InspectorCost {
                 show(pages);
                 measure(SIDES.get(pages), SECONDS);
             }
-            Thread.sleep(Duration.ofSeconds(61 - SECONDS));
-            measure("closed", 4 * SECONDS);
         }
         System.out.printf("%-12s %13s %8s %8s %8s %8s %11s%n", "", "mean tick, ms", "least", "median", "most",
                 "longer", "requests/s");
@@ -117,7 +114,7 @@ final class InspectorCost {
             }
         }
         schedule("--idle");
-        Thread.sleep(Duration.ofSeconds(1));
+        Thread.sleep(Duration.ofSeconds(3)); // a new page takes its second picture early
     }
 
     private static void schedule(String policy) throws Exception {

@@ -4,15 +4,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.lifecycle.TimeSource;
 import io.kay.route.DeadLetters;
-import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.sample.Sampling;
 import io.kay.sample.Second;
@@ -33,14 +30,12 @@ public final class Sampler {
     private final Sampling sampling;
     private final Timers timers;
     private final TimeSource time;
-    private final PartitionCounters counters;
+    private final RateHistory rates;
     private final DeadLetters deadLetters;
     private final DueCensus due;
     // Guarded by this. The oldest is first, and all are empty while nobody looks.
     private final Deque<Second> seconds = new ArrayDeque<>();
-    private final Deque<RatePoint> points = new ArrayDeque<>();
     private final List<Watch> watches = new ArrayList<>();
-    private final Map<String, TypeView.Counters> lastCounters = new HashMap<>();
     private long lastLook;
     private long begun;
 
@@ -49,7 +44,7 @@ public final class Sampler {
         this.sampling = timers.routing().sampling();
         this.timers = timers;
         this.time = time;
-        this.counters = counters;
+        this.rates = new RateHistory(timers, time, counters);
         this.deadLetters = deadLetters;
         this.due = new DueCensus(timers, scans);
     }
@@ -59,10 +54,9 @@ public final class Sampler {
         return sampling.current() != null;
     }
 
-    /** {@return a point for each of the last 60 seconds that were sampled, the oldest first} */
-    public synchronized List<RatePoint> rates() {
-        look();
-        return List.copyOf(points);
+    /** {@return a point for each of the last 60 seconds since the first call, the oldest first} It starts no sampling. */
+    public List<RatePoint> rates() {
+        return rates.look();
     }
 
     /**
@@ -129,7 +123,6 @@ public final class Sampler {
     private synchronized void look() {
         lastLook = time.nanoTime();
         if (seconds.isEmpty()) {
-            registry.types().forEach(type -> lastCounters.put(type.name(), counters.of(type)));
             beginSecond(lastLook);
         }
     }
@@ -149,25 +142,11 @@ public final class Sampler {
         if (now - lastLook >= MINUTE.toNanos()) {
             sampling.current(null);
             seconds.clear();
-            points.clear();
-            lastCounters.clear();
             return;
         }
-        points.add(point(now - seconds.getLast().began()));
-        if (points.size() > KEPT) {
-            points.removeFirst();
+        if (seconds.size() > KEPT) {
             seconds.removeFirst();
         }
         beginSecond(now);
-    }
-
-    private RatePoint point(long nanos) {
-        Map<String, RatePoint.Rates> rates = new HashMap<>();
-        for (RegisteredType<?> type : registry.types()) {
-            TypeView.Counters is = counters.of(type);
-            TypeView.Counters was = Objects.requireNonNull(lastCounters.put(type.name(), is));
-            rates.put(type.name(), RatePoint.Rates.between(was, is, nanos));
-        }
-        return new RatePoint(time.now(), Map.copyOf(rates));
     }
 }

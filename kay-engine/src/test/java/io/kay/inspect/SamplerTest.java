@@ -205,7 +205,7 @@ class SamplerTest {
     void bothDomainsShowWhatPassesBetweenThem() {
         try (Engine second = start(1)) {
             edges();
-            second.inspector().sampler().rates();
+            second.inspector().sampler().flow(ofMinutes(1));
             second.ask(one, new Echo(1)).join();
 
             Party away = new Party(Party.Kind.DOMAIN, null, 1);
@@ -220,6 +220,8 @@ class SamplerTest {
     void viewersShareOnePointASecondForAMinute() {
         sampler.rates();
         system.inspector().sampler().rates();
+        assertThat(sampler.isSampling()).as("Rates need no samples").isFalse();
+        edges();
         system.send(all, new Note(""));
         pass(ofSeconds(3));
 
@@ -232,6 +234,8 @@ class SamplerTest {
 
         pass(ofSeconds(59));
         assertThat(sampler.rates()).hasSize(60);
+        pass(ofSeconds(60));
+        assertThat(sampler.rates()).isEmpty();
     }
 
     @Test

@@ -306,6 +306,10 @@ final class Arrivals {
 
     private void question(Block block, int offset, short tag) {
         int asker = asker(Envelope.asker(block, offset));
+        if (asker == Envelope.ASKED_FROM_OUTSIDE && ingress.gate().isOn()) {
+            // Its answer needs no frame, but must wait too: after a crash it would come again, and might get another.
+            ingress.gate().changeShared();
+        }
         long number = Envelope.number(block, offset);
         if (tag == PeerMessages.UNKNOWN) {
             outbox.noAnswer(asker, NO_TAG, false, number, Envelope.UNKNOWN, NO_DESCRIPTION);

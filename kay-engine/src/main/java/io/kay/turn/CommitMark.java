@@ -30,6 +30,11 @@ public final class CommitMark {
         this.on = gate.isOn();
     }
 
+    /** Whether the system makes commits. */
+    boolean isOn() {
+        return on;
+    }
+
     /** The turn does more than read. Changed bytes of instances and sent messages are noticed without this. */
     public void raise() {
         raised = true;

@@ -52,9 +52,19 @@ final class KeyForwarder {
             int lane = kind == Envelope.FIND ? registry.userLaneAway(to) : registry.lane(to, message.type());
             outbox.put(kind, lane, to, message,
                     awaited ? Envelope.number(block, offset) : PendingAsks.NOBODY,
-                    awaited ? Envelope.asker(block, offset) : Envelope.ASKED_FROM_OUTSIDE);
+                    awaited ? asker(block, offset) : Envelope.ASKED_FROM_OUTSIDE);
         }
         return true;
+    }
+
+    /**
+     * Names an asker of this domain in full. Its question would else pass for a call and leave before the commit,
+     * although a restore may forward it again.
+     */
+    private int asker(Block block, int offset) {
+        int asker = Envelope.asker(block, offset);
+        return asker == Envelope.ASKED_FROM_OUTSIDE && turn.mark().isOn() ? Envelope.askerOf(registry.domain(), asker)
+                : asker;
     }
 
     /** A stamp names the next domain, so a replay forwards to the one that knows the duplicate. */

@@ -110,6 +110,27 @@ class ClusterCommitsTest {
         assertThat(statement().debits()).containsExactly(10L, 11L, 12L);
     }
 
+    /** After a crash it is forwarded again, also from or to the domain that has asked it. */
+    @Test
+    void aForwardedQuestionIsAnsweredOnlyOnceItsArrivalIsCommitted() throws IOException {
+        cluster.join();
+        cluster.join();
+        List<Integer> owners = new ArrayList<>();
+
+        for (long key = 100; key < 160; key++) {
+            int owner = Id.domain(cluster.answer(cluster.engine(0).findOrSpawn(new Open(key))).bits());
+            owners.add(owner);
+            for (int asker = 0; owner >= 2 && asker < 4; asker++) {
+                cluster.rest();
+                long before = written(owner);
+                var _ = cluster.answer(cluster.engine(asker).ask(new KeyAddress<>(Purse.class, key), new Read()));
+                assertThat(written(owner)).as("%d asks %d", asker, owner).isGreaterThan(before);
+            }
+        }
+
+        assertThat(owners).contains(2, 3);
+    }
+
     @Test
     void aQuestionInASnapshotIsNotAskedAgainButTheMessageBehindItArrives() throws IOException {
         cluster.engine(0).streams().gate().hold();

@@ -132,7 +132,8 @@ final class InliningDirectives {
     /**
      * The directive for the generated loops of these types. A handler is a method whose signature begins with its message.
      * The actor's other methods and its bounded lists are inlined too: instances that begin in one state make the code
-     * for the other states look rare. The JVM uses only the newest directive that matches a method, so this one repeats the one for all.
+     * for the other states look rare. The JVM uses only the newest directive that matches a method, so this one
+     * repeats the one for all.
      */
     private static String forLoopsOf(List<ActorTypeDefinition<?>> types, CompileCommands commands) {
         List<String> loops = new ArrayList<>();

@@ -401,10 +401,7 @@ public final class Snapshots {
             underWay = false;
             LOG.atLevel(repeated ? Level.DEBUG : Level.ERROR)
                     .setCause(reason)
-                    .log("No snapshot was taken; {}", directory.isLost() ? "this system no longer owns its state"
-                            : isLast
-                                    ? "the system stops, and resumes from the previous one and its journal, if it has one"
-                                    : "the system keeps running");
+                    .log("No snapshot was taken; {}", consequence(isLast));
             callbacks.fail(request.result, reason);
             request.outcome.complete(false);
         }
@@ -468,6 +465,14 @@ public final class Snapshots {
             }
         }
         execution.endSnapshots(thread, STOP_PATIENCE);
+    }
+
+    private String consequence(boolean isLast) {
+        if (directory.isLost()) {
+            return "this system no longer owns its state";
+        }
+        return isLast ? "the system stops, and resumes from the previous one and its journal, if it has one"
+                : "the system keeps running";
     }
 
     private static boolean succeeds(Request request) {

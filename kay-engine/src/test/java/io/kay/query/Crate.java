@@ -19,6 +19,8 @@ abstract class Crate implements Actor<Crate> {
 
     record Add(int weight) implements Question<Crate, Integer> {}
 
+    record Label(String text) implements Message<Crate> {}
+
     record Burst() implements Message<Crate> {}
 
     record Drop() implements Message<Crate> {}
@@ -49,6 +51,11 @@ abstract class Crate implements Actor<Crate> {
     Integer add(Add add) {
         weight(weight() + add.weight());
         return weight();
+    }
+
+    @Receive
+    void relabel(Label label) {
+        label(label.text());
     }
 
     @Receive

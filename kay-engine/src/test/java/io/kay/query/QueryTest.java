@@ -71,6 +71,22 @@ class QueryTest {
     }
 
     @Test
+    void aTextIsFoundAmongOthersThatDifferInOneChar() {
+        for (String pattern : List.of("%d-shelf-a", "shelf-%d-a", "shelf-a-%d", "полка-%d")) {
+            try (ActorTestKit kit = onePartition().inOrder()) {
+                List<Id<Crate>> ids = pack(kit.system(), 1000);
+                for (int i = 0; i < ids.size(); i++) {
+                    kit.send(ids.get(i), new Crate.Label(pattern.formatted(i % 10)));
+                }
+
+                assertThat(crates(kit.system()).where(LABEL.is(pattern.formatted(7))).ids().join())
+                        .containsExactlyInAnyOrderElementsOf(
+                                IntStream.range(0, 100).mapToObj(i -> ids.get(10 * i + 7)).toList());
+            }
+        }
+    }
+
+    @Test
     void withoutMatchesThereIsASumButNoMean() {
         try (ActorTestKit kit = onePartition().inOrder()) {
             Query<Crate> none = crates(kit.system());

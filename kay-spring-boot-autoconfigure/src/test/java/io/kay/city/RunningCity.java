@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
@@ -22,6 +23,9 @@ import io.kay.Actors;
 /** The city as a web application on a port of its own. */
 public final class RunningCity implements AutoCloseable {
 
+    /** Else a client that leaves can break the next request; see "Streams" in docs/endpoint.md. */
+    public static final String WEBFLUX_ON_TOMCAT = "server.tomcat.processor-cache=0";
+
     private static final JsonMapper mapper = JsonMapper.builder().build();
     /** All applications of a process share one logging system, which does not allow two of them to set it up at once. */
     private static final ReentrantLock loggingSetup = new ReentrantLock();
@@ -35,6 +39,9 @@ public final class RunningCity implements AutoCloseable {
                         "kay.ask.timeout=1m", "management.endpoint.kay.timeout=60s") // for busy machines
                 .properties(properties)
                 .initializers(_ -> loggingSetup.unlock());
+        if (List.of(properties).contains("spring.main.web-application-type=reactive")) {
+            builder.properties(WEBFLUX_ON_TOMCAT);
+        }
         loggingSetup.lock();
         try {
             context = builder.run();

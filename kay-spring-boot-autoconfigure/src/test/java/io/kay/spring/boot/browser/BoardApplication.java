@@ -28,6 +28,7 @@ import reactor.netty.http.server.HttpServer;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
+import io.kay.city.RunningCity;
 
 /** A web application with one board. A header says who is signed in, as {@code name} or {@code name:authority}. */
 final class BoardApplication implements AutoCloseable {
@@ -56,6 +57,7 @@ final class BoardApplication implements AutoCloseable {
                         "kay.browser.require-authentication=false", "kay.browser.grace=100ms",
                         "kay.browser.new-pages-per-minute=1000000",
                         "kay.ask.timeout=1m", "kay.browser.hello-timeout=1m") // for busy machines
+                .properties(server == Server.MVC ? new String[0] : new String[] {RunningCity.WEBFLUX_ON_TOMCAT})
                 .properties(properties)
                 .web(server == Server.MVC ? WebApplicationType.SERVLET : WebApplicationType.REACTIVE)
                 .run();

@@ -61,6 +61,10 @@ class DataRoutesTests {
         return "servlet";
     }
 
+    EndpointClient clientOf(RunningCity running) {
+        return new EndpointClient(running);
+    }
+
     private RunningCity start() {
         return new RunningCity(new Class<?>[] {Pins.class}, "kay.packages=io.kay.vault",
                 "spring.main.web-application-type=" + webApplicationType(),
@@ -71,7 +75,7 @@ class DataRoutesTests {
     @BeforeAll
     void fill() {
         city = start();
-        kay = new EndpointClient(city);
+        kay = clientOf(city);
         for (int n = 0; n < TEXTS.size(); n++) {
             safes.add(build(city, "s" + n, n));
             city.system().send(safes.get(n), new Safe.Fill(TEXTS.get(n), n, Map.of()));
@@ -154,6 +158,18 @@ class DataRoutesTests {
     }
 
     @Test
+    void clientsThatLeaveBreakNoOtherRequest() throws Exception {
+        for (int round = 0; round < 3; round++) {
+            for (int client = 0; client < OpenStreams.MAX / 2; client++) {
+                kay.abandon("types/Safe/column/-/events");
+            }
+            do {
+                assertThat(kay.json("types/Safe/find?limit=0").get("count").asInt()).isEqualTo(safes.size());
+            } while (city.context().getBean(KayDataRoutes.class).openStreams() > 0);
+        }
+    }
+
+    @Test
     void aWatchStreamsUntilTheInstanceDies() throws Exception {
         Id<Safe> safe = build(city, "a guest", 1);
         try (var stream = kay.open("types/Safe/keys/a guest/events")) {
@@ -185,7 +201,7 @@ class DataRoutesTests {
     void anExportWaitsForItsReaderAndBreaksIfTheSystemStops() throws Exception {
         try (RunningCity doomed = start()) {
             EndpointClient.mint(doomed.system(), 200_000); // more than the buffers of sockets hold
-            EndpointClient client = new EndpointClient(doomed);
+            EndpointClient client = clientOf(doomed);
             try (var export = client.open("types/Coin/export.csv");
                     var stream = client.open("types/Coin/column/-/events")) {
                 assertThat(export.header("Content-Disposition")).isEqualTo("attachment; filename=\"Coin.csv\"");

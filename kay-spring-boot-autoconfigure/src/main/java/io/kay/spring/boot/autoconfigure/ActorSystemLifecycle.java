@@ -1,14 +1,17 @@
 package io.kay.spring.boot.autoconfigure;
 
 import java.time.Duration;
+import java.util.Optional;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.context.SmartLifecycle;
 
+import io.kay.CommitStatistics;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView;
+import io.kay.persistence.Snapshots;
 
 /**
  * Starts the workers before the web server accepts requests, and drains the inboxes after it has stopped. A stopped
@@ -67,13 +70,24 @@ final class ActorSystemLifecycle implements SmartLifecycle {
     private void report(long dropped, long begin) {
         String stopped = engine.name() + ": stopped in " + Duration.ofNanos(System.nanoTime() - begin).toMillis()
                 + " ms, ";
-        if (dropped == 0) {
-            logger.info(stopped + "all messages handled");
-        } else {
+        Optional<String> unsaved = engine.snapshots().flatMap(ActorSystemLifecycle::unsaved);
+        unsaved.ifPresent(problem -> logger.warn(stopped + problem));
+        if (dropped > 0) {
             logger.warn(stopped + counted(dropped, "message") + " dropped unread; " + (engine.isPanicked()
                     ? "the system was panicked"
                     : "kay.shutdown.drain-timeout is " + drainTimeout.toMillis() + " ms"));
+        } else if (unsaved.isEmpty()) {
+            logger.info(stopped + "all messages handled");
         }
+    }
+
+    private static Optional<String> unsaved(Snapshots snapshots) {
+        return snapshots.commits()
+                .map(CommitStatistics::problem)
+                .map(problem -> "but its last commit failed: " + problem.getMessage())
+                .or(() -> snapshots.failure()
+                        .filter(_ -> snapshots.savesAtEnd())
+                        .map(failure -> "but its last snapshot failed: " + failure.getMessage()));
     }
 
     @Override

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -105,6 +107,21 @@ class ActorSystemLifecycleTests {
         runner.run(context -> assertThat(output).contains("kay: 2 actor types, 2 workers, started"));
 
         assertThat(output).containsPattern("INFO .*kay: stopped in \\d+ ms, all messages handled");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,commit", "false,snapshot"})
+    void warnsIfItStopsWithoutSaving(boolean commits, String failed, @TempDir Path folder, CapturedOutput output) {
+        Path state = folder.resolve("state");
+        runner.withPropertyValues("kay.snapshot.directory=" + state, "kay.commits.enabled=" + commits,
+                "kay.inbox.max-wait=1m").run(context -> {
+                    context.getBean(ActorSystem.class).spawn(Enter.at(0));
+                    Files.move(state, folder.resolve("away"));
+                    Files.createFile(state);
+                });
+
+        assertThat(output).containsPattern("WARN .*kay: stopped in \\d+ ms, but its last " + failed + " failed: .*state")
+                .doesNotContain("all messages handled");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,9 @@ final class Resolutions {
      * before that is met; it is then resolved as soon as it is.
      */
     private final Map<Failure, Due> due = new ConcurrentHashMap<>();
-    /** The ids in those failures that handlers gave out after the snapshot. Complete before the first turn. */
+    /** The failures that were thrown again and are still open. Their records mean no other panic. */
+    private final Collection<Failure> thrown = new ConcurrentLinkedQueue<>();
+    /** The ids in recorded failures that handlers gave out after the snapshot. Complete before the first turn. */
     private final Set<Long> lostIds = new HashSet<>();
     private volatile boolean replaying = true; // cleared by the thread that replays, read by the workers
     /** Calls with later causes began after the snapshot. */
@@ -257,6 +260,7 @@ final class Resolutions {
                         && take(failure)) {
                     failure.left().forEach(value -> value.install(store, row));
                     repeated = failure;
+                    thrown.add(failure);
                     throw new ReplayedPanic();
                 }
             }
@@ -279,7 +283,9 @@ final class Resolutions {
             }
             for (PanicCase open : panics.open()) {
                 if (isMeant(open, recorded) && due.remove(recorded, resolution)) {
-                    if (!(open.evidence().cause() instanceof ReplayedPanic)) {
+                    if (open.evidence().cause() instanceof ReplayedPanic) {
+                        thrown.remove(recorded);
+                    } else {
                         take(recorded);
                     }
                     turn.cause().enter(resolution.moment(), turn.runner());
@@ -300,7 +306,7 @@ final class Resolutions {
                 return false;
             }
             return open.evidence().cause() instanceof ReplayedPanic ? failure.equals(recorded)
-                    : failure.call().subject().equals(recorded.call().subject())
+                    : !thrown.contains(recorded) && failure.call().subject().equals(recorded.call().subject())
                             && mayBe(recorded.call(), failure.call());
         }
 

@@ -145,7 +145,7 @@ public final class Panics {
         List<Panic> now = new ArrayList<>();
         boolean system = false;
         for (PanicCase open : cases.values()) {
-            if (!open.isTaken()) {
+            if (!open.isTaken() && !ReplayedPanic.isOverdue(open.panic().cause())) {
                 now.add(open.panic());
             }
             system |= open.panic().scope() == PanicScope.SYSTEM;

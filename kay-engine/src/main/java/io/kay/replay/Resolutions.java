@@ -261,7 +261,7 @@ final class Resolutions {
                     failure.left().forEach(value -> value.install(store, row));
                     repeated = failure;
                     thrown.add(failure);
-                    throw new ReplayedPanic();
+                    throw new ReplayedPanic(!replaying && due.containsKey(failure));
                 }
             }
         }
@@ -306,8 +306,14 @@ final class Resolutions {
                 return false;
             }
             return open.evidence().cause() instanceof ReplayedPanic ? failure.equals(recorded)
-                    : !thrown.contains(recorded) && failure.call().subject().equals(recorded.call().subject())
+                    : !thrown.contains(recorded) && mayHaveSameMessage(recorded, failure)
                             && mayBe(recorded.call(), failure.call());
+        }
+
+        /** A message that the run has handled must not be skipped for another, just because it throws now. */
+        private static boolean mayHaveSameMessage(Failure recorded, Failure replayed) {
+            return recorded.call().subject().equals(replayed.call().subject())
+                    && (recorded.message() == replayed.message() || recorded.schemas().isEmpty());
         }
 
         /** The panic was on something that no replay repeats, such as a question to many. */

@@ -230,6 +230,21 @@ class ReplayTest {
         assertSameAfterTwoCrashes();
     }
 
+    @Test
+    void aMessageThatThrowsOnlyInTheReplayIsNotSkippedForAnother() {
+        system.send(Desk.at(0), new Desk.Risk(0));
+        awaitNote(0, 100);
+        panicBy(() -> system.send(Desk.at(0), new Desk.Risk(1)));
+        resume(ResumeAction.SKIP_MESSAGE);
+
+        panicBy(this::crash);
+
+        assertThat(system.panics()).extracting(Panic::message).containsExactly(new Desk.Risk(0));
+        resume(ResumeAction.RETRY_MESSAGE);
+        awaitRest();
+        assertThat(Desk.notes(system, 0)).containsExactly(0L, 100L, 1L);
+    }
+
     /** With one worker, the first panic of the replay pauses the other partition before its call. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})

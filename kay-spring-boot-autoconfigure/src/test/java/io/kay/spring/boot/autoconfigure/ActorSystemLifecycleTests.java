@@ -120,7 +120,8 @@ class ActorSystemLifecycleTests {
                     Files.createFile(state);
                 });
 
-        assertThat(output).containsPattern("WARN .*kay: stopped in \\d+ ms, but its last " + failed + " failed: .*state")
+        assertThat(output)
+                .containsPattern("WARN .*kay: stopped in \\d+ ms, but its last " + failed + " failed: .*state")
                 .doesNotContain("all messages handled");
     }
 

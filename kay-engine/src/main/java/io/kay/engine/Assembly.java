@@ -319,7 +319,7 @@ final class Assembly {
             forwarding.apply(persistence.commits());
         }
         JournalReplay replay = new JournalReplay(ingress, events(persistence, times), ids, streams,
-                gate == null ? null : gate.forwarding(), persistence.journal(), messages);
+                gate == null ? null : gate.forwarding(), persistence, messages);
         report.addAll(messages.report());
         if (persistence.log().count() > 0) {
             report.add(persistence.log().count() + " commits after the snapshot were applied");

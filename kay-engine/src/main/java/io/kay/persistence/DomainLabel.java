@@ -71,8 +71,7 @@ record DomainLabel(int number, Set<Integer> living, Set<Integer> lost, boolean c
         if (snapshot == null || section == null) { // a single system writes none
             return new DomainLabel(number, Set.of(), Set.of(), snapshot != null, false);
         }
-        boolean hasRuns = snapshot.manifest().version() > 1;
-        ByteBuffer streams = ByteBuffer.wrap(section).position(hasRuns ? Long.BYTES : Integer.BYTES);
+        ByteBuffer streams = StreamsReader.afterRun(snapshot, section);
         boolean isLast = streams.get() != 0;
         Set<Integer> others = new TreeSet<>();
         for (int left = streams.getInt(); left > 0; left--) {

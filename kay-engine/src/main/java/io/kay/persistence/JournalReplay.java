@@ -38,6 +38,7 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Stamp;
 import io.kay.snapshot.Manifest;
+import io.kay.snapshot.SnapshotReader;
 import io.kay.timer.TimerCommand;
 
 /**
@@ -57,6 +58,8 @@ public final class JournalReplay implements AutoCloseable {
     private final Registry registry;
     private final Ingress ingress;
     private final JournalContents contents;
+    /** Whether the start repeats work that the last run may have done. */
+    private final boolean recovering;
     private final Events events;
     private final @Nullable Forwarding forwarding;
 
@@ -102,18 +105,19 @@ public final class JournalReplay implements AutoCloseable {
      * @throws SnapshotException if this build cannot read or handle a message
      */
     public JournalReplay(Ingress ingress, Events events, IdReservations ids, @Nullable DomainStreams streams,
-            @Nullable Forwarding forwarding, JournalContents contents, StoredMessages stored) {
+            @Nullable Forwarding forwarding, Persistence found, StoredMessages stored) {
         this.registry = ingress.routing().registry();
         this.events = events;
         this.ingress = ingress;
-        this.contents = contents;
+        this.contents = found.journal();
+        this.recovering = !contents.isEmpty() || (!ingress.gate().isOn() && mayHaveHandledUnread(found));
         this.forwarding = forwarding;
         this.savedSuccessors = forwarding == null ? null : forwarding.successors().recorded();
         for (JournalTables tables : contents.tables()) {
             requireMachine(tables);
             files.put(tables, stored.ofJournal(entries(tables)));
         }
-        if (!contents.isEmpty()) {
+        if (recovering) {
             forEach((tables, _, moment, block, offset) -> foresee(tables, moment, block, offset));
             ids.exclude(born);
             ingress.hold();
@@ -121,6 +125,13 @@ public final class JournalReplay implements AutoCloseable {
                 resume(streams, forwarding);
             }
         }
+    }
+
+    /** Handling what a snapshot has unread leaves no record, although its answers may have left. */
+    private static boolean mayHaveHandledUnread(Persistence found) {
+        SnapshotReader newest = found.newest();
+        return newest != null && found.start().expected() && newest.manifest().messages() > 0
+                && !StreamsReader.isLast(newest);
     }
 
     private void requireMachine(JournalTables tables) {
@@ -154,10 +165,10 @@ public final class JournalReplay implements AutoCloseable {
      */
     public void run(Pace pace) {
         announce(savedSuccessors);
-        if (!contents.isEmpty()) {
+        if (recovering) {
             sendAll(pace);
         }
-        if (events.finish() && !contents.isEmpty()) {
+        if (events.finish() && recovering) {
             pace.rest();
         }
         if (forwarding != null) {

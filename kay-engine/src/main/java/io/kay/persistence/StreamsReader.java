@@ -80,6 +80,16 @@ public final class StreamsReader {
         return streams;
     }
 
+    /** Whether a domain took a snapshot as it stopped. A single system does not record that. */
+    static boolean isLast(SnapshotReader snapshot) {
+        return snapshot.section(StreamsWriter.STREAMS).filter(each -> afterRun(snapshot, each).get() != 0).isPresent();
+    }
+
+    /** The section of the streams without its first value, whose size depends on the format. */
+    static ByteBuffer afterRun(SnapshotReader snapshot, byte[] section) {
+        return ByteBuffer.wrap(section).position(snapshot.manifest().version() > 1 ? Long.BYTES : Integer.BYTES);
+    }
+
     /** Returns the run that took the snapshot. */
     private long read(ByteBuffer in, int now) {
         long run = run(in);

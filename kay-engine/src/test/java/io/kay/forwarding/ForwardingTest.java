@@ -68,6 +68,25 @@ class ForwardingTest {
     }
 
     @Test
+    void afterACrashNothingOvertakesWhatTheSnapshotHadUnread() {
+        long unread = 0;
+        for (long seed = 0; seed < 20; seed++) {
+            try (Ledgers cluster = new Ledgers(seed, directory.resolve("seed-" + seed))) {
+                growOneByOne(cluster, 1);
+                enterAll(cluster, 0, 1);
+                unread += cluster.get(0).snapshot().join().messages();
+                assertAllHave(cluster, 1L);
+
+                cluster.restart(0, 2); // the journal is empty
+                NAMES.forEach(name -> cluster.get(0).send(Ledgers.key(name), new Ledger.Urge(2)));
+
+                assertAllHave(cluster, 1L, 2L);
+            }
+        }
+        assertThat(unread).isPositive();
+    }
+
+    @Test
     void birthsBeforeTheStartStayWhereTheyWereAfterGrowth() {
         try (Ledgers cluster = new Ledgers(1, directory)) {
             cluster.grow();

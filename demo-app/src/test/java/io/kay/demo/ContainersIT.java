@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testcontainers.containers.Network;
 import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.lifecycle.Startables;
@@ -63,7 +65,9 @@ class ContainersIT {
         for (CityContainer city : machines) {
             city.await(() -> city.machines().equals(names) && city.health().contains(status));
             city.await(() -> city.shared().law().get("$.missing").equals(missing));
-            city.shared().awaitCrossings();
+            if (!missing.contains(NAMES.get(1))) { // west and east have no common border
+                city.shared().awaitCrossings();
+            }
         }
     }
 
@@ -78,9 +82,10 @@ class ContainersIT {
         assertThat(city.shared().law().number("$.registered")).isEqualTo(registered);
     }
 
-    @Test
-    void theOthersGoOnWithoutAKilledMachine() {
-        CityContainer city = cities.get(2);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theOthersGoOnWithoutAKilledMachine(int killed) {
+        CityContainer city = cities.get(killed);
 
         city.kill();
         assertGoOnWithout(city);

@@ -112,8 +112,10 @@ final class Deployment implements AutoCloseable {
         return List.copyOf(serving);
     }
 
-    synchronized void kill(Pod pod) {
-        serving.remove(pod);
+    void kill(Pod pod) {
+        synchronized (this) {
+            serving.remove(pod);
+        }
         pod.process.destroyForcibly().onExit().join();
     }
 

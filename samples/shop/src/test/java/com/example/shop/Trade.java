@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 import com.example.shop.Customer.Request;
@@ -25,6 +26,7 @@ import tools.jackson.databind.JsonNode;
 final class Trade implements AutoCloseable {
 
     private static final int CLIENTS = 6;
+    private static final int REPEATS_AT_ONCE = 32;
     private static final int CENTS = 100;
     private static final int PIECES = 25;
     /** Between two visits of a client; limits the load on a small machine. */
@@ -109,10 +111,11 @@ final class Trade implements AutoCloseable {
         close();
         clients.forEach(CompletableFuture::join);
         assertBalances(balances); // first, as a repetition would make up for a lost request
-        requests.parallelStream()
-                .forEach(request -> assertThat(shop.post(request.path(), request.key(), request.json()))
-                        .as(request.path())
-                        .isEqualTo(request.outcome()));
+        requests.stream() // a parallel stream adds a thread for each that waits, until its pool refuses
+                .gather(Gatherers.mapConcurrent(REPEATS_AT_ONCE,
+                        request -> Map.entry(request, shop.post(request.path(), request.key(), request.json()))))
+                .forEach(repeated -> assertThat(repeated.getValue()).as(repeated.getKey().path())
+                        .isEqualTo(repeated.getKey().outcome()));
         assertBalances(balances);
         long sold = 0;
         for (String sku : offered) {

@@ -34,6 +34,7 @@
 
     <modules>
         <module>kay-bom</module>
+        <module>kay-doclet</module>
         <module>kay-fixtures</module>
         <module>kay-processor</module>
         <module>kay-engine</module>
@@ -56,9 +57,8 @@
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-        <javadoc.internal.packages/>
-        <!-- What users see. The compiler checks its Javadoc as a release does. -->
-        <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.browser,io.kay.cluster,io.kay.convert,io.kay.data,io.kay.engine,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.observation,io.kay.processor,io.kay.query,io.kay.reactive,io.kay.repository,io.kay.text,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.web</javadoc.checked.packages>
+        <!-- The packages whose Javadoc must be complete. The compiler checks it as a release does. -->
+        <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.api,io.kay.browser,io.kay.cluster,io.kay.convert,io.kay.data,io.kay.domain,io.kay.engine,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.observation,io.kay.processor,io.kay.query,io.kay.reactive,io.kay.repository,io.kay.run,io.kay.text,io.kay.spring.boot.actuate.autoconfigure,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.web</javadoc.checked.packages>
         <skipTests>false</skipTests>
         <!-- The tiers of CONTRIBUTING.md: the profiles ci and soak change these. -->
         <test.tier>quick</test.tier>
@@ -597,8 +597,11 @@
                         <version>${maven-javadoc-plugin.version}</version>
                         <configuration>
                             <doclint>all</doclint>
-                            <!-- What users need not see. Doclint asks it for no comments either. -->
-                            <excludePackageNames>${javadoc.internal.packages}</excludePackageNames>
+                            <!-- It leaves out what is marked as @Internal. -->
+                            <doclet>io.kay.doclet.OfferedApiDoclet</doclet>
+                            <docletPath>${maven.multiModuleProjectDirectory}/kay-doclet/target/classes</docletPath>
+                            <additionalJOption>-J--add-exports=jdk.javadoc/jdk.javadoc.internal.tool=ALL-UNNAMED</additionalJOption>
+                            <additionalOptions>-Xdoclint/package:${javadoc.checked.packages}</additionalOptions>
                             <failOnWarnings>true</failOnWarnings>
                             <notimestamp>true</notimestamp>
                             <quiet>true</quiet>

@@ -15,7 +15,6 @@
 
     <properties>
         <java.module.name>io.kay.browser</java.module.name>
-        <javadoc.internal.packages>io.kay.browser.emulation.java.lang.foreign:io.kay.browser.emulation.java.util</javadoc.internal.packages>
         <java17.classes>io/kay/browser/JdkSubstitutions.java</java17.classes>
     </properties>
 

@@ -15,7 +15,6 @@
 
     <properties>
         <java.module.name>io.kay.cluster</java.module.name>
-        <javadoc.internal.packages>io.kay.cluster.*</javadoc.internal.packages>
         <!-- Javadoc reads JGroups and MicroRaft from the class path, as the compiler does. -->
         <legacyMode>true</legacyMode>
     </properties>

@@ -15,7 +15,6 @@
 
     <properties>
         <java.module.name>io.kay.engine</java.module.name>
-        <javadoc.internal.packages>io.kay.guard:io.kay.state:io.kay.message:io.kay.dispatch:io.kay.store:io.kay.inbox:io.kay.file:io.kay.journal:io.kay.snapshot:io.kay.lifecycle:io.kay.sample:io.kay.route:io.kay.panic:io.kay.timer:io.kay.reply:io.kay.turn:io.kay.world:io.kay.worker:io.kay.door:io.kay.ingress:io.kay.guest:io.kay.link:io.kay.replay:io.kay.persistence</javadoc.internal.packages>
         <!-- With all of the JIT: it is the second tier that reorders reads and writes. -->
         <argLine/>
         <!-- Tests start processes with their own class path. ModulesIT of the starter tries the module. -->

@@ -15,7 +15,6 @@
 
     <properties>
         <java.module.name>io.kay.gateway</java.module.name>
-        <javadoc.internal.packages>io.kay.gateway</javadoc.internal.packages>
     </properties>
 
     <dependencies>
@@ -34,24 +33,6 @@
     </dependencies>
 
     <build>
-        <pluginManagement>
-            <plugins>
-                <plugin>
-                    <groupId>org.apache.maven.plugins</groupId>
-                    <artifactId>maven-javadoc-plugin</artifactId>
-                    <version>${maven-javadoc-plugin.version}</version>
-                    <executions>
-                        <execution>
-                            <!-- A repository wants Javadoc of each jar, although this one has nothing for users. -->
-                            <configuration>
-                                <doclint>all,-missing</doclint>
-                                <excludePackageNames>none</excludePackageNames>
-                            </configuration>
-                        </execution>
-                    </executions>
-                </plugin>
-            </plugins>
-        </pluginManagement>
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

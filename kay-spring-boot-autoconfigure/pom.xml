@@ -15,7 +15,6 @@
 
     <properties>
         <java.module.name>io.kay.spring.boot.autoconfigure</java.module.name>
-        <javadoc.internal.packages>io.kay.spring.boot.actuate.endpoint:io.kay.spring.boot.actuate.audit:io.kay.spring.boot.autoconfigure.actuate.endpoint:io.kay.spring.boot.autoconfigure.actuate.audit</javadoc.internal.packages>
         <java17.classes>io/kay/spring/boot/autoconfigure/diagnostics/UnsupportedJava*.java</java17.classes>
     </properties>
 

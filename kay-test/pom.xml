@@ -15,7 +15,6 @@
 
     <properties>
         <java.module.name>io.kay.test</java.module.name>
-        <javadoc.internal.packages>io.kay.simulation</javadoc.internal.packages>
     </properties>
 
     <dependencies>

@@ -11,6 +11,7 @@ module io.kay.engine {
     // For users
     exports io.kay;
     exports io.kay.annotation;
+    exports io.kay.api;
     exports io.kay.domain;
     exports io.kay.engine;
     exports io.kay.inspect;
@@ -23,13 +24,13 @@ module io.kay.engine {
     exports io.kay.message;
     exports io.kay.state;
 
-    // Internal but for the named types, which the API hands to users
-    exports io.kay.lifecycle; // LifeCycle.Phase
-    exports io.kay.link; // DomainIdentity, LinkView, Topology
-    exports io.kay.persistence; // Snapshots
-    exports io.kay.remote; // DomainStore, ClaimedDomain
-    exports io.kay.route; // ContextPropagator, DuplicateNameException, GuestType
-    exports io.kay.turn; // Watch.End
+    // Internal but for the types that their @Internal excepts, which the API hands to users
+    exports io.kay.lifecycle;
+    exports io.kay.link;
+    exports io.kay.persistence;
+    exports io.kay.remote;
+    exports io.kay.route;
+    exports io.kay.turn;
 
     // For kay's other modules
     exports io.kay.commit to io.kay.cluster, io.kay.test;

@@ -35,6 +35,8 @@ class ArchitectureTest {
     private static final Pattern NAME = Pattern.compile("[\\w.]+");
     /** In the table, for the package of that name itself. */
     private static final String ROOT = "io.kay";
+    /** Each package may use it, so no line names it. */
+    private static final String MARKS = "io.kay.api";
 
     private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
@@ -58,7 +60,7 @@ class ArchitectureTest {
             SortedSet<String> ofPackage = used.computeIfAbsent(type.getPackageName(), _ -> new TreeSet<>());
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 String target = dependency.getTargetClass().getBaseComponentType().getPackageName();
-                if (target.startsWith(ROOT) && !target.equals(type.getPackageName())) {
+                if (target.startsWith(ROOT) && !target.equals(type.getPackageName()) && !target.equals(MARKS)) {
                     ofPackage.add(target);
                 }
             }

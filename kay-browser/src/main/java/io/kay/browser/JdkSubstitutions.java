@@ -3,10 +3,13 @@ package io.kay.browser;
 import org.teavm.extension.spi.substitution.SimpleSubstitutionPolicy;
 import org.teavm.extension.spi.substitution.SubstitutionSink;
 
+import io.kay.api.Internal;
+
 /**
  * Tells TeaVM, which finds it as a service, to compile {@code java.lang.foreign} and {@code UUID} from the classes of
  * {@code io.kay.browser.emulation}. It runs in the JVM of Maven, so it is compiled for Java 17.
  */
+@Internal
 public final class JdkSubstitutions extends SimpleSubstitutionPolicy {
 
     /** For TeaVM. */

@@ -3,6 +3,7 @@ package io.kay.browser;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.kay.api.Internal;
 import io.kay.dispatch.ActorTraitDefinition;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.message.MessageCodec;
@@ -16,8 +17,13 @@ import io.kay.message.MessageTypes;
  * @param traits the traits whose actors live in pages, also those written in JavaScript
  * @param messages what the page sends to the server
  */
-public record PageProgram(PageStart start, List<ActorTypeDefinition<?>> types, List<ActorTraitDefinition<?>> traits,
-        List<MessageCodec<?>> messages) {
+public record PageProgram(PageStart start, List<ActorTypeDefinition<?>> types,
+        @Internal List<ActorTraitDefinition<?>> traits,
+        @Internal List<MessageCodec<?>> messages) {
+
+    /** For generated code. */
+    @Internal
+    public PageProgram {}
 
     /** All messages that the page knows. */
     MessageTypes messageTypes() {

@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.kay.api.Internal;
 import io.kay.cluster.ClusterEntry.Abort;
 import io.kay.cluster.ClusterEntry.BeginSnapshot;
 import io.kay.cluster.ClusterEntry.Join;
@@ -56,8 +57,9 @@ import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
 import io.kay.file.FileFormat;
 
-/** Internal: the binary form of entries and tables, as it is sent to other machines and kept on disk. */
+/** The binary form of entries and tables, as it is sent to other machines and kept on disk. */
 @SuppressWarnings("doclint:missing")
+@Internal
 public final class ClusterCodec {
 
     /** Raised with each change of the form. */

@@ -1,5 +1,6 @@
 package io.kay.cluster;
 
+import io.kay.api.Internal;
 import io.kay.link.Location;
 
 /**
@@ -88,7 +89,8 @@ public record ClusterDomain(int number, String home, String owner, String target
                 state == State.CRASHED ? State.RECOVERING : State.RESTORING, sharesKeysSince);
     }
 
-    /** Internal: the only place that raises the epoch: the new owner has confirmed. */
+    /** The only place that raises the epoch: the new owner has confirmed. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public ClusterDomain runBy(String machine) {
         boolean older = state == State.CRASHED || state == State.RECOVERING;

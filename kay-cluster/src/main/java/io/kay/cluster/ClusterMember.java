@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.api.Internal;
 import io.kay.cluster.ClusterEntry.Abort;
 import io.kay.cluster.ClusterEntry.Join;
 import io.kay.cluster.ClusterEntry.Leave;
@@ -46,7 +47,8 @@ import io.kay.guard.Durations;
  */
 public final class ClusterMember implements Cluster, AutoCloseable {
 
-    /** Internal: between two attempts to join. */
+    /** Between two attempts to join. */
+    @Internal
     @SuppressWarnings("doclint:missing") public static final long TICK_MILLIS = Membership.TICK_MILLIS;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
@@ -119,7 +121,8 @@ public final class ClusterMember implements Cluster, AutoCloseable {
                 settings.voters(), luggage.numbers(), luggage.domain(), luggage.incarnation()));
     }
 
-    /** Internal: as {@link #join(Luggage)}, with a new entry for each attempt. It passes on what the supplier throws. */
+    /** As {@link #join(Luggage)}, with a new entry for each attempt. It passes on what the supplier throws. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public ClusterDomain join(Supplier<? extends ClusterEntry> entries) {
         enter(entries);
@@ -127,7 +130,8 @@ public final class ClusterMember implements Cluster, AutoCloseable {
                 .orElseThrow(() -> new ClusterException(self.name() + " has no domain; start it again"));
     }
 
-    /** Internal: the same for a machine that needs no domain of its own. */
+    /** The same for a machine that needs no domain of its own. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public void enter(Supplier<? extends ClusterEntry> entries) {
         long since = System.nanoTime();
@@ -286,7 +290,8 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         change(new RollBack(self.name(), self().incarnation()));
     }
 
-    /** Internal: rolls back the locked directory of a domain. It asks first, as this machine's table may be old. */
+    /** Rolls back the locked directory of a domain. It asks first, as this machine's table may be old. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public void rollBack(int domain, LongConsumer toSnapshot) {
         change(new RollBackDomain(self.name(), self.incarnation(), domain, false));
@@ -338,7 +343,8 @@ public final class ClusterMember implements Cluster, AutoCloseable {
         events.shutdown();
     }
 
-    /** Internal: proposes an entry until it is agreed. The result is the reason for a refusal, or empty. */
+    /** Proposes an entry until it is agreed. The result is the reason for a refusal, or empty. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public CompletableFuture<String> propose(ClusterEntry entry) {
         return membership.propose(entry);

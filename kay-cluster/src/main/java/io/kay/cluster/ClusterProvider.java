@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
+import io.kay.api.Internal;
 import io.kay.cluster.transport.Network;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
@@ -15,10 +16,9 @@ import io.kay.route.GuestType;
 
 /**
  * Leads from the two entry points of this package to the packages that implement them, which use its other types.
- *
- * <p>Internal: not for applications.
  */
 @SuppressWarnings("doclint:missing")
+@Internal
 public interface ClusterProvider {
 
     /** A machine that has joined; {@link ClusteredSystem} describes the methods. */

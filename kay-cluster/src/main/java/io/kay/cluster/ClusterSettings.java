@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
+import io.kay.api.Internal;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.EngineModule;
 
@@ -153,7 +154,8 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
                 detection, patience, failover, interval, afterFailure);
     }
 
-    /** Internal: how long a machine waits for a decision, in nanoseconds. After that time a silent machine is removed. */
+    /** How long a machine waits for a decision, in nanoseconds. After that time a silent machine is removed. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public long decisionNanos() {
         return Durations.nanos(detection.plus(patience));

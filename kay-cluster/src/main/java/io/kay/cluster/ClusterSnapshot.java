@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.kay.api.Internal;
+
 /**
  * One snapshot of each domain of a cluster. Together they form a consistent cut: each message is either not sent yet, or on its
  * way, or handled. Immutable.
@@ -46,13 +48,15 @@ public record ClusterSnapshot(long number, Instant time, Map<Integer, Part> part
         parts = Collections.unmodifiableMap(new TreeMap<>(parts));
     }
 
-    /** Internal: whether all domains have taken a step. */
+    /** Whether all domains have taken a step. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public boolean hasReached(Step step) {
         return parts.values().stream().allMatch(part -> part.step().compareTo(step) >= 0);
     }
 
-    /** Internal: the number of a domain's own snapshot, 0 if it has none in this one. */
+    /** The number of a domain's own snapshot, 0 if it has none in this one. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public long snapshotOf(int domain) {
         return parts.getOrDefault(domain, Part.REQUESTED).snapshot();

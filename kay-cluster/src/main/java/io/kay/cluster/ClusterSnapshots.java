@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.kay.api.Internal;
 import io.kay.cluster.ClusterEntry.BeginSnapshot;
 import io.kay.cluster.ClusterEntry.SnapshotStep;
 import io.kay.cluster.ClusterSnapshot.Part;
@@ -41,7 +42,8 @@ public record ClusterSnapshots(ClusterSnapshot complete, ClusterSnapshot attempt
         return attempt.number() > complete.number() && failure.isEmpty();
     }
 
-    /** Internal: whether the snapshot of this number is being taken. */
+    /** Whether the snapshot of this number is being taken. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public boolean isUnderWay(long number) {
         return isUnderWay() && attempt.number() == number;

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
+import io.kay.api.Internal;
 import io.kay.cluster.ClusterEntry.Abort;
 import io.kay.cluster.ClusterEntry.BeginSnapshot;
 import io.kay.cluster.ClusterEntry.Join;
@@ -63,13 +64,14 @@ import io.kay.route.GuestIncarnations;
  */
 public record ClusterTable(long version, List<String> voters, SortedMap<String, ClusterMachine> machines,
         SortedMap<Integer, ClusterDomain> domains, AgreedNumbers numbers, ClusterSnapshots snapshots,
-        ClusterFacts facts) {
+        @Internal ClusterFacts facts) {
 
     /** The table before the first machine joins. */
     public static final ClusterTable EMPTY =
             new ClusterTable(0, List.of(), new TreeMap<>(), new TreeMap<>(), AgreedNumbers.NONE, ClusterSnapshots.NONE);
 
     /** Copies the collections. */
+    @Internal
     public ClusterTable {
         voters = List.copyOf(voters);
         machines = Collections.unmodifiableSortedMap(new TreeMap<>(machines));
@@ -170,6 +172,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
     }
 
     /** {@return the same as links see it} */
+    @Internal
     public Topology topology() {
         Map<Integer, Location> locations = new HashMap<>();
         living().forEach(domain -> locations.put(domain.number(), domain.location()));
@@ -239,7 +242,8 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return new Drains(this).whyNotDrained(machine);
     }
 
-    /** Internal: the label for the directory of a domain. */
+    /** The label for the directory of a domain. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public StoredDomain label(ClusterDomain domain, StateMark mark) {
         List<Other> others = domains.values()
@@ -253,7 +257,8 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 facts.id(), facts.of(domain.number()).origin(), mark, domain.sharesKeysSince(), others);
     }
 
-    /** Internal: throws, with the place and the way out, unless a folder has the state of a domain. */
+    /** Throws, with the place and the way out, unless a folder has the state of a domain. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public void requireState(ClusterDomain domain, String root, DomainFolder folder) {
         DirectoryVerdict verdict = DirectoryVerdict.of(this, domain, root, List.of(folder));
@@ -266,13 +271,15 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         }
     }
 
-    /** Internal: what only kay reads of a domain. */
+    /** What only kay reads of a domain. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public DomainFacts factsOf(int domain) {
         return facts.of(domain);
     }
 
-    /** Internal: the numbers of the domains that began together, from the first ones to the last. */
+    /** The numbers of the domains that began together, from the first ones to the last. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public List<List<Integer>> keyShares() {
         SortedMap<Integer, List<Integer>> begun = new TreeMap<>();
@@ -284,13 +291,15 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return List.copyOf(begun.values());
     }
 
-    /** Internal: the domains that are not lost. */
+    /** The domains that are not lost. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public List<ClusterDomain> living() {
         return domains.values().stream().filter(domain -> domain.state() != ClusterDomain.State.LOST).toList();
     }
 
-    /** Internal: the domain of a machine's application: the last one created for it, even if others settled there. */
+    /** The domain of a machine's application: the last one created for it, even if others settled there. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public Optional<ClusterDomain> ownDomain(String machine) {
         return living().stream()
@@ -303,27 +312,31 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return voters.isEmpty() && facts.id() != StoredDomain.NO_ID;
     }
 
-    /** Internal: the fronts and links of such a cluster. */
+    /** The fronts and links of such a cluster. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public PodFacts pods() {
         return facts.pods();
     }
 
-    /** Internal: whether others need a link to a pod. */
+    /** Whether others need a link to a pod. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public boolean isActive(ClusterMachine pod) {
         return pod.state() == ClusterMachine.State.UP
                 || living().stream().anyMatch(domain -> domain.isRunning() && domain.owner().equals(pod.name()));
     }
 
-    /** Internal: whether all fixed domains run on pods that are up, and none is about to move. */
+    /** Whether all fixed domains run on pods that are up, and none is about to move. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public boolean isSpread() {
         return living().stream().allMatch(one -> one.state() == ClusterDomain.State.RUNNING && canTake(one.owner()))
                 && new PodPlacement(this, _ -> true).changes().isEmpty();
     }
 
-    /** Internal: the refusal of another number of fixed domains. */
+    /** The refusal of another number of fixed domains. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public String whyNotOfSize(int count) {
         return "kay.cluster.domains is " + count + ", but the cluster began with " + domains.size() + ", and ids and"
@@ -342,7 +355,8 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 .toList();
     }
 
-    /** Internal: whether the target of a move sees the domain's directory. */
+    /** Whether the target of a move sees the domain's directory. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public boolean isTargetReady(int domain) {
         return facts.of(domain).transfer().ready();
@@ -361,7 +375,8 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
         return domain.isRunning() && owner != null && !owner.keepsState();
     }
 
-    /** Internal: whether a machine can take domains. */
+    /** Whether a machine can take domains. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public boolean canTake(String name) {
         ClusterMachine machine = machines.get(name);
@@ -369,7 +384,8 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
                 && !facts.drained().contains(name);
     }
 
-    /** Internal: whether a machine can take domains, and has not failed with this one. */
+    /** Whether a machine can take domains, and has not failed with this one. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public boolean isFit(String name, ClusterDomain domain) {
         ClusterMachine machine = machines.get(name);

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
+import io.kay.api.Internal;
 import io.kay.cluster.transport.Network;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
@@ -83,6 +84,7 @@ public final class ClusteredSystem implements AutoCloseable {
      * @return this machine
      * @throws ClusterException if the cluster refuses the machine or cannot be reached
      */
+    @Internal
     public static ClusteredSystem join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
             Collection<GuestType> guestTypes, Duration drainTimeout, FixedDomains domains) {
         return new ClusteredSystem(settings.machine(),
@@ -124,6 +126,7 @@ public final class ClusteredSystem implements AutoCloseable {
     }
 
     /** {@return what carries kay's own messages between machines; not for applications} */
+    @Internal
     public Network network() {
         return host.network();
     }

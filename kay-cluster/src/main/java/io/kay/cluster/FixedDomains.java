@@ -3,6 +3,7 @@ package io.kay.cluster;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 
+import io.kay.api.Internal;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.remote.DomainStore;
 import io.kay.route.GuestIncarnations;
@@ -16,6 +17,7 @@ import io.kay.route.GuestIncarnations;
  * @param consensus makes this machine's part of the agreement, given the incarnation of its start
  * @param builders makes a new builder with commits, for the domain or front with a number; any thread may call it
  */
+@Internal
 public record FixedDomains(int count, DomainStore store, LongFunction<Consensus> consensus,
         IntFunction<ActorSystemBuilder> builders) {
 

@@ -2,11 +2,13 @@ package io.kay.cluster;
 
 import java.util.List;
 
+import io.kay.api.Internal;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StateMark;
 
-/** Internal: what a machine reports about its directories, and about the domains that it runs or is to run. */
+/** What a machine reports about its directories, and about the domains that it runs or is to run. */
 @SuppressWarnings("doclint:missing")
+@Internal
 public sealed interface HostEntry extends ClusterEntry {
 
     /**

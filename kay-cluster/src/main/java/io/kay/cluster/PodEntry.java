@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Internal: what a <em>pod</em> reports, which is a machine of a cluster with {@link FixedDomains}. */
+import io.kay.api.Internal;
+
+/** What a <em>pod</em> reports, which is a machine of a cluster with {@link FixedDomains}. */
 @SuppressWarnings("doclint:missing")
+@Internal
 public sealed interface PodEntry extends ClusterEntry {
 
     /**

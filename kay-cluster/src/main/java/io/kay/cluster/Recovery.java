@@ -1,5 +1,6 @@
 package io.kay.cluster;
 
+import io.kay.api.Internal;
 import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterEntry.RollBack;
 
@@ -15,7 +16,8 @@ public enum Recovery {
      */
     CLUSTER;
 
-    /** Internal: removes a failed machine. One that was still joining has run no handler, so nothing is undone. */
+    /** Removes a failed machine. One that was still joining has run no handler, so nothing is undone. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public ClusterEntry removal(ClusterMachine failed, ClusterTable table) {
         return this == CLUSTER && failed.state() != ClusterMachine.State.JOINING

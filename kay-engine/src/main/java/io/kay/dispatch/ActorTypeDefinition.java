@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
 import io.kay.message.MessageCodec;
 import io.kay.state.StateLayout;
 import io.kay.state.Tails;
@@ -34,6 +35,7 @@ public abstract class ActorTypeDefinition<A> {
      * @param handled the messages that have a handler; the index is the number by which the dispatcher knows the
      *     handler
      */
+    @Internal
     protected ActorTypeDefinition(Class<A> type, String name, int partitions, StateLayout layout,
             List<Class<?>> traits, List<MessageCodec<?>> handled) {
         this.type = type;
@@ -71,6 +73,7 @@ public abstract class ActorTypeDefinition<A> {
     }
 
     /** The layout of the state in a row. */
+    @Internal
     public final StateLayout layout() {
         return layout;
     }
@@ -81,21 +84,25 @@ public abstract class ActorTypeDefinition<A> {
     }
 
     /** The messages that have a handler, by handler number. */
+    @Internal
     public final List<MessageCodec<?>> handled() {
         return handled;
     }
 
     /** The texts in messages that must fit a field of the state, as far as the processor could tell. */
+    @Internal
     public List<TextLimit<?>> textLimits() {
         return List.of();
     }
 
     /** The alarms, by the numbers that the dispatcher knows them by; at most 64. */
+    @Internal
     public List<AlarmDefinition> alarms() {
         return List.of();
     }
 
     /** Whether a handler takes an {@link io.kay.Answer} instead of returning the answer. */
+    @Internal
     public boolean answersLater(int handler) {
         return false;
     }
@@ -104,11 +111,13 @@ public abstract class ActorTypeDefinition<A> {
      * Whether a handler is expected to write nothing, so that its rows need no touch. If it writes after all, that is
      * announced through {@link Tails#beforeRowWrite}.
      */
+    @Internal
     public boolean readsOnly(int handler) {
         return false;
     }
 
     /** The key of the instances; null if they have none. */
+    @Internal
     public @Nullable KeyDefinition key() {
         return null;
     }
@@ -134,5 +143,6 @@ public abstract class ActorTypeDefinition<A> {
      *
      * @param tails the growing values of the rows the dispatcher will be used on
      */
+    @Internal
     public abstract Dispatcher dispatcher(Dependencies dependencies, Tails tails);
 }

@@ -4,6 +4,7 @@ import java.lang.reflect.Modifier;
 
 import io.kay.annotation.ActorType;
 import io.kay.annotation.InBrowser;
+import io.kay.api.Internal;
 
 /**
  * Finds the generated definitions of actor types and traits by their names. That takes reflection, so it is separate from
@@ -40,6 +41,7 @@ public final class ActorTypeDefinitions {
      * @throws MissingDefinitionException if there is none
      * @throws IllegalArgumentException if the class is not such a trait, or is in a module that hides it from kay
      */
+    @Internal
     public static <T> ActorTraitDefinition<T> ofTrait(Class<T> trait) {
         try {
             @SuppressWarnings("unchecked") // generated for this trait and no other

@@ -1,5 +1,8 @@
 /** The one way into the inboxes for all that is not a turn: encode, admit, append, publish, confirm. */
+@Internal
 @NullMarked
 package io.kay.door;
 
 import org.jspecify.annotations.NullMarked;
+
+import io.kay.api.Internal;

@@ -23,6 +23,7 @@ import io.kay.JournalSettings;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
+import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
@@ -475,6 +476,7 @@ public final class ActorSystemBuilder {
      * @param value the execution
      * @return this
      */
+    @Internal
     public ActorSystemBuilder execution(Execution value) {
         execution = value;
         return this;
@@ -501,7 +503,8 @@ public final class ActorSystemBuilder {
         return Interrupts.setAside(() -> buildWhole(false));
     }
 
-    /** Internal: builds the front of a machine whose domains have these settings. Use the builder no further. */
+    /** Builds the front of a machine whose domains have these settings. Use the builder no further. */
+    @Internal
     @SuppressWarnings("doclint:missing")
     public Front buildFront() {
         requireUsableDomain();

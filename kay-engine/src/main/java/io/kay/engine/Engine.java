@@ -33,6 +33,7 @@ import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.Spawning;
 import io.kay.Timer;
+import io.kay.api.Internal;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
@@ -438,6 +439,7 @@ public class Engine implements ActorSystem {
      *
      * @throws IllegalStateException if the system does not belong to a cluster
      */
+    @Internal
     public DomainGate gate() {
         if (parts.gate == null) {
             throw new IllegalStateException(
@@ -451,6 +453,7 @@ public class Engine implements ActorSystem {
      *
      * @throws IllegalStateException if the system does not belong to a cluster
      */
+    @Internal
     public DomainStreams streams() {
         gate();
         return Objects.requireNonNull(parts.streams);
@@ -462,6 +465,7 @@ public class Engine implements ActorSystem {
     }
 
     /** {@return where pages of browsers join this system; empty if it was built without guests} */
+    @Internal
     public Optional<GuestGate> guests() {
         return Optional.ofNullable(parts.guests);
     }

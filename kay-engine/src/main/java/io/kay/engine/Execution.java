@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
+import io.kay.api.Internal;
 import io.kay.door.IngressExecution;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
@@ -22,6 +23,7 @@ import io.kay.worker.Worker;
  * The source of a system's time, and of the threads that do its work. A process loads only one implementation, so the JIT
  * binds the calls directly. Another implementation drives the system step by step.
  */
+@Internal
 public interface Execution extends TimeSource, TurnExecution, IngressExecution, SnapshotExecution, Results.Waiting {
 
     /**

@@ -29,6 +29,7 @@ import io.kay.ResumeAction;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.Spawning;
+import io.kay.api.Internal;
 import io.kay.door.Policy;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.message.Envelope;
@@ -41,9 +42,10 @@ import io.kay.timer.Timers;
  * instance, key or timer, so it needs no storage and stays while domains come and go. What concerns one domain in
  * another system concerns those of its machine. Any thread.
  *
- * <p>Internal: applications see it as an {@link io.kay.ActorSystem}.
+ * <p>Applications see it as an {@link io.kay.ActorSystem}.
  */
 @SuppressWarnings("doclint:missing")
+@Internal
 public final class Front extends Engine {
 
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);

@@ -10,6 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.api.Internal;
 import io.kay.scan.RowFilter;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -21,10 +22,9 @@ import io.kay.state.Tails;
 /**
  * Collects one byte for each slot of an actor type, 0 where nobody lives. Blocks of slots without an instance are left
  * out, as each crash leaves a hole of a million slots or more. One thread at a time; see {@link RowReader#sweep}.
- *
- * <p>Internal: not for applications.
  */
 @SuppressWarnings("doclint:missing")
+@Internal
 public final class ColumnSweep {
 
     /** As many as a spawner takes at once. */

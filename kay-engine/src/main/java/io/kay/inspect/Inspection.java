@@ -20,6 +20,7 @@ import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
 import io.kay.Panic;
 import io.kay.SlowCall;
+import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Ingress;
 import io.kay.lifecycle.Callbacks;
@@ -46,6 +47,7 @@ import io.kay.worker.SlowCalls;
 import io.kay.worker.Workers;
 
 /** The parts of an engine that {@code io.kay.inspect} may see. Any thread. */
+@Internal
 public final class Inspection {
 
     private final LifeCycle lifeCycle;

@@ -15,6 +15,7 @@ import io.kay.NoSuchInstanceException;
 import io.kay.Panic;
 import io.kay.SlowCall;
 import io.kay.Snapshot;
+import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Durations;
@@ -40,6 +41,7 @@ public final class Inspector {
      *
      * @param inspection reads the system
      */
+    @Internal
     public Inspector(Inspection inspection) {
         this.inspection = inspection;
     }

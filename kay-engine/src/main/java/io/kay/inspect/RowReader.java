@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.Instance;
 import io.kay.KeyAddress;
+import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.query.Condition;
 import io.kay.scan.RowFilter;
@@ -19,10 +20,9 @@ import io.kay.store.SlotScan;
 
 /**
  * Reads the instances of one actor type by slot, between turns, also while the system is panicked. Any thread.
- *
- * <p>Internal: not for applications.
  */
 @SuppressWarnings("doclint:missing")
+@Internal
 public final class RowReader {
 
     /** Each slice waits for a turn, so shorter ones would make a picture of a busy system late. */

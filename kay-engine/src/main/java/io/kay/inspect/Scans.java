@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.kay.InspectionException;
+import io.kay.api.Internal;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
@@ -17,6 +18,7 @@ import io.kay.timer.Timers;
 import io.kay.turn.Partitions;
 
 /** The scans under way in one system. Any thread. */
+@Internal
 public final class Scans {
 
     /** Maximum concurrent scans: more would take too much of the workers for an inspection. */

@@ -2,7 +2,10 @@
  * The journal as files: writing, syncing, rotating and reading records. Nothing here knows a running engine, and of
  * snapshots only the directory that holds both.
  */
+@Internal
 @NullMarked
 package io.kay.journal;
 
 import org.jspecify.annotations.NullMarked;
+
+import io.kay.api.Internal;

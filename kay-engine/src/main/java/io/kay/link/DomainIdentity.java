@@ -3,6 +3,7 @@ package io.kay.link;
 import java.util.Map;
 import java.util.Set;
 
+import io.kay.api.Internal;
 import io.kay.file.FileChecksum;
 
 /**
@@ -15,12 +16,13 @@ import io.kay.file.FileChecksum;
  * @param read the files of its snapshots that this machine has read while another one ran the domain
  */
 public record DomainIdentity(int number, int incarnation, long start, Map<String, Integer> typeNumbers,
-        Set<FileChecksum> read) {
+        @Internal Set<FileChecksum> read) {
 
     /** A domain that meets no other. It runs only so that the JVM loads and links code. */
     public static final DomainIdentity REHEARSAL = new DomainIdentity(8191, 0, 0, Map.of());
 
     /** Copies the map and the set. */
+    @Internal
     public DomainIdentity {
         typeNumbers = Map.copyOf(typeNumbers);
         read = Set.copyOf(read);

@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
+
 /**
  * A block of message bytes: one producer fills it, then one consumer reads it. The handover goes through a queue, so
  * nothing here is atomic. Values are unaligned, in native byte order.
@@ -122,11 +124,13 @@ public final class Block {
     }
 
     /** The journal's time for the record from which its messages follow; null if none is known. */
+    @Internal
     public @Nullable Moment moment() {
         return moment;
     }
 
     /** Sets the {@link #moment()}. */
+    @Internal
     public void moment(@Nullable Moment ofMessages) {
         if (ofMessages != null || moment != null) { // storing a reference costs the barriers of the garbage collector
             moment = ofMessages;

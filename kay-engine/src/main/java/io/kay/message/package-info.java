@@ -2,7 +2,10 @@
  * Messages as bytes: the block they are written to, the codecs generated for them, and the short tags that identify
  * their types in a running system. Nothing here knows senders or handlers.
  */
+@Internal(except = {"Block", "MessageKind", "TraceContext"})
 @NullMarked
 package io.kay.message;
 
 import org.jspecify.annotations.NullMarked;
+
+import io.kay.api.Internal;

@@ -26,6 +26,7 @@ import io.kay.PanicScope;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
+import io.kay.api.Internal;
 import io.kay.commit.CommitPart;
 import io.kay.file.Rollback;
 import io.kay.file.SnapshotDirectory;
@@ -114,10 +115,12 @@ public final class Snapshots {
      *
      * @param sections what a snapshot contains besides the image
      */
+    @Internal
     public record Services(LifeCycle lifeCycle, SnapshotExecution execution, TimeSource time, Cut cut,
             Partitions partitions,
             ChunkStorage storage, Timers timers, Panics panics, Callbacks callbacks, ImageWriter.Sections sections) {}
 
+    @Internal
     public Snapshots(Services services, SnapshotSettings settings, SnapshotDirectory directory,
             @Nullable Snapshot restored) {
         this.lifeCycle = services.lifeCycle();
@@ -140,12 +143,14 @@ public final class Snapshots {
     }
 
     /** Makes the cut of each snapshot a commit. Call once, while the system is built. */
+    @Internal
     public Committer withCommits(List<CommitPart> parts, Persistence found) {
         committer = new Committer(lifeCycle.commits(), parts, cut, time, found, sections.journal(), this::forCommits);
         return committer;
     }
 
     /** {@return what makes the commits, null if the system makes none} */
+    @Internal
     public @Nullable Committer committer() {
         return committer;
     }
@@ -168,6 +173,7 @@ public final class Snapshots {
     }
 
     /** Adds an action to run at each cut. Call before the first cut. */
+    @Internal
     public void atCut(AtCut action) {
         atCut.add(action);
     }
@@ -238,6 +244,7 @@ public final class Snapshots {
     }
 
     /** Lets the system take a last snapshot whatever the settings say, as a domain that moves must. */
+    @Internal
     public void requireLast() {
         lastRequired = true;
     }
@@ -258,6 +265,7 @@ public final class Snapshots {
     }
 
     /** Starts the background verification of the restored snapshot and the periodic snapshots, if configured. */
+    @Internal
     public void start(@Nullable SnapshotReader newest) {
         if (newest != null && settings.verification() == SnapshotSettings.Verification.BACKGROUND) {
             timers.after(VERIFY_AFTER, () -> verifyBeside(newest));
@@ -301,6 +309,7 @@ public final class Snapshots {
     }
 
     /** Takes a snapshot after all that were requested before, with an action that prepares and follows its cut. */
+    @Internal
     public CompletableFuture<Snapshot> take(AtCut action) {
         return submit(new Request(action)).result;
     }
@@ -309,6 +318,7 @@ public final class Snapshots {
      * Makes the last snapshot short, while handlers still run: takes one now, and creates {@link SpareFiles} for the chunks that
      * have changed again by then.
      */
+    @Internal
     public CompletableFuture<Snapshot> prepareLast() {
         Request request = new Request();
         request.preparesLast = true;
@@ -320,6 +330,7 @@ public final class Snapshots {
      *
      * @throws SnapshotException if the directory cannot be written
      */
+    @Internal
     public void pin(Set<Long> numbers) {
         Rollback.pin(directory, numbers);
     }
@@ -329,6 +340,7 @@ public final class Snapshots {
      *
      * @throws SnapshotException if it has vanished, or another system has taken it
      */
+    @Internal
     public void requireLock() {
         directory.look();
     }
@@ -339,6 +351,7 @@ public final class Snapshots {
      * @param epoch in which this system runs its domain
      * @return a path to the directory that leads nowhere once it was taken
      */
+    @Internal
     public Path fence(int epoch) {
         return directory.fence(epoch);
     }
@@ -456,6 +469,7 @@ public final class Snapshots {
      *
      * @param again whether to retry after a failure, as its cause may be gone
      */
+    @Internal
     public void stop(boolean wanted, BooleanSupplier again) {
         if (wanted && savesAtEnd()) {
             hearAboutTheLock();
@@ -489,6 +503,7 @@ public final class Snapshots {
     }
 
     /** Closes the directory. Nothing uses it after this. */
+    @Internal
     public void close() {
         try (directory) {
             spares.remove();

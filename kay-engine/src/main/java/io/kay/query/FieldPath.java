@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.UUID;
 
 import io.kay.Id;
+import io.kay.api.Internal;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 
@@ -20,6 +21,7 @@ import io.kay.state.StateField;
  * @param stored the field of the row
  * @param value describes one value; its offset counts from the row, or from an element's value
  */
+@Internal
 public record FieldPath(String name, Part part, StateField stored, StateField value) {
 
     /** What a path reads of a stored field. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.state.FieldKind;
 
@@ -29,6 +30,7 @@ import io.kay.state.FieldKind;
  *
  * @param <R> what it makes
  */
+@Internal
 public final class Projection<R> {
 
     private final QuerySchema schema;

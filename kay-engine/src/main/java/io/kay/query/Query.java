@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.kay.Actors;
 import io.kay.Id;
+import io.kay.api.Internal;
 import io.kay.query.QuerySource.Scope;
 
 /**
@@ -71,6 +72,7 @@ public final class Query<A> {
     }
 
     /** {@return the names that it may use} */
+    @Internal
     public QuerySchema schema() {
         return source.schema();
     }
@@ -81,6 +83,7 @@ public final class Query<A> {
     }
 
     /** {@return what its conditions and its order read} A result reveals these, even if they are not selected. */
+    @Internal
     public List<FieldPath> compared() {
         return Stream.concat(scope.where().fields(), order.stream().map(Ordering::field))
                 .distinct()

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.query.Condition.AllOf;
 import io.kay.query.Condition.AnyOf;
@@ -22,6 +23,7 @@ import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 
 /** The names that queries of one actor type may use. Immutable. */
+@Internal
 public final class QuerySchema {
 
     /** The id of the instance. A field of the same name hides it. */

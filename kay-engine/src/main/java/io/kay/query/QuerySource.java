@@ -7,8 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.api.Internal;
 
 /** For kay: runs the queries of one actor type. Any thread. */
+@Internal
 public interface QuerySource {
 
     /** {@return the names that queries may use} */

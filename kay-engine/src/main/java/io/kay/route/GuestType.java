@@ -2,6 +2,7 @@ package io.kay.route;
 
 import java.util.List;
 
+import io.kay.api.Internal;
 import io.kay.dispatch.ActorTraitDefinition;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
@@ -15,9 +16,10 @@ import io.kay.message.MessageCodec;
  * @param authority what the user of a page needs to have instances; empty for nothing
  * @param messages what the instances understand
  */
-public record GuestType(Class<?> type, String authority, List<MessageCodec<?>> messages) {
+public record GuestType(Class<?> type, String authority, @Internal List<MessageCodec<?>> messages) {
 
     /** Copies the list. */
+    @Internal
     public GuestType {
         messages = List.copyOf(messages);
     }

@@ -3,7 +3,10 @@
  * reservation of slots for new instances. A store belongs to one partition and only its owner touches it; storage and
  * reservations are shared.
  */
+@Internal
 @NullMarked
 package io.kay.store;
 
 import org.jspecify.annotations.NullMarked;
+
+import io.kay.api.Internal;

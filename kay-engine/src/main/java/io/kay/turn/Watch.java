@@ -5,6 +5,7 @@ import java.util.Queue;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.TimeSource;
 import io.kay.route.Registry;
@@ -48,6 +49,7 @@ public final class Watch implements AutoCloseable {
     private long seen;
     private @Nullable End end;
 
+    @Internal
     public Watch(TurnState turn, Registry registry, TimeSource time, long id, long limit, Runnable signal) {
         this.turn = turn;
         this.registry = registry;
@@ -59,6 +61,7 @@ public final class Watch implements AutoCloseable {
     }
 
     /** Gives names to the numbers in its calls. */
+    @Internal
     public Registry registry() {
         return registry;
     }
@@ -72,6 +75,7 @@ public final class Watch implements AutoCloseable {
      *
      * @return the next message, null if there is none yet
      */
+    @Internal
     public synchronized @Nullable HandlerCall next() {
         HandlerCall next = untaken.poll();
         if (next != null) {

@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
+import io.kay.api.Internal;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
@@ -30,6 +31,7 @@ import io.kay.guard.Interrupts;
  * {@code kay_entry}, and all machines poll. Of those with a recent heartbeat, the oldest leads. Its decisions are
  * inserted only directly behind the entry that it has seen, so two leaders do no harm. Any thread.
  */
+@Internal
 public final class JdbcConsensus implements Consensus {
 
     private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);

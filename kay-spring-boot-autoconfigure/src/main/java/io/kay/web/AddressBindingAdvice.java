@@ -8,12 +8,14 @@ import org.springframework.web.bind.annotation.InitBinder;
 import io.kay.Id;
 import io.kay.InvalidIdException;
 import io.kay.KeyAddress;
+import io.kay.api.Internal;
 
 /**
  * Keeps Spring from constructing an {@link Id} or a {@link KeyAddress} for a model attribute, in MVC and WebFlux. Both are
  * records, so parameters such as {@code car.bits} or {@code cart.type} would make one that no converter has checked.
  */
 @ControllerAdvice
+@Internal
 public final class AddressBindingAdvice {
 
     /** Creates an advice. */

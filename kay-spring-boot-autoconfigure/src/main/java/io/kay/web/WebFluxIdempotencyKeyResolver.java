@@ -8,7 +8,10 @@ import org.springframework.web.reactive.result.method.HandlerMethodArgumentResol
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
+import io.kay.api.Internal;
+
 /** Resolves parameters that are annotated {@link IdempotencyKey}, in WebFlux. */
+@Internal
 public final class WebFluxIdempotencyKeyResolver implements HandlerMethodArgumentResolver {
 
     /** Creates a resolver. */

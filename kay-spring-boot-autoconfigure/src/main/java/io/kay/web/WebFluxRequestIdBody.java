@@ -23,10 +23,13 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.kay.api.Internal;
+
 /**
  * Gives a message in a request body the {@code Idempotency-Key} as its request id, in WebFlux. It stands before the
  * reader of JSON, and passes the body on to that.
  */
+@Internal
 public final class WebFluxRequestIdBody implements HttpMessageReader<Object> {
 
     /** That of Spring's decoders, for a reader that does not tell its own. */

@@ -14,11 +14,14 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
+import io.kay.api.Internal;
+
 /**
  * Refuses request bodies that would exhaust the heap, in MVC: as an advice for controllers and actuator, and as an
  * interceptor for functional endpoints. It leaves bodies alone that the application streams. WebFlux has its own limit.
  */
 @ControllerAdvice
+@Internal
 public final class WebMvcBodyLimit extends RequestBodyAdviceAdapter implements HandlerInterceptor {
 
     private final BodyLimit limit;

@@ -19,12 +19,14 @@ import org.springframework.web.method.support.HandlerMethodReturnValueHandlerCom
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
+import io.kay.api.Internal;
 import io.kay.reply.SystemFuture;
 
 /**
  * Lets the virtual thread of a request wait for a future of kay, which saves Spring MVC's second dispatch. A future that
  * is slow, fails or has no value takes Spring's asynchronous way, so timeouts and the mapping of errors stay Spring's.
  */
+@Internal
 public final class WebMvcFutureJoiner implements HandlerMethodReturnValueHandler {
 
     /** Spring's timeout begins after this wait. Tomcat checks it once a second. */

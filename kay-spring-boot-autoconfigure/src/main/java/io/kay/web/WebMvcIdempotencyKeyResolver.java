@@ -9,7 +9,10 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
+import io.kay.api.Internal;
+
 /** Resolves parameters that are annotated {@link IdempotencyKey}, in MVC. */
+@Internal
 public final class WebMvcIdempotencyKeyResolver implements HandlerMethodArgumentResolver {
 
     /** Creates a resolver. */

@@ -20,11 +20,14 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.kay.api.Internal;
+
 /**
  * Gives a message in a request body the {@code Idempotency-Key} as its request id, in MVC: as an advice for
  * controllers, and as an interceptor for functional endpoints.
  */
 @ControllerAdvice
+@Internal
 public final class WebMvcRequestIdBody extends RequestBodyAdviceAdapter implements HandlerInterceptor {
 
     private final RequestIdJson json;

@@ -1,17 +1,19 @@
 package io.kay.release;
 
 import java.io.IOException;
+import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -24,42 +26,34 @@ final class ApiJar {
 
     private ApiJar() {}
 
-    /** The packages whose classes are public only for other packages of kay. */
-    static List<String> internalPackages() {
-        return Pom.jars()
-                .stream()
-                .flatMap(pom -> Stream.of(pom.property("javadoc.internal.packages").split(":")))
-                .filter(name -> !name.isEmpty())
-                .toList();
+    /** Writes all public classes of this build: what a release has offered must stay, even if it is marked later. */
+    static Path write(Path jar) throws IOException {
+        return write(jar, PublicTypes.all(), WITHOUT_CODE);
     }
 
-    /** Writes the public classes of this build, but for those of internal packages. */
-    static Path write(Path jar) throws IOException {
-        List<String> internal = internalPackages();
+    /** Writes what a release of this build promises to keep. */
+    static Path writeOffered(Path jar) throws IOException {
+        return write(jar, PublicTypes.offered(), ClassTransform.dropping(ApiJar::isLeftOut).andThen(WITHOUT_CODE));
+    }
+
+    /** An abstract method that was left out would later look like a new one, which breaks subclasses. */
+    private static boolean isLeftOut(ClassElement member) {
+        return switch (member) {
+            case FieldModel field -> PublicTypes.isMarked(field);
+            case MethodModel method -> PublicTypes.isMarked(method) && !method.flags().has(AccessFlag.ABSTRACT);
+            default -> false;
+        };
+    }
+
+    private static Path write(Path jar, List<ClassModel> types, ClassTransform transform) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
-            for (Path file : classFiles()) {
-                ClassModel type = FILES.parse(file);
-                if (type.flags().has(AccessFlag.PUBLIC)
-                        && !internal.contains(type.thisClass().asSymbol().packageName())) {
-                    ZipEntry entry = new ZipEntry(type.thisClass().asInternalName() + ".class");
-                    entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
-                    zip.putNextEntry(entry);
-                    zip.write(FILES.transformClass(type, WITHOUT_CODE));
-                }
+            for (ClassModel type : types) {
+                ZipEntry entry = new ZipEntry(type.thisClass().asInternalName() + ".class");
+                entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
+                zip.putNextEntry(entry);
+                zip.write(FILES.transformClass(type, transform));
             }
         }
         return jar;
-    }
-
-    private static List<Path> classFiles() throws IOException {
-        Stream.Builder<Path> found = Stream.builder();
-        for (Pom pom : Pom.jars()) {
-            if (!pom.packages().isEmpty()) {
-                try (Stream<Path> files = Files.walk(pom.target().resolve("classes"))) {
-                    files.filter(file -> file.toString().endsWith(".class")).forEach(found);
-                }
-            }
-        }
-        return found.build().sorted().toList();
     }
 }

@@ -27,10 +27,11 @@ class PomsTest {
     }
 
     @Test
-    void everythingIsPublishedButApplicationsBenchmarksAndFixtures() {
+    void everythingIsPublishedButApplicationsBenchmarksAndBuildTools() {
         assertThat(Pom.all()).map(Pom::artifact)
                 .filteredOn(artifact -> Pom.published().stream().noneMatch(pom -> pom.artifact().equals(artifact)))
-                .containsExactlyInAnyOrder("demo-app", "kay-benchmarks", "kay-fixtures", "shop", "telemetry");
+                .containsExactlyInAnyOrder("demo-app", "kay-benchmarks", "kay-doclet", "kay-fixtures", "shop",
+                        "telemetry");
     }
 
     @ParameterizedTest

@@ -3,13 +3,23 @@ package io.kay.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
@@ -27,13 +37,15 @@ import org.springframework.util.ClassUtils;
 
 /**
  * A program that was written or compiled against a release still compiles and links, as japicmp judges it.
- * {@code -Dkay.api.record=<release>} adds the classes of this build to those that later builds are compared with.
+ * {@code -Dkay.api.record=<release>} adds what this build offers to what later builds are compared with.
  */
 class ReleasedApiTest {
 
     private static final Path RELEASED = Path.of("src/test/released");
+    private static final String LAST_RELEASE = "72ba3d1d";
 
-    private final List<String> internal = ApiJar.internalPackages();
+    /** The types that the release under comparison has offered. */
+    private final Set<String> offered = new HashSet<>();
     private final List<String> breaks = new ArrayList<>();
 
     @Test
@@ -41,7 +53,7 @@ class ReleasedApiTest {
         String name = System.getProperty("kay.api.record");
         Path now = ApiJar.write(directory.resolve("now.jar"));
         if (name != null) {
-            Files.copy(now, RELEASED.resolve(name + ".jar"));
+            ApiJar.writeOffered(RELEASED.resolve(name + ".jar"));
         }
         List<Path> releases;
         try (Stream<Path> files = Files.list(RELEASED)) {
@@ -50,10 +62,36 @@ class ReleasedApiTest {
 
         assertThat(releases).isNotEmpty();
         for (Path release : releases) {
-            compare(release, now).stream().filter(type -> type.getOldClass().isPresent()).forEach(this::check);
+            List<JApiClass> types =
+                    compare(release, now).stream().filter(type -> type.getOldClass().isPresent()).toList();
+            offered.clear();
+            types.forEach(type -> offered.add(type.getFullyQualifiedName()));
+            types.forEach(this::check);
             assertThat(breaks).as("Changes that break programs of %s. Keep the old form, and deprecate it",
                     release.getFileName()).isEmpty();
         }
+    }
+
+    /** japicmp accepts a new component if the old constructor stays, but a record pattern would not compile. */
+    @Test
+    void noRecordOfTheLastReleaseHasOtherComponents() throws IOException {
+        Map<String, List<String>> released = new TreeMap<>();
+        try (ZipFile jar = new ZipFile(RELEASED.resolve(LAST_RELEASE + ".jar").toFile())) {
+            for (ZipEntry entry : Collections.list(jar.entries())) {
+                addComponents(ClassFile.of().parse(jar.getInputStream(entry).readAllBytes()), released);
+            }
+        }
+        Map<String, List<String>> now = new TreeMap<>();
+        PublicTypes.all().forEach(type -> addComponents(type, now));
+
+        assertThat(released).containsKey("io/kay/SnapshotSettings")
+                .allSatisfy((name, components) -> assertThat(now.get(name)).as(name).isEqualTo(components));
+    }
+
+    private static void addComponents(ClassModel type, Map<String, List<String>> to) {
+        type.findAttribute(Attributes.record())
+                .ifPresent(record -> to.put(type.thisClass().asInternalName(),
+                        record.components().stream().map(component -> component.name().stringValue()).toList()));
     }
 
     private static List<JApiClass> compare(Path release, Path now) {
@@ -88,7 +126,7 @@ class ReleasedApiTest {
     }
 
     private boolean isInternal(String type) {
-        return internal.contains(type.substring(0, Math.max(0, type.lastIndexOf('.'))));
+        return type.startsWith("io.kay.") && !offered.contains(type.replace("[]", ""));
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
 import io.kay.ingress.DomainGate;
 import io.kay.link.DomainStreams;
 import io.kay.link.Location;
@@ -66,6 +67,7 @@ public final class SimulatedNetwork implements StepSource {
      * @param gate where messages leave and enter the system
      * @param streams the messages between the system and others
      */
+    @Internal
     public void join(DomainGate gate, DomainStreams streams) {
         SteppedLinks links = new SteppedLinks("machine-" + machines.size(), gate.messages());
         links.add(streams);
@@ -78,6 +80,7 @@ public final class SimulatedNetwork implements StepSource {
      * @param gate where messages leave and enter the system
      * @param links the links of the machine
      */
+    @Internal
     public void join(DomainGate gate, SteppedLinks links) {
         if (machines.isEmpty()) {
             schedule.add(this);
@@ -93,6 +96,7 @@ public final class SimulatedNetwork implements StepSource {
      * @param gate where messages leave and enter its new system
      * @param streams the messages between the system and others
      */
+    @Internal
     public void resume(int machine, DomainGate gate, DomainStreams streams) {
         SteppedLinks links = machines.get(checked(machine));
         links.add(streams);

@@ -1,5 +1,8 @@
-/** Internal: the links between machines, with their sockets, TLS and handshake. */
+/** The links between machines, with their sockets, TLS and handshake. */
+@Internal
 @NullMarked
 package io.kay.cluster.transport;
 
 import org.jspecify.annotations.NullMarked;
+
+import io.kay.api.Internal;

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
 import io.kay.engine.Engine;
 import io.kay.gateway.Gateway;
 import io.kay.gateway.GatewaySettings;
@@ -26,6 +27,7 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
      * @param access decides what users may do
      * @param settings the limits
      */
+    @Internal
     public BrowserGateway(GuestGate gate, BrowserAccess access, BrowserSettings settings) {
         this(gate, access, settings, null, SESSION_CHECK);
     }
@@ -40,6 +42,7 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
      *     if pages may address by id only
      * @param sessionCheck the pause between two checks whether the HTTP sessions of pages still exist
      */
+    @Internal
     public BrowserGateway(GuestGate gate, BrowserAccess access, BrowserSettings settings, @Nullable Engine system,
             Duration sessionCheck) {
         this.core = new Gateway(gate, access, new GatewaySettings(settings.authentication(), settings.tickets(),

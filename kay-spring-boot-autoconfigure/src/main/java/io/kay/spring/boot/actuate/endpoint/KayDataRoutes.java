@@ -13,6 +13,7 @@ import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.context.SmartLifecycle;
 
 import io.kay.Id;
+import io.kay.api.Internal;
 import io.kay.inspect.ColumnSweep;
 import io.kay.inspect.RowReader;
 
@@ -21,6 +22,7 @@ import io.kay.inspect.RowReader;
  * an endpoint cannot stream, so {@link WebMvcDataMapping} and {@link WebFluxDataMapping} serve them, below the
  * endpoint's path. Needs Jackson 3. Any thread.
  */
+@Internal
 public final class KayDataRoutes implements SmartInitializingSingleton, SmartLifecycle {
 
     /** What a caller may do, who answers, and the number of each type in ids. */

@@ -21,7 +21,10 @@ import reactor.core.publisher.SynchronousSink;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
+import io.kay.api.Internal;
+
 /** Serves {@link KayDataRoutes} on WebFlux. A virtual thread reads as much as the server demands. */
+@Internal
 public final class WebFluxDataMapping extends AbstractHandlerMapping {
 
     /** A server demands some dozens of buffers ahead, whatever their size. */

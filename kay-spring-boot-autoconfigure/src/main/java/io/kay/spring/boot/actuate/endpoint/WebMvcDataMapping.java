@@ -18,7 +18,10 @@ import org.springframework.web.filter.ShallowEtagHeaderFilter;
 import org.springframework.web.servlet.handler.AbstractHandlerMapping;
 import org.springframework.web.util.ServletRequestPathUtils;
 
+import io.kay.api.Internal;
+
 /** Serves {@link KayDataRoutes} on Spring MVC. The request's thread writes, so a slow client holds back the reading. */
+@Internal
 public final class WebMvcDataMapping extends AbstractHandlerMapping {
 
     private final DataMapping mapping;

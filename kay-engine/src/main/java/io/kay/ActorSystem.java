@@ -67,7 +67,8 @@ public interface ActorSystem extends AutoCloseable {
     /**
      * Runs code of this thread that sends many messages, such as those of a batch from Kafka. {@code send}, {@code spawn}
      * and {@code ask} return at once in it, and this method waits until the journal or a commit has all that they sent. So they cost one
-     * write to disk, instead of one each. With neither, it only runs the code.
+     * wait for the disk, instead of one each. With neither, it only runs the code. It is not atomic: a crash before it
+     * returns can keep a part of the messages.
      *
      * <p>If the code throws, the same exception comes out of this method. What was sent before is durable then.
      * If it is not, a {@link JournalException} comes out instead, and has the other one as suppressed.

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
@@ -23,6 +27,16 @@ class ExposureTests {
             assertThatExceptionOfType(HttpClientErrorException.NotFound.class)
                     .isThrownBy(() -> get(town.url("/actuator/kayui")));
         }
+    }
+
+    @ParameterizedTest
+    @ExtendWith(OutputCaptureExtension.class)
+    @CsvSource({"management.endpoints.web.exposure.include=kay, 1", "management.endpoint.kayui.access=none, 0",
+            "management.endpoint.kayui.access=read-only, 0"})
+    void anInspectorThatIsNotExposedSaysSoOnce(String property, int times, CapturedOutput output) {
+        Town.start(property, "logging.level.io.kay=info").close();
+
+        assertThat(output.getAll().lines().filter(line -> line.contains("kayui is not exposed"))).hasSize(times);
     }
 
     @Test

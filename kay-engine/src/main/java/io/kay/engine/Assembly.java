@@ -104,6 +104,7 @@ import io.kay.world.TurnWorld;
 final class Assembly {
 
     final Settings settings;
+    final String crashCost;
     final Execution execution;
     final LifeCycle lifeCycle;
     final Commits commits;
@@ -162,6 +163,7 @@ final class Assembly {
         MemoryLimit.requireUsable(settings.memoryLimit());
         this.settings = settings;
         this.execution = execution;
+        crashCost = CrashCost.of(persistence, settings.commits());
         String name = settings.name();
         commits = new Commits(settings.commits());
         lifeCycle = new LifeCycle(name, commits);

@@ -164,6 +164,12 @@ public class Engine implements ActorSystem {
         }
     }
 
+    /** {@return what a crash would cost with the settings of this system, as a sentence for the log} */
+    @Internal
+    public String crashCost() {
+        return parts.crashCost;
+    }
+
     private void replay(JournalReplay journal) {
         Drain drain = parts.drain();
         try (journal) {

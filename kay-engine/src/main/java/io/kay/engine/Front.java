@@ -72,6 +72,12 @@ public final class Front extends Engine {
         guests().ifPresent(pages -> pages.succeed(Objects.requireNonNull(parts.settings.identity()).incarnation()));
     }
 
+    /** A front stores nothing itself, but acknowledges only what a domain has committed. */
+    @Override
+    public String crashCost() {
+        return CrashCost.WITH_COMMITS;
+    }
+
     // For the cluster, one thread at a time
 
     /** A domain belongs to this machine from now on. Call it before that gets a message. */

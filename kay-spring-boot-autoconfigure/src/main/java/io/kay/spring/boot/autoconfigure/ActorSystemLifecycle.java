@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 import io.kay.CommitStatistics;
 import io.kay.engine.Engine;
@@ -19,8 +20,11 @@ import io.kay.persistence.Snapshots;
  */
 final class ActorSystemLifecycle implements SmartLifecycle {
 
-    /** Below all phases of the web server. */
-    static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
+    /**
+     * Below the phases of the web server and of Spring's executors, whose work uses kay. Above 0, where clients such as
+     * that of Redis stop, which offloaded work may use.
+     */
+    static final int PHASE = ExecutorConfigurationSupport.DEFAULT_PHASE - 1024;
 
     private static final Log logger = LogFactory.getLog(ActorSystemLifecycle.class);
 
@@ -52,6 +56,7 @@ final class ActorSystemLifecycle implements SmartLifecycle {
                         .map(snapshot -> ", resumed from snapshot " + snapshot.name() + " with "
                                 + counted(snapshot.instances(), "instance"))
                         .orElse(""));
+        logger.info(system.name() + ": " + engine.crashCost());
     }
 
     @Override

@@ -75,6 +75,12 @@ public final class KayAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnBean(Engine.class)
+    RunningTasks kayRunningTasks(ConfigurableListableBeanFactory beanFactory, Environment environment) {
+        return new RunningTasks(beanFactory, environment);
+    }
+
+    @Bean
     @ConditionalOnBean(DeadLetterListener.class)
     @Order(Ordered.HIGHEST_PRECEDENCE)
     DeadLetterListeners kayDeadLetterListeners(ObjectProvider<DeadLetterListener> listeners) {

@@ -110,6 +110,22 @@ class ActorSystemLifecycleTests {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            snapshot.directory=                         | or a stop loses all state
+            snapshot.interval=0                         | since the last snapshot, and none is taken periodically
+            snapshot.interval=5m                        | since the last snapshot, and one is taken every 300 s
+            journal.enabled=true                        | loses no acknowledged message from outside; handlers then
+            journal.enabled=true journal.sync=interval  | of the machine loses the messages of the last 100 ms
+            journal.enabled=true journal.sync=off       | that the operating system has not written
+            commits.enabled=true                        | loses nothing that was acknowledged or answered
+            """)
+    void saysWhatACrashWouldCost(String settings, String cost, @TempDir Path folder, CapturedOutput output) {
+        runner.withPropertyValues("kay.snapshot.directory=" + folder)
+                .withPropertyValues(("kay." + settings.replace(" ", " kay.")).split(" "))
+                .run(context -> assertThat(output).containsOnlyOnce("kay: a crash ").contains(cost));
+    }
+
+    @ParameterizedTest
     @CsvSource({"true,commit", "false,snapshot"})
     void warnsIfItStopsWithoutSaving(boolean commits, String failed, @TempDir Path folder, CapturedOutput output) {
         Path state = folder.resolve("state");

@@ -16,6 +16,7 @@
     <properties>
         <java.module.name>io.kay.spring.boot.autoconfigure</java.module.name>
         <java17.classes>io/kay/spring/boot/autoconfigure/diagnostics/UnsupportedJava*.java</java17.classes>
+        <java17.reporter>io/kay/spring/boot/autoconfigure/diagnostics/CompletedRunReporter.java</java17.reporter>
     </properties>
 
     <dependencies>
@@ -190,6 +191,7 @@
                         <configuration>
                             <excludes>
                                 <exclude>${java17.classes}</exclude>
+                                <exclude>${java17.reporter}</exclude>
                             </excludes>
                             <annotationProcessorPaths combine.children="append">
                                 <path>
@@ -216,6 +218,7 @@
                             <useIncrementalCompilation>false</useIncrementalCompilation>
                             <includes>
                                 <include>${java17.classes}</include>
+                                <include>${java17.reporter}</include>
                             </includes>
                         </configuration>
                     </execution>

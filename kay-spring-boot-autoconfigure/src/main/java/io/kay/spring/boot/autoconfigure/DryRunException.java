@@ -10,7 +10,7 @@ public final class DryRunException extends RuntimeException {
     private final transient List<String> report;
 
     DryRunException(List<String> report) {
-        super(String.join("; ", report));
+        super(String.join("\n    ", report));
         this.report = List.copyOf(report);
     }
 

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
@@ -341,8 +343,18 @@ class FailureAnalyzersTests {
         fail(Empty.class, "--kay.packages=io.kay.city", "--kay.snapshot.directory=" + directory,
                 "--kay.snapshot.dry-run=true");
 
-        assertThat(report(output)).contains("This was a dry run: nothing was started or changed.")
-                .contains("Remove kay.snapshot.dry-run to start.");
+        assertThat(output).contains("This was a dry run: nothing was started or changed.")
+                .contains("Remove kay.snapshot.dry-run to start.")
+                .doesNotContain("FAILED TO START");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kay.commits, true, enabled", "kay.journal, true, enabled", "kay.store, jdbc, type",
+            "kay.snapshot, state, directory"})
+    void aValueForAGroup(String group, String value, String meant, CapturedOutput output) {
+        fail(Empty.class, "--kay.packages=io.kay.city", "--" + group + "=" + value);
+
+        assertThat(report(output)).contains("Property: " + group + "\n", "Write " + group + "." + meant + "=" + value);
     }
 
     @Test

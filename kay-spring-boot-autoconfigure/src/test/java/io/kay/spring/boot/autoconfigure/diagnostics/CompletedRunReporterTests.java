@@ -1,0 +1,56 @@
+package io.kay.spring.boot.autoconfigure.diagnostics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.StateExportedException;
+
+class CompletedRunReporterTests {
+
+    @ImportAutoConfiguration(KayAutoConfiguration.class)
+    static class Application {
+
+        public static void main(String[] arguments) {
+            SpringApplication.run(Application.class, arguments);
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void anExportIsNoFailure(CapturedOutput output) throws Exception {
+        var constructor = StateExportedException.class.getDeclaredConstructor(Path.class);
+        constructor.setAccessible(true);
+
+        assertThat(new CompletedRunReporter()
+                .reportException(new IllegalStateException(constructor.newInstance(Path.of("100%"))))).isTrue();
+        assertThat(new CompletedRunReporter().reportException(new IllegalStateException())).isFalse();
+        assertThat(output).contains("The state was exported to ", "100%", "Remove kay.store.export-to to start");
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void aDryRunEndsItsProcessWithStatusZero(@TempDir Path directory) throws Exception {
+        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Application.class.getName(),
+                "--spring.main.web-application-type=none", "--kay.packages=io.kay.city",
+                "--kay.snapshot.directory=" + directory, "--kay.snapshot.dry-run=true").redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(output).contains("This was a dry run").doesNotContain("FAILED TO START", "\tat ");
+        assertThat(process.waitFor()).isZero();
+    }
+}

@@ -601,7 +601,9 @@
                             <doclet>io.kay.doclet.OfferedApiDoclet</doclet>
                             <docletPath>${maven.multiModuleProjectDirectory}/kay-doclet/target/classes</docletPath>
                             <additionalJOption>-J--add-exports=jdk.javadoc/jdk.javadoc.internal.tool=ALL-UNNAMED</additionalJOption>
-                            <additionalOptions>-Xdoclint/package:${javadoc.checked.packages}</additionalOptions>
+                            <additionalOptions>
+                                <option>-Xdoclint/package:${javadoc.checked.packages}</option>
+                            </additionalOptions>
                             <failOnWarnings>true</failOnWarnings>
                             <notimestamp>true</notimestamp>
                             <quiet>true</quiet>

@@ -64,13 +64,24 @@ public final class AlarmRules {
         int first = NONE;
         long latest = time;
         for (int alarm = distances.length - 1; alarm >= 0; alarm--) {
-            long due = due(alarm, chunk, row);
-            if (due != RowAlarm.UNSET && due <= latest && (except & (1L << alarm)) == 0) {
+            long stored = due(alarm, chunk, row);
+            long due = stored + lag(alarm);
+            if (stored != RowAlarm.UNSET && due <= latest && (except & (1L << alarm)) == 0) {
                 first = alarm;
                 latest = due;
             }
         }
         return first;
+    }
+
+    /** Whether an alarm is one of the engine's, which expire something. They follow a clock of their own. */
+    public boolean isHidden(int alarm) {
+        return alarm == idle || alarms.get(alarm).name().charAt(0) == '#';
+    }
+
+    private long lag(int alarm) {
+        long lag = clock.expiryLag();
+        return lag != 0 && isHidden(alarm) ? lag : 0;
     }
 
     /** Clears or advances an alarm that is due and calls its handler, as one call that can be undone. */
@@ -90,7 +101,7 @@ public final class AlarmRules {
         if (period == 0) {
             return RowAlarm.UNSET;
         }
-        long now = Math.max(due, clock.now());
+        long now = Math.max(due, clock.now() - lag(alarm));
         return alarm == idle ? idleDeadline(now) : now - (now - due) % period + period;
     }
 

@@ -24,6 +24,7 @@ final class AlarmScan implements ScanVisitor<List<DueView.Group>> {
     private final List<Counted> alarms;
     /** In microseconds; read for each slice, as a scan can take seconds. */
     private long now = UNREAD;
+    private long expiryNow;
 
     private record Counted(AlarmDefinition alarm, long distance, DueCounts counts) {}
 
@@ -45,11 +46,12 @@ final class AlarmScan implements ScanVisitor<List<DueView.Group>> {
     public void visit(MemorySegment chunk, long row, Tails tails) {
         if (now == UNREAD) {
             now = time.now() / 1000;
+            expiryNow = now - time.jumps().latest().lagMicros();
         }
         for (Counted each : alarms) {
             long due = chunk.get(RowAccess.LONG, row + each.distance());
             if (due != RowAlarm.UNSET) {
-                each.counts().add(due - now);
+                each.counts().add(due - (each.alarm().idle() ? expiryNow : now));
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.kay.persistence;
 
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.Arrays;
 
 import io.kay.commit.CommitOutput;
 import io.kay.commit.CommitPart;
@@ -9,10 +9,16 @@ import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
 import io.kay.timer.SystemTime;
 
-/** The part of a commit that has the uptime. It comes last, as time alone is no reason to write a commit. */
+/**
+ * The part of a commit that has the uptime, followed by the jumps of the wall clock if these have changed. It comes
+ * last, as time alone is no reason to write a commit.
+ */
 public final class ClockChanges implements CommitPart {
 
+    private static final byte[] NOTHING = {};
+
     private final SystemTime time;
+    private byte[] written = NOTHING;
 
     public ClockChanges(SystemTime time) {
         this.time = time;
@@ -22,18 +28,25 @@ public final class ClockChanges implements CommitPart {
     public void write(CommitOutput out) {
         if (!out.isEmpty()) {
             out.section(Section.CLOCK, 0).writeLong(time.uptime());
+            byte[] jumps = time.jumps().save(time.uptime());
+            if (!Arrays.equals(jumps, written)) {
+                out.write(jumps);
+                written = jumps;
+            }
         }
     }
 
     @Override
     public void reset() {
-        // A snapshot has the uptime.
+        written = NOTHING;
     }
 
     static void restore(StoredCommits commits, SystemTime time) {
-        List<ByteBuffer> sections = commits.sections(Section.CLOCK, 0);
-        if (!sections.isEmpty()) {
-            time.reached(sections.getLast().getLong());
+        for (ByteBuffer section : commits.sections(Section.CLOCK, 0)) {
+            time.reached(section.getLong());
+            if (section.hasRemaining()) {
+                time.jumps().restore(section);
+            }
         }
     }
 }

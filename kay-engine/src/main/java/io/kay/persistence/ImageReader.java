@@ -131,6 +131,7 @@ public final class ImageReader {
                     + manifest.order() + "; this machine uses " + ByteOrder.nativeOrder());
         }
         refuse();
+        ClockChanges.restore(commits, partitions.timers().ticks().time());
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
             if (now == null) {
@@ -140,7 +141,6 @@ public final class ImageReader {
             }
         }
         replies();
-        ClockChanges.restore(commits, partitions.timers().ticks().time());
         new TimersReader(partitions.timers(), snapshot, commits, messages, gone).read();
         report.forEach(line -> LOG.info("Snapshot {}: {}", manifest.name(), line));
     }

@@ -65,6 +65,7 @@ public final class IngressJournal implements AtCut {
     public IngressJournal(String system, Partitions partitions, SnapshotDirectory directory,
             @Nullable JournalSettings settings, JournalContents before, RecordedTimes times, BooleanSupplier causes) {
         this.times = times;
+        times.begin();
         this.partitions = partitions;
         this.directory = directory;
         this.unwritten = before.nextNumber();
@@ -133,9 +134,7 @@ public final class IngressJournal implements AtCut {
         ByteBuffer section = ByteBuffer.allocate(Long.BYTES + 1);
         section.putLong(file).put((byte) (journal == null ? 0 : 1));
         writer.section(SECTION, section.array(), section.capacity());
-        if (journal != null) {
-            times.write(writer);
-        }
+        times.write(writer, journal != null);
     }
 
     @Override

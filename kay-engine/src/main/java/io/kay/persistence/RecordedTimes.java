@@ -8,36 +8,53 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.journal.JournalContents;
+import io.kay.journal.JournalTables;
+import io.kay.message.Block;
 import io.kay.message.Moment;
+import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.snapshot.SnapshotWriter;
+import io.kay.timer.ClockJumps;
+import io.kay.timer.SystemTime;
 import io.kay.timer.Ticks;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
 
 /**
  * The times at which a replay begins. A snapshot of a system with a journal has the moment of its cut, then for each
- * partition the number of its type, its index and its time.
+ * partition the number of its type, its index and its time. Each snapshot also has the {@link ClockJumps}.
  */
 public final class RecordedTimes {
 
     private static final String SECTION = "times";
+    private static final String JUMPS = "jumps";
 
     private final Partitions partitions;
     private final Ticks ticks;
     private final @Nullable SnapshotReader snapshot;
+    private final JournalContents journal;
+    private final ClockJumps jumps;
     private final long started;
-    /** Only the thread that takes a snapshot. */
+    /** Only the thread that takes a snapshot, as is the next. */
     private final ByteBuffer taken;
+    private byte[] takenJumps = {};
 
     /** The times of a system whose snapshot, if it has one, is about to be restored. */
     public RecordedTimes(Partitions partitions, @Nullable SnapshotReader snapshot, JournalContents journal) {
         this.partitions = partitions;
         this.ticks = partitions.timers().ticks();
         this.snapshot = snapshot;
+        this.journal = journal;
+        this.jumps = ticks.time().jumps();
         this.started = ticks.time().now();
         this.taken = ByteBuffer.allocate(Moment.BYTES + partitions.all().size() * (2 * Integer.BYTES + Moment.BYTES));
         ticks.resumed(journal.started().orElse(started));
+        ticks.time().observeJumps(false);
+        jumps.forget();
+        if (snapshot != null) {
+            snapshot.section(Manifest.CLOCK).ifPresent(bytes -> ticks.time().reached(ByteBuffer.wrap(bytes).getLong()));
+            snapshot.section(JUMPS).ifPresent(bytes -> jumps.restore(ByteBuffer.wrap(bytes)));
+        }
     }
 
     /** When this system was built. */
@@ -45,9 +62,39 @@ public final class RecordedTimes {
         return started;
     }
 
-    /** Reads the clocks. Any thread. */
+    /** Reads the clocks for a record of the journal. Under the lock of the shared outbox. */
     public Moment now() {
-        return new Moment(ticks.time().now(), ticks.time().uptime());
+        Moment now = new Moment(ticks.time().now(), ticks.time().uptime());
+        if (ticks.isRecorded()) {
+            jumps.observe(now);
+        }
+        return now;
+    }
+
+    /** All stored times are restored: compares the clock with them. A second call changes nothing. */
+    void begin() {
+        jumps.begin(new Moment(started, ticks.time().uptime()));
+        ticks.time().observeJumps(!ticks.isRecorded());
+    }
+
+    /** Finds the jumps of the clock that the journal's runs found. */
+    @SuppressWarnings("ReferenceEquality") // each file has its own tables
+    private void readJumps() {
+        SystemTime time = ticks.time();
+        @Nullable JournalTables[] file = {null};
+        journal.forEach((tables, _, bytes, offset, length) -> {
+            if (tables.version() >= JournalTables.TIMED) {
+                if (tables != file[0]) {
+                    file[0] = tables;
+                    jumps.resume(new Moment(tables.started(), time.uptime()));
+                }
+                Moment moment = Moment.read(new Block(bytes.asSlice(offset, length)), length - Moment.BYTES);
+                jumps.observe(moment);
+                if (moment.uptime() > time.uptime()) {
+                    time.reached(moment.uptime());
+                }
+            }
+        });
     }
 
     private ByteBuffer saved() {
@@ -70,6 +117,8 @@ public final class RecordedTimes {
         }
         Moment beginning = beginning();
         ticks.time().reached(beginning.uptime());
+        readJumps();
+        begin();
         for (Partition each : partitions.all()) {
             each.turn()
                     .cause()
@@ -83,10 +132,14 @@ public final class RecordedTimes {
         for (Partition each : partitions.all()) {
             put(taken.putInt(each.type().number()).putInt(each.mailbox().index()), each.turn().cause().newest());
         }
+        takenJumps = jumps.save(ticks.time().uptime());
     }
 
-    void write(SnapshotWriter writer) {
-        writer.section(SECTION, taken.array(), taken.capacity());
+    void write(SnapshotWriter writer, boolean journaled) {
+        writer.section(JUMPS, takenJumps, takenJumps.length);
+        if (journaled) {
+            writer.section(SECTION, taken.array(), taken.capacity());
+        }
     }
 
     private static Moment get(ByteBuffer in) {

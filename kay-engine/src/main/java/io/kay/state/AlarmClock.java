@@ -11,6 +11,11 @@ public interface AlarmClock {
         return now();
     }
 
+    /** By how many microseconds the clock of hidden alarms is behind {@link #now}: it leaves out large jumps. */
+    default long expiryLag() {
+        return 0;
+    }
+
     /**
      * An alarm is about to be set for the first time, or to an earlier time than it has. Postponing and cancelling are
      * not announced: the runtime finds that out when it looks at the row.

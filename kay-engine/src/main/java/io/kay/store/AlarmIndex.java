@@ -2,11 +2,13 @@ package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
+import java.util.List;
 
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
 import io.kay.state.Rows;
+import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 
 /**
@@ -24,16 +26,28 @@ public final class AlarmIndex {
 
     private final Rows rows;
     private final long[] distances;
+    /** By alarm: whether it is hidden, and so holds a time of the expiry clock. */
+    private final boolean[] hidden;
+    private long expiryLag;
     /** A tournament tree: node n is the minimum of nodes 2n and 2n + 1, and the second half holds the groups' bounds. */
     private long[] tree = {RowAlarm.NEVER, RowAlarm.NEVER};
 
     AlarmIndex(StateLayout layout, Rows rows) {
         this.rows = rows;
-        this.distances = layout.fields()
-                .stream()
-                .filter(field -> field.kind() == FieldKind.ALARM)
-                .mapToLong(field -> layout.distance(field.offset()))
-                .toArray();
+        List<StateField> alarms = layout.fields().stream().filter(field -> field.kind() == FieldKind.ALARM).toList();
+        this.distances = alarms.stream().mapToLong(field -> layout.distance(field.offset())).toArray();
+        this.hidden = new boolean[distances.length];
+        for (int alarm = 0; alarm < hidden.length; alarm++) {
+            hidden[alarm] = alarms.get(alarm).isHidden();
+        }
+    }
+
+    /** Sets by how much the expiry clock is behind the wall clock. A change makes the bounds of all rows unknown. */
+    public void expiryLag(long lag, int count) {
+        if (lag != expiryLag) {
+            expiryLag = lag;
+            loaded(count);
+        }
     }
 
     /** A time that no alarm precedes; {@link RowAlarm#NEVER} only if none is set. */
@@ -46,9 +60,11 @@ public final class AlarmIndex {
         MemorySegment chunk = rows.chunk(row);
         long offset = rows.offset(row);
         long earliest = RowAlarm.NEVER;
-        for (long distance : distances) {
-            long due = chunk.get(RowAccess.LONG, offset + distance);
-            earliest = Math.min(earliest, due == RowAlarm.UNSET ? RowAlarm.NEVER : due);
+        for (int alarm = 0; alarm < distances.length; alarm++) {
+            long due = chunk.get(RowAccess.LONG, offset + distances[alarm]);
+            if (due != RowAlarm.UNSET) {
+                earliest = Math.min(earliest, hidden[alarm] ? Math.max(UNKNOWN + 1, due + expiryLag) : due);
+            }
         }
         return earliest;
     }

@@ -37,6 +37,9 @@ public final class DueTimers {
     private final TimerHost system;
     private final Registry registry;
     private final InboxReader inbox;
+    private final PartitionTime time;
+    /** The epoch for which the named timers were last pulled back. */
+    private @Nullable ClockEpoch pulledBack;
     /** The tick under way, and the first number that was set after it began: those timers wait for the next one. */
     private @Nullable Tick current;
     private long firstNew;
@@ -45,7 +48,8 @@ public final class DueTimers {
     private @Nullable Block fired;
     private boolean lackedMemory;
 
-    public DueTimers(PartitionTimers timers, InboxReader inbox) {
+    public DueTimers(PartitionTimers timers, InboxReader inbox, PartitionTime time) {
+        this.time = time;
         this.timers = timers;
         this.system = timers.system;
         this.registry = system.registry;
@@ -54,6 +58,13 @@ public final class DueTimers {
 
     /** Fires some timers. Returns whether none was left. */
     public boolean fire(Tick tick, Outbox outbox) {
+        if (time.isRevoked(tick.now())) {
+            return true;
+        }
+        if (time.epoch() != pulledBack && time.epoch().followsJumpBack() && time.isOfEpoch(tick)) {
+            pulledBack = time.epoch();
+            timers.pullBack(tick);
+        }
         left = FIRINGS_PER_STEP;
         try {
             StoredTimer other;

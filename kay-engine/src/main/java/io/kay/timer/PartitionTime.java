@@ -1,5 +1,7 @@
 package io.kay.timer;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The {@link SystemTime} as the handlers of one partition see it. With a journal it is <em>recorded</em>: it moves only
  * by {@link #advance}, so a replay sees the same. Owner only.
@@ -9,7 +11,10 @@ public final class PartitionTime {
     private final Ticks ticks;
     private long now;
     private long micros;
+    private long expiryMicros;
     private long uptime;
+    /** That of {@link #now}; null before the first reading. */
+    private @Nullable ClockEpoch epoch;
     private boolean fresh;
     private boolean shared;
 
@@ -20,14 +25,37 @@ public final class PartitionTime {
     /** Moves a recorded time to those of a message or a tick, unless they are past. */
     public void advance(long wallTime, long runTime) {
         if (ticks.isRecorded()) {
-            set(wallTime);
+            set(wallTime, ticks.time().jumps().latest().at(wallTime, runTime));
             uptime = Math.max(uptime, runTime);
         }
     }
 
-    private void set(long wallTime) {
-        now = Math.max(now, wallTime);
+    private void set(long wallTime, ClockEpoch of) {
+        if (of == epoch) {
+            now = Math.max(now, wallTime);
+        } else if (epoch == null || of.isAfter(epoch)) {
+            epoch = of;
+            now = wallTime;
+        } else {
+            return;
+        }
         micros = now / 1000;
+        expiryMicros = micros - of.lagMicros();
+    }
+
+    /** The epoch of the last reading, or before any that of the system. Reads no clock. */
+    public ClockEpoch epoch() {
+        return epoch == null ? ticks.time().jumps().latest() : epoch;
+    }
+
+    /** The epoch in which the snapshot was restored; see {@link Ticks#resumed}. */
+    public ClockEpoch resumedEpoch() {
+        return ticks.resumedEpoch();
+    }
+
+    /** Whether the clock has gone back since a tick was sent. It must fire nothing: nothing is due by its time. */
+    public boolean isRevoked(long tickTime) {
+        return tickTime > now();
     }
 
     /** Has the next reader of the wall clock read it anew. */
@@ -58,6 +86,11 @@ public final class PartitionTime {
         return shared;
     }
 
+    /** Whether a tick was sent after the last jump of the clock. */
+    boolean isOfEpoch(Tick tick) {
+        return epoch().at(tick.now(), tick.uptime()) == epoch();
+    }
+
     /** The wall clock in nanoseconds, as first read after {@link #expire}. */
     public long now() {
         if (!fresh) {
@@ -74,10 +107,28 @@ public final class PartitionTime {
         return micros;
     }
 
+    /**
+     * The expiry clock in microseconds: {@link #micros} without the {@linkplain ClockJumps large jumps} of the wall clock.
+     * Whatever is forgotten after a time takes its deadline from this clock, and compares it with this clock only.
+     */
+    public long expiryMicros() {
+        if (!fresh) {
+            refresh();
+        }
+        return expiryMicros;
+    }
+
     private void refresh() {
         fresh = true;
         if (!ticks.isRecorded()) {
-            set(ticks.time().now());
+            SystemTime time = ticks.time();
+            ClockEpoch of;
+            long read;
+            do {
+                of = time.epoch();
+                read = time.now();
+            } while (of != time.epoch());
+            set(read, of);
         } else if (now == 0) { // no message has brought a time yet
             advance(ticks.time().now(), ticks.time().uptime());
         }

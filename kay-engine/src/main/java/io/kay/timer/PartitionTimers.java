@@ -187,6 +187,26 @@ public final class PartitionTimers {
         }
     }
 
+    /** The wall clock has gone back. Under a right clock, no named timer is further ahead than its delay or period. */
+    synchronized void pullBack(Tick tick) {
+        long now = tick.now();
+        TimerTable table = tables[NAMED];
+        TimerRows rows = table.rows;
+        for (int row = table.ceiling(0); row < rows.count(); row = table.after(row)) {
+            long due = rows.due(row);
+            if (due < 0 || rows.isFree(row)) {
+                continue;
+            }
+            rows.downtime(row, now - tick.uptime()); // or it would catch up a second jump ahead
+            long interval = rows.interval(row);
+            if (rows.repeat(row) != Repeat.ONCE) {
+                table.schedule(row, ClockEpoch.pulledBack(due, interval, now));
+            } else if ((due - now) / 2 > interval) {
+                table.schedule(row, now + interval);
+            }
+        }
+    }
+
     /** Ends a timer whose message found its recipient dead. */
     public void cancel(long number) {
         cancel(new TimerHandle(this, number, 0), false);

@@ -52,6 +52,8 @@ public final class Ticker {
     private long notBefore;
     private @Nullable Future<?> wakeUp;
     private long wakeUpAt = NEVER;
+    /** Wall clock minus uptime, as the partition last learnt them. */
+    private long knownSkew;
 
     Ticker(Mailbox mailbox, Ticks ticks, SystemTime time, Clock clock, InboxRoom room) {
         this.room = room;
@@ -86,8 +88,11 @@ public final class Ticker {
         last = tick;
         if (tick.paused()) {
             waitingPaused = true;
-        } else if (waiting++ == 0) {
-            behindSince = tick.uptime();
+        } else {
+            knownSkew = tick.now() - tick.uptime();
+            if (waiting++ == 0) {
+                behindSince = tick.uptime();
+            }
         }
         if (!time.source().isVirtual() && shortestPeriod >= 2 * MILLISECOND) {
             notBefore = (tick.uptime() / MILLISECOND + 1) * MILLISECOND; // one wake-up serves all partitions
@@ -113,7 +118,7 @@ public final class Ticker {
     /** The uptime at which the next tick is to be sent. */
     private long next(long uptime, boolean paused) {
         long timers = Math.min(unnamedDue, toUptime(namedDue, uptime));
-        long alarms = toUptime(alarmDue, uptime);
+        long alarms = hasJumped(uptime) ? uptime : toUptime(alarmDue, uptime);
         long next = Math.min(timers, alarms);
         if (paused) {
             next = Math.min(waitingPaused ? NEVER : timers, waiting > 0 ? NEVER : alarms);
@@ -125,11 +130,17 @@ public final class Ticker {
         return Math.max(next, notBefore);
     }
 
+    /** After a jump of the clock, the times that are due next may be wrong. A tick has the partition look at them. */
+    private boolean hasJumped(long uptime) {
+        return Math.min(namedDue, alarmDue) != NEVER
+                && Math.abs(time.now() - uptime - knownSkew) >= ClockJumps.LARGE / 2;
+    }
+
     private long toUptime(long wallTime, long uptime) {
         if (wallTime == NEVER) {
             return NEVER;
         }
-        return wallTime <= time.now() ? uptime : SystemTime.plus(uptime, Math.max(0, wallTime - time.machineTime()));
+        return wallTime <= time.now() ? uptime : SystemTime.plus(uptime, Math.max(0, wallTime - time.runningTime()));
     }
 
     /** Has the clock wake this up in time. A wake-up that is too early stays, as it costs less than replacing it. */
@@ -157,7 +168,15 @@ public final class Ticker {
         }
     }
 
-    void wake() {
+    void start() {
+        synchronized (this) {
+            long skew = time.now() - time.uptime();
+            knownSkew = time.jumps().latest().followsJumpBack() ? skew + ClockJumps.LARGE : skew;
+        }
+        wake();
+    }
+
+    private void wake() {
         boolean paused = mailbox.isPaused();
         boolean due;
         synchronized (this) {

@@ -63,6 +63,7 @@ public final class Ticks {
     /** Has all ticks recorded, and partitions follow recorded times. Before the system is built. */
     public void recordBy(@Nullable Recorder journal) {
         recorder = journal;
+        time.observeJumps(journal == null);
     }
 
     /** The wall time at which the snapshot was restored for the run that the journal records, or else for this one. */
@@ -74,6 +75,11 @@ public final class Ticks {
         resumed = wallTime;
     }
 
+    /** The epoch of {@link #resumed}. After the stored clocks are restored, and before the journal is read. */
+    ClockEpoch resumedEpoch() {
+        return time.jumps().epochOf(new Moment(resumed, time.uptime()));
+    }
+
     public boolean isRecorded() {
         return recorder != null;
     }
@@ -81,7 +87,7 @@ public final class Ticks {
     /** Starts the uptime and the clock's ticks. What is overdue comes before all that is sent after this call. */
     void start() {
         time.start();
-        tickers.forEach(Ticker::wake);
+        tickers.forEach(Ticker::start);
     }
 
     /** Moves the recorded time of a partition by a tick, unless the journal is being replayed. */

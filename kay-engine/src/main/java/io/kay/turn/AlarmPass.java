@@ -42,7 +42,9 @@ final class AlarmPass {
     /** Handles a slice of a tick. Returns whether the tick is finished. */
     boolean fire(long tick) {
         alarms.updateIndex();
-        boolean finished = index.bound() > tick || slice(tick);
+        boolean revoked = turn.time().isRevoked(tick * 1000);
+        alarms.followClock();
+        boolean finished = revoked || index.bound() > tick || slice(tick);
         if (finished) {
             cursor = 0;
             fired = 0;

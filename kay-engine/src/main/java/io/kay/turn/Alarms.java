@@ -3,12 +3,17 @@ package io.kay.turn;
 import java.util.ArrayDeque;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.AlarmDefinition;
 import io.kay.dispatch.AlarmRules;
 import io.kay.state.AlarmClock;
+import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
 import io.kay.store.AlarmIndex;
 import io.kay.store.InstanceStore;
+import io.kay.timer.ClockEpoch;
 import io.kay.timer.PartitionTime;
 
 /**
@@ -37,6 +42,9 @@ public final class Alarms implements AlarmClock {
     private int uncoveredCount;
     /** Instances that were rolled back after the handler of an alarm threw. */
     private final ArrayDeque<Long> retries = new ArrayDeque<>();
+    private final List<AlarmDefinition> repeating;
+    /** The epoch for which the repeating alarms were last pulled back. */
+    private @Nullable ClockEpoch pulledBack;
 
     Alarms(ActorTypeDefinition<?> type, InstanceStore store, PausedInstances paused, PartitionTime time) {
         this.store = store;
@@ -44,6 +52,7 @@ public final class Alarms implements AlarmClock {
         this.paused = paused;
         this.rules = new AlarmRules(type, this);
         this.time = time;
+        this.repeating = type.alarms().stream().filter(alarm -> alarm.period() > 0 && !alarm.idle()).toList();
         int alarms = type.alarms().size();
         this.uncovered = new long[alarms * BROADCAST_ROWS];
         if (alarms > 0) {
@@ -58,6 +67,11 @@ public final class Alarms implements AlarmClock {
     @Override
     public long now() {
         return time.micros();
+    }
+
+    @Override
+    public long expiryLag() {
+        return time.epoch().lagMicros();
     }
 
     @Override
@@ -118,6 +132,30 @@ public final class Alarms implements AlarmClock {
         return paused.reason(store.id(row)) != null;
     }
 
+    /** Begins a part of a tick: catches up with the jumps of the clock. */
+    void followClock() {
+        ClockEpoch epoch = time.epoch();
+        index.expiryLag(epoch.lagMicros(), store.count());
+        if (epoch != pulledBack && epoch.followsJumpBack()) {
+            repeating.forEach(alarm -> pullBack(alarm, epoch));
+            pulledBack = epoch;
+        }
+    }
+
+    private void pullBack(AlarmDefinition alarm, ClockEpoch epoch) {
+        long distance = store.layout().distance(alarm.offset());
+        for (int row = 0; row < store.count(); row++) {
+            long due = store.chunk(row).get(RowAccess.LONG, store.offset(row) + distance);
+            long earlier = epoch.pulledBackAlarm(due, alarm.period(), now());
+            if (earlier != due) {
+                store.settle();
+                store.touch(row);
+                store.chunk(row).set(RowAccess.LONG, store.offset(row) + distance, earlier);
+                index.lower(row, earlier);
+            }
+        }
+    }
+
     // Panics
 
     /** Has the overdue alarm of an instance that was rolled back fire before the next user message. */
@@ -143,7 +181,7 @@ public final class Alarms implements AlarmClock {
     void renew(int row) {
         updateIndex();
         if (rules.expires()) {
-            rules.renew(store.chunk(row), store.offset(row), now());
+            rules.renew(store.chunk(row), store.offset(row), time.expiryMicros());
         }
     }
 
@@ -151,14 +189,15 @@ public final class Alarms implements AlarmClock {
     void renew(int[] rows, int from, int to) {
         updateIndex();
         for (int i = from; rules.expires() && i < to; i++) {
-            rules.renew(store.chunk(rows[i]), store.offset(rows[i]), now());
+            rules.renew(store.chunk(rows[i]), store.offset(rows[i]), time.expiryMicros());
         }
     }
 
     // Starting
 
     /** Starts the idle time of converted instances that had none. Before the first turn. */
-    public void converted(long now) {
+    public void converted(long wallTime) {
+        long now = wallTime - time.resumedEpoch().lagMicros();
         for (int row = 0; rules.expires() && row < store.count(); row++) {
             if (rules.lacksDeadline(store.chunk(row), store.offset(row))) {
                 store.touch(row);
@@ -167,8 +206,9 @@ public final class Alarms implements AlarmClock {
         }
     }
 
-    /** Indexes some of the rows that a snapshot brought, before or between turns. Returns whether more remain. */
+    /** Indexes some rows after a start or a jump of the clock, before or between turns. Returns whether more remain. */
     public boolean indexLoaded() {
+        index.expiryLag(expiryLag(), store.count());
         for (int left = INDEXED_AT_ONCE; index.bound() == AlarmIndex.UNKNOWN; left--) {
             if (left == 0) {
                 return true;

@@ -18,7 +18,7 @@ final class Firings {
     private long alarmDue = SystemTime.NEVER;
 
     Firings(TurnState turn, AlarmPass alarms, Timers timers, PartitionTimers own) {
-        this.due = new DueTimers(own, turn.user());
+        this.due = new DueTimers(own, turn.user(), turn.time());
         this.turn = turn;
         this.alarms = alarms;
         this.ticker = timers.ticks().of(turn.mailbox());

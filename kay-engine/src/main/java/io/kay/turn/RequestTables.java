@@ -1,7 +1,5 @@
 package io.kay.turn;
 
-import java.util.concurrent.TimeUnit;
-
 import io.kay.state.RequestTable;
 import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
@@ -45,9 +43,9 @@ final class RequestTables {
                 .orElse(ABSENT);
     }
 
-    /** The time of the running or next handler, in microseconds since 1970. */
+    /** The time of the running or next handler, in microseconds of the expiry clock. */
     long now() {
-        return TimeUnit.NANOSECONDS.toMicros(turn.time().now());
+        return turn.time().expiryMicros();
     }
 
     RequestTable of(int row) {
@@ -81,10 +79,8 @@ final class RequestTables {
     }
 
     private void setAlarm(int row, long due) {
-        if (due != RowAlarm.UNSET) {
-            store.alarms().lower(row, due);
-        }
         store.chunk(row).set(RowAccess.LONG, alarmAt(row), due);
+        store.alarms().include(row);
     }
 
     private long alarmAt(int row) {

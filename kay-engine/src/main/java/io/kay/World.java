@@ -369,8 +369,8 @@ public interface World {
     long nanoTime();
 
     /**
-     * The wall clock. It stands still within a handler, and does not go back while the system runs. The test kit moves
-     * it by {@code advance}. With a journal it is the time at which the message arrived, also in a replay.
+     * The wall clock. It stands still within a handler, and goes back only to correct an error of a minute or more. The
+     * test kit moves it by {@code advance}. With a journal it is the time at which the message arrived, also in a replay.
      *
      * @return the current time
      */

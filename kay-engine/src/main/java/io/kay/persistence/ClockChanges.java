@@ -42,11 +42,14 @@ public final class ClockChanges implements CommitPart {
     }
 
     static void restore(StoredCommits commits, SystemTime time) {
-        for (ByteBuffer section : commits.sections(Section.CLOCK, 0)) {
-            time.reached(section.getLong());
-            if (section.hasRemaining()) {
-                time.jumps().restore(section);
-            }
+        commits.sections(Section.CLOCK, 0).forEach(section -> read(section, time));
+    }
+
+    /** Reads the section of a commit, or that of a snapshot. */
+    static void read(ByteBuffer section, SystemTime time) {
+        time.reached(section.getLong());
+        if (section.hasRemaining()) {
+            time.jumps().restore(section);
         }
     }
 }

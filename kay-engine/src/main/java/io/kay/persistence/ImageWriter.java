@@ -90,7 +90,7 @@ public final class ImageWriter {
         sections.journal().write(writer);
         sections.ids().write(writer);
         section("replies", out -> replies(out, isLast));
-        section(Manifest.CLOCK, out -> out.writeLong(image.uptime()));
+        section(Manifest.CLOCK, out -> sections.journal().times().writeClock(out, image.uptime()));
         section("panics", this::panics);
         PanicChanges.writeRestored(image.panics(), writer);
         image.ids().forEach(this::ids);

@@ -92,6 +92,10 @@ public final class IngressJournal implements AtCut {
         return new JournalTables(all.domain(), names, messages, JournalTables.TIMED, times.started());
     }
 
+    RecordedTimes times() {
+        return times;
+    }
+
     long stateBytes() {
         return partitions.registry().mailboxes().stream().mapToLong(mailbox -> mailbox.counters().storeBytes()).sum();
     }

@@ -221,6 +221,7 @@ public final class JournalReplay implements AutoCloseable {
             endStage(pace);
         }
         ingress.replayAt(moment);
+        events.replayAt(moment);
         lastMoment = moment;
     }
 

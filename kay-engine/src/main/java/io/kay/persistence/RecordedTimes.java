@@ -1,5 +1,7 @@
 package io.kay.persistence;
 
+import java.io.DataOutput;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +16,7 @@ import io.kay.message.Moment;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.snapshot.SnapshotWriter;
+import io.kay.timer.ClockEpoch;
 import io.kay.timer.ClockJumps;
 import io.kay.timer.SystemTime;
 import io.kay.timer.Ticks;
@@ -22,11 +25,13 @@ import io.kay.turn.Partitions;
 
 /**
  * The times at which a replay begins. A snapshot of a system with a journal has the moment of its cut, then for each
- * partition the number of its type, its index and its time. Each snapshot also has the {@link ClockJumps}.
+ * partition the number of its type, its index and its time. In each snapshot, the {@link ClockJumps} follow the
+ * uptime in the section {@code clock}.
  */
 public final class RecordedTimes {
 
     private static final String SECTION = "times";
+    /** Has the lag of the expiry clock, if there is one. Versions that would misread the deadlines refuse the section. */
     private static final String JUMPS = "jumps";
 
     private final Partitions partitions;
@@ -35,9 +40,10 @@ public final class RecordedTimes {
     private final JournalContents journal;
     private final ClockJumps jumps;
     private final long started;
-    /** Only the thread that takes a snapshot, as is the next. */
+    /** Only the thread that takes a snapshot, as are the next. */
     private final ByteBuffer taken;
     private byte[] takenJumps = {};
+    private ClockEpoch takenEpoch;
 
     /** The times of a system whose snapshot, if it has one, is about to be restored. */
     public RecordedTimes(Partitions partitions, @Nullable SnapshotReader snapshot, JournalContents journal) {
@@ -46,14 +52,15 @@ public final class RecordedTimes {
         this.snapshot = snapshot;
         this.journal = journal;
         this.jumps = ticks.time().jumps();
+        this.takenEpoch = jumps.latest();
         this.started = ticks.time().now();
         this.taken = ByteBuffer.allocate(Moment.BYTES + partitions.all().size() * (2 * Integer.BYTES + Moment.BYTES));
         ticks.resumed(journal.started().orElse(started));
         ticks.time().observeJumps(false);
         jumps.forget();
         if (snapshot != null) {
-            snapshot.section(Manifest.CLOCK).ifPresent(bytes -> ticks.time().reached(ByteBuffer.wrap(bytes).getLong()));
-            snapshot.section(JUMPS).ifPresent(bytes -> jumps.restore(ByteBuffer.wrap(bytes)));
+            snapshot.section(Manifest.CLOCK)
+                    .ifPresent(bytes -> ClockChanges.read(ByteBuffer.wrap(bytes), ticks.time()));
         }
     }
 
@@ -81,7 +88,8 @@ public final class RecordedTimes {
     @SuppressWarnings("ReferenceEquality") // each file has its own tables
     private void readJumps() {
         SystemTime time = ticks.time();
-        @Nullable JournalTables[] file = {null};
+        @Nullable
+        JournalTables[] file = {null};
         journal.forEach((tables, _, bytes, offset, length) -> {
             if (tables.version() >= JournalTables.TIMED) {
                 if (tables != file[0]) {
@@ -133,10 +141,18 @@ public final class RecordedTimes {
             put(taken.putInt(each.type().number()).putInt(each.mailbox().index()), each.turn().cause().newest());
         }
         takenJumps = jumps.save(ticks.time().uptime());
+        takenEpoch = jumps.latest();
+    }
+
+    void writeClock(DataOutput out, long uptime) throws IOException {
+        out.writeLong(uptime);
+        out.write(takenJumps);
     }
 
     void write(SnapshotWriter writer, boolean journaled) {
-        writer.section(JUMPS, takenJumps, takenJumps.length);
+        if (takenEpoch.hasLargeLag()) {
+            writer.section(JUMPS, ByteBuffer.allocate(Long.BYTES).putLong(takenEpoch.lagMicros()).array(), Long.BYTES);
+        }
         if (journaled) {
             writer.section(SECTION, taken.array(), taken.capacity());
         }

@@ -160,6 +160,11 @@ public final class Events {
         resolutions.replay(event, moment);
     }
 
+    /** The replay has reached the records of a moment. */
+    public void replayAt(Moment moment) {
+        ticks.replayAt(moment);
+    }
+
     /** Sets or cancels a timer as an external thread or another domain did. The command has a tag of this build. */
     public void replayTimer(Block block, int offset) {
         partitions.timers().replay(block, offset);

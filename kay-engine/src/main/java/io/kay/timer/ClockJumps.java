@@ -148,8 +148,8 @@ public final class ClockJumps {
                     + " back. Other alarms keep their times, also those set under a wrong clock", now, stored);
         } else {
             LOG.warn("The clock shows {}, but the stored state is from {}. Alarms and named timers that are due by now"
-                    + " fire. As a clock may be wrong, {} of that gap do not count for idle expiry and request ids", now,
-                    stored, Duration.ofNanos(latest.lag - before.lag).withNanos(0));
+                    + " fire. As a clock may be wrong, {} s of that gap do not count for idle expiry and request ids",
+                    now, stored, (latest.lag - before.lag) / SECOND);
         }
     }
 

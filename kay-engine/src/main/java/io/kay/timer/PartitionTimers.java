@@ -99,8 +99,7 @@ public final class PartitionTimers {
         }
         TimerHandle timer = insert(spec, number, due);
         if (spec.name() != null) {
-            SystemTime time = system.ticks().time();
-            tables[NAMED].rows.downtime(timer.row(), time.now() - time.uptime());
+            tables[NAMED].rows.downtime(timer.row(), system.ticks().downtime(journal == null));
         }
         if (system.probe != null) {
             system.probe.set(name(number));
@@ -197,7 +196,7 @@ public final class PartitionTimers {
             if (due < 0 || rows.isFree(row)) {
                 continue;
             }
-            rows.downtime(row, now - tick.uptime()); // or it would catch up a second jump ahead
+            rows.downtime(row, Math.min(rows.downtime(row), now - tick.uptime())); // or it catches up the next jump
             long interval = rows.interval(row);
             if (rows.repeat(row) != Repeat.ONCE) {
                 table.schedule(row, ClockEpoch.pulledBack(due, interval, now));

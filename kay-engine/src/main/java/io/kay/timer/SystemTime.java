@@ -154,8 +154,10 @@ public final class SystemTime {
         } else if (leadBefore > 0) {
             LOG.warn("World.now() follows the clock again, which shows {}", to);
         } else if (jump >= LOGGED_JUMP) {
-            LOG.warn("The clock has jumped ahead by {} ms, to {}. Alarms and named timers that are due by then fire now."
-                    + " For idle expiry and request ids the jump {}. If that time is wrong, correct it", millis, to,
+            LOG.warn(
+                    "The clock has jumped ahead by {} ms, to {}. Alarms and named timers that are due by then fire now."
+                            + " For idle expiry and request ids the jump {}. If that time is wrong, correct it",
+                    millis, to,
                     jump >= ClockJumps.LARGE ? "does not count" : "counts");
         } else if (jump <= -ClockJumps.LARGE) {
             LOG.warn("The clock has jumped back by {} ms, to {}, and World.now() with it. Repeating alarms and named"

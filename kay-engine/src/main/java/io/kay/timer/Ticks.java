@@ -26,6 +26,8 @@ public final class Ticks {
     private volatile @Nullable Recorder recorder;
     /** Set before the system is built. */
     private long resumed;
+    /** Of the record that a replay has reached. Volatile: written by the thread that replays, read by the workers. */
+    private volatile @Nullable Moment replayed;
 
     /** Records ticks in a journal. */
     public interface Recorder {
@@ -78,6 +80,20 @@ public final class Ticks {
     /** The epoch of {@link #resumed}. After the stored clocks are restored, and before the journal is read. */
     ClockEpoch resumedEpoch() {
         return time.jumps().epochOf(new Moment(resumed, time.uptime()));
+    }
+
+    public void replayAt(Moment moment) {
+        replayed = moment;
+    }
+
+    /**
+     * Wall clock minus uptime, for a timer that is being set. A replay takes both from its record, or a timer at a fixed
+     * rate would catch up the downtime and the jumps of the clock since then.
+     */
+    long downtime(boolean mayBeReplayed) {
+        Moment at = replayed;
+        return mayBeReplayed && at != null && !time.isStarted() ? at.now() - at.uptime()
+                : time.now() - time.uptime();
     }
 
     public boolean isRecorded() {

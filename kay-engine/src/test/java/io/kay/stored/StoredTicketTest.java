@@ -11,7 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.KeyAddress;
 import io.kay.SnapshotSettings;
+import io.kay.engine.ActorSystemBuilder;
 import io.kay.file.Copies;
+import io.kay.simulation.MachineClock;
+import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /** Alarms, idle times, requests, answer handles and texts in a snapshot. */
@@ -48,6 +51,44 @@ class StoredTicketTest {
         Copies.copy(Stored.ROOT.resolve("ticket/format-3"), directory);
 
         check();
+    }
+
+    /** This test wrote the stored snapshot with the section {@code jumps}. */
+    @Test
+    void aSnapshotAfterAJumpOfTheClockOpens() {
+        Simulation simulation = Simulation.inOrder();
+        MachineClock clock = new MachineClock(simulation);
+        clock.wrongBy(Duration.ofDays(-365));
+        ActorSystemBuilder builder = clock.drive(new ActorSystemBuilder().actorType(Ticket.class))
+                .partitions(1)
+                .snapshots(SnapshotSettings.in(directory));
+        try (ActorTestKit kit = new ActorTestKit(builder.start(), simulation, "in order", "inOrder()")) {
+            kit.findOrSpawn(new Ticket.Open("one"));
+            kit.ask(TICKET, new Ticket.Note("a", "before"));
+            clock.wrongBy(Duration.ZERO);
+            kit.ask(TICKET, new Ticket.Note("b", "after"));
+        }
+
+        checkAfterJump();
+    }
+
+    @Test
+    void theStoredSnapshotWithAJumpOpens() {
+        Copies.copy(Stored.ROOT.resolve("ticket/jumps"), directory);
+
+        checkAfterJump();
+    }
+
+    private void checkAfterJump() {
+        try (ActorTestKit kit = start()) {
+            kit.advance(Duration.ofHours(23));
+            assertThat(kit.ask(TICKET, new Ticket.Note("a", "before"))).isEqualTo(1);
+            assertThat(kit.ask(TICKET, new Ticket.Note("b", "after"))).isEqualTo(2);
+            kit.advance(Duration.ofHours(2));
+            assertThat(kit.ask(TICKET, new Ticket.Note("b", "after"))).isEqualTo(3);
+            kit.advance(Duration.ofDays(3));
+            assertThat(kit.count(Ticket.class)).isZero();
+        }
     }
 
     private void check() {

@@ -85,7 +85,10 @@ final class PageAlarms implements AlarmClock {
 
     /** Calls the handler of the alarm that was found. */
     void fire(World world) {
-        if (rules.fire(alarm, instances.chunk(row), instances.offset(row), dispatcher, world) == Fate.DIE) {
+        if (rules.isIdle(alarm)
+                && rules.firstSet(instances.chunk(row), instances.offset(row), false) != AlarmRules.NONE) {
+            renew(row); // an instance that waits for an alarm is not idle
+        } else if (rules.fire(alarm, instances.chunk(row), instances.offset(row), dispatcher, world) == Fate.DIE) {
             instances.remove(row); // the last row takes its place, and comes next
             fired = 0;
         }

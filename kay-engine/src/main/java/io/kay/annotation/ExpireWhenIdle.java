@@ -8,7 +8,11 @@ import java.lang.annotation.Target;
 
 /**
  * Ends the instances of an actor type that nobody has addressed for a time. The birth and each message or question to
- * one instance restart its time; broadcasts, questions to all and alarms do not. Downtime counts.
+ * one instance restart its time; broadcasts, questions to all and alarms do not. Downtime counts; a jump of the
+ * clock by a minute or more does not.
+ *
+ * <p>An instance is not idle while it waits for an alarm or a timer to its id that fires once, or for a {@code Reply}
+ * that sends a message. When it expires, the asks whose {@code Answer} it has in its state are refused.
  *
  * <p>A handler marked {@code @OnAlarm("idle")} is called first. If it returns {@code Fate.LIVE}, the instance lives and
  * its time starts again. Stored instances of a type that gains this annotation start counting at the upgrade.

@@ -75,7 +75,7 @@ public final class AlarmRules {
     }
 
     /** Whether an alarm is one of the engine's, which expire something. They follow a clock of their own. */
-    public boolean isHidden(int alarm) {
+    private boolean isHidden(int alarm) {
         return alarm == idle || alarms.get(alarm).name().charAt(0) == '#';
     }
 
@@ -108,6 +108,22 @@ public final class AlarmRules {
     /** Whether the type has {@code @ExpireWhenIdle}. */
     public boolean expires() {
         return idle != NONE;
+    }
+
+    /** Whether an alarm is that of {@code @ExpireWhenIdle}. */
+    public boolean isIdle(int alarm) {
+        return alarm == idle;
+    }
+
+    /** The first of the user's alarms that is set in a row and repeats, or fires once; else {@link #NONE}. */
+    public int firstSet(MemorySegment chunk, long row, boolean repeating) {
+        for (int alarm = 0; alarm < distances.length; alarm++) {
+            if (due(alarm, chunk, row) != RowAlarm.UNSET && !isHidden(alarm)
+                    && (alarms.get(alarm).period() > 0) == repeating) {
+                return alarm;
+            }
+        }
+        return NONE;
     }
 
     /**

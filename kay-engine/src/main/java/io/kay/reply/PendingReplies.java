@@ -53,6 +53,8 @@ public final class PendingReplies {
     private final Map<Long, PendingReply<Object>> delivered = new HashMap<>();
     private long numbers;
     private @Nullable ReplyLog<PendingReply<?>> log;
+    /** Null unless the type expires. */
+    private @Nullable AwaitedReplies byAsker;
     /** Null without commits. */
     private @Nullable CommittedReplies commits;
 
@@ -78,7 +80,7 @@ public final class PendingReplies {
 
     /** A reply that {@link #expect} gets. */
     public PendingReply<Object> unnumbered() {
-        return new PendingReply<>(partition, log);
+        return new PendingReply<>(partition, log, byAsker);
     }
 
     /** A reply with a new unique number. */
@@ -210,6 +212,11 @@ public final class PendingReplies {
         log = journal;
     }
 
+    /** Has all replies listed by the instance that waits. Before the first turn. */
+    public void listIn(AwaitedReplies awaited) {
+        byAsker = awaited;
+    }
+
     /** Stops waiting for the answer to a numbered reply. */
     public void cancel(PendingReply<?> reply) {
         var _ = take(reply.number());
@@ -237,6 +244,9 @@ public final class PendingReplies {
         @SuppressWarnings("unchecked") // this class made it
         PendingReply<Object> reply = (PendingReply<Object>) pending;
         partition.leaveInstance();
+        if (byAsker != null) {
+            byAsker.complete(reply);
+        }
         Scope scope = null;
         if (trace != null) {
             scope = trace.resume(reply.trace);

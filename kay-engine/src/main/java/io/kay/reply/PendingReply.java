@@ -32,6 +32,8 @@ public final class PendingReply<R> implements Reply<R> {
 
     private final Asker partition;
     private final @Nullable ReplyLog<PendingReply<?>> log;
+    /** Null unless the type expires. */
+    private final @Nullable AwaitedReplies byAsker;
     /** Takes the outcome, if there is a log. */
     private ReplyLog.@Nullable Awaited awaited;
     /** The turn of the partition in which it was requested. */
@@ -58,7 +60,8 @@ public final class PendingReply<R> implements Reply<R> {
     @Nullable TraceContext trace;
 
     /** A reply not yet in use. */
-    PendingReply(Asker partition, @Nullable ReplyLog<PendingReply<?>> log) {
+    PendingReply(Asker partition, @Nullable ReplyLog<PendingReply<?>> log, @Nullable AwaitedReplies byAsker) {
+        this.byAsker = byAsker;
         this.log = log;
         this.partition = partition;
     }
@@ -81,6 +84,9 @@ public final class PendingReply<R> implements Reply<R> {
         timeoutNanos = nanos;
         if (log != null) {
             awaited = log.expect(this);
+        }
+        if (byAsker != null) {
+            byAsker.add(this);
         }
     }
 

@@ -140,6 +140,22 @@ public final class RequestTable {
         return first(WAITER, 0, ticket) != NONE;
     }
 
+    /** Those who have got no answer by their expiry, and are not yet compacted away. Reads the whole table. */
+    public List<Waiter> expiredWaiters() {
+        List<Waiter> waiters = new ArrayList<>();
+        int end = bytes();
+        if (end > 0) {
+            Log log = log();
+            for (int at = log.start(); at < end; at += log.length(at)) {
+                long expiry = log.getLong(at + EXPIRY);
+                if (log.kind(at) == WAITER && expiry <= now && expiry != Long.MIN_VALUE) {
+                    waiters.add(log.waiter(at));
+                }
+            }
+        }
+        return waiters;
+    }
+
     /** Remembers a request. If it has a ticket, add a waiter first. */
     public void add(Request request, long expiry, int ticket, byte[] outcome) {
         int at = append(REQUEST, request.high, request.low, expiry, OUTCOME + outcome.length);

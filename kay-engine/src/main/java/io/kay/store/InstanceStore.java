@@ -108,7 +108,7 @@ public final class InstanceStore implements Rows {
 
     /** Has each row shown to a reader before it is {@linkplain #remove removed}. */
     public void beforeRemoval(IntConsumer reader) {
-        beforeRemoval = reader;
+        beforeRemoval = beforeRemoval == null ? reader : beforeRemoval.andThen(reader);
     }
 
     /** The present rows, kept up to date until {@link #endReading}. */

@@ -21,6 +21,8 @@ final class AlarmPass {
     private final AlarmRules rules;
     private final PanicRecorder panics;
     private final RequestTables requests;
+    private final IdleExpiry idle;
+    private final OwedAnswers owed;
     /** The row that the unfinished tick has reached. */
     private int cursor;
     /** The instance and the alarm of the current or last handler call. */
@@ -29,7 +31,7 @@ final class AlarmPass {
     /** A bit for each alarm of that instance that the unfinished tick has fired. */
     private long fired;
 
-    AlarmPass(TurnState turn, PanicRecorder panics) {
+    AlarmPass(TurnState turn, PanicRecorder panics, IdleExpiry idle, OwedAnswers owed) {
         this.turn = turn;
         this.store = turn.store();
         this.alarms = turn.alarms();
@@ -37,6 +39,8 @@ final class AlarmPass {
         this.rules = alarms.rules();
         this.panics = panics;
         this.requests = new RequestTables(turn);
+        this.idle = idle;
+        this.owed = owed;
     }
 
     /** Handles a slice of a tick. Returns whether the tick is finished. */
@@ -48,6 +52,7 @@ final class AlarmPass {
         if (finished) {
             cursor = 0;
             fired = 0;
+            idle.done();
         }
         return finished;
     }
@@ -99,7 +104,12 @@ final class AlarmPass {
         boolean died;
         try {
             if (requests.isAlarm(alarm)) {
+                owed.refuseForgotten(row);
                 requests.compact(row);
+                return;
+            }
+            if (rules.isIdle(alarm) && idle.hasWork(row)) {
+                alarms.renew(row);
                 return;
             }
             turn.beforeCalls(MessageKind.ALARM, alarm, row);
@@ -114,7 +124,9 @@ final class AlarmPass {
         if (turn.watches().contains(firing)) {
             turn.watches().handled(row, rules.subject(alarm), died);
         }
-        if (died) {
+        if (died && rules.isIdle(alarm)) {
+            idle.expire(row);
+        } else if (died) {
             store.remove(row);
         }
     }
@@ -139,6 +151,7 @@ final class AlarmPass {
             if (alarm != AlarmRules.NONE) {
                 fired = 0;
                 call(row, alarm);
+                idle.done();
             }
         }
     }

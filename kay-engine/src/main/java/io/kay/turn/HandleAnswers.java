@@ -27,12 +27,18 @@ public final class HandleAnswers {
     private final Answers answers;
     private final Registry registry;
     private final ReportLimit reports;
+    private final OwedAnswers owed;
 
     HandleAnswers(TurnState turn, PartitionServices services) {
         this.turn = turn;
         this.answers = new Answers(turn, services.routing(), services.replies());
         this.registry = services.routing().registry();
         this.reports = new ReportLimit(services.time());
+        this.owed = new OwedAnswers(turn, this, registry.messages());
+    }
+
+    OwedAnswers owed() {
+        return owed;
     }
 
     /** Refuses a question whose handles would be taken for those of another one. */

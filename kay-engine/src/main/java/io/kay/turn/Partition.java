@@ -98,11 +98,12 @@ public final class Partition implements Asker {
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
                 new ExceededLimits(turn, services));
-        this.alarmPass = new AlarmPass(turn, panics);
         this.requests = new Requests(turn, new HandleAnswers(turn, services));
         this.passes = new Passes(turn, panics, requests, blocks, time, execution);
         this.hasAlarms = !type.definition().alarms().isEmpty();
         this.ownTimers = timers.of(mailbox);
+        OwedAnswers owed = requests.answers().owed();
+        this.alarmPass = new AlarmPass(turn, panics, new IdleExpiry(turn, replies, ownTimers, owed), owed);
         this.handlerTimers = new HandlerTimers(timers, ownTimers, turn.time(), new TimerTurn(turn));
         this.orphans = new OrphanSweep(ownTimers, store);
         this.firings = new Firings(turn, alarmPass, timers, ownTimers);
@@ -113,6 +114,7 @@ public final class Partition implements Asker {
     public void begin(Dispatcher dispatcher) {
         recorded = timers.ticks().isRecorded();
         turn.begin(execution.dispatcher(turn, dispatcher));
+        requests.answers().owed().begin();
         firings.announceAlarms();
     }
 

@@ -196,6 +196,7 @@ public final class Requests {
         Answer<?> handle = request == null ? asker : awaited.handle(row, request);
         try {
             Fate fate = turn.dispatcher().answerLater(handler(type), question, handle, turn.world());
+            answers.owed().handled(handle, fate);
             if (request != null) {
                 long expiry = expiry(row, type);
                 RequestTable table = tables.of(row);

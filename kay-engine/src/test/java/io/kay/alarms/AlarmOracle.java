@@ -23,7 +23,13 @@ import io.kay.alarms.Sleeper.Call;
 final class AlarmOracle implements Sleeper.Script {
     private static final Instant UNSET = Instant.EPOCH;
 
-    record Expected(Instant once, Instant beat, Instant active, long calls) {}
+    /**
+     * The account of one instance.
+     *
+     * @param active when it was last addressed; it does not expire within the idle time after that
+     * @param busy the last call that addressed it or found its alarm set; it expires within the idle time after that
+     */
+    record Expected(Instant once, Instant beat, Instant active, Instant busy, long calls) {}
 
     private final long seed;
     private final boolean setsThePast;
@@ -57,16 +63,16 @@ final class AlarmOracle implements Sleeper.Script {
         SplittableRandom random = new SplittableRandom(seed + 1009 * id + self.calls());
         Fate fate = call != Call.BIRTH && random.nextInt(6) == 0 ? Fate.DIE : Fate.LIVE;
         if (replaying) {
-            act(self, new Expected(UNSET, UNSET, now, self.calls()), now, random);
+            act(self, new Expected(UNSET, UNSET, now, now, self.calls()), now, random);
             return fate;
         }
-        Expected before = call == Call.BIRTH ? new Expected(UNSET, UNSET, now, 0) : instances.get(id);
+        Expected before = call == Call.BIRTH ? new Expected(UNSET, UNSET, now, now, 0) : instances.get(id);
         if (before == null || panicked.containsKey(id) || !isDue(call, before, now)) {
             violations.add(call + " is called at " + now + " on " + before + ", paused: " + panicked.containsKey(id));
             return Fate.LIVE;
         }
         Expected begun = begin(call, before, now);
-        Expected found = new Expected(self.once().due(), self.beat().due(), begun.active, self.calls());
+        Expected found = new Expected(self.once().due(), self.beat().due(), begun.active, begun.busy, self.calls());
         if (!found.equals(begun)) {
             violations.add(call + " finds " + found + " instead of " + begun);
         }
@@ -86,7 +92,7 @@ final class AlarmOracle implements Sleeper.Script {
             case BIRTH, MESSAGE -> true;
             case ONCE -> isDue(state.once, now);
             case BEAT -> isDue(state.beat, now);
-            case IDLE -> isDue(state.active.plus(Sleeper.IDLE_TIME), now);
+            case IDLE -> state.once.equals(UNSET) && isDue(state.active.plus(Sleeper.IDLE_TIME), now);
         };
     }
 
@@ -100,7 +106,8 @@ final class AlarmOracle implements Sleeper.Script {
             beat = beat.plus(Sleeper.PERIOD);
         }
         return new Expected(call == Call.ONCE ? UNSET : before.once, beat,
-                call == Call.ONCE || call == Call.BEAT ? before.active : now, before.calls + 1);
+                call == Call.ONCE || call == Call.BEAT ? before.active : now,
+                call == Call.BEAT && before.once.equals(UNSET) ? before.busy : now, before.calls + 1);
     }
 
     /** Few instances have an alarm, or the bounds of their neighbours would hide a fault of the index. */
@@ -129,7 +136,7 @@ final class AlarmOracle implements Sleeper.Script {
                 // leaves its alarms alone
             }
         }
-        return new Expected(once, beat, begun.active, begun.calls);
+        return new Expected(once, beat, begun.active, begun.busy, begun.calls);
     }
 
     List<Id<Sleeper>> ids() {
@@ -164,7 +171,8 @@ final class AlarmOracle implements Sleeper.Script {
         Instant rounded = now.minus(Sleeper.IDLE_TIME.dividedBy(16));
         instances.forEach((id, state) -> {
             if (!panicked.containsKey(id)
-                    && (isDue(state.once, now) || isDue(state.beat, now) || isDue(Call.IDLE, state, rounded))) {
+                    && (isDue(state.once, now) || isDue(state.beat, now)
+                            || (state.once.equals(UNSET) && isDue(state.busy.plus(Sleeper.IDLE_TIME), rounded)))) {
                 violations.add("overdue at " + now + ": " + state);
             }
         });

@@ -55,6 +55,17 @@ class PageClockTest implements PagePort {
     }
 
     @Test
+    void anIdleInstanceStaysForItsAlarm() {
+        turn(0, "boil", 5000);
+        for (int second = 0; second < 5; second++) {
+            millis += 1000;
+            world.turn();
+        }
+
+        assertThat(notes()).isEqualTo(" boils@5000");
+    }
+
+    @Test
     void anAlarmThatThrowsIsUndoneAndSkipped() {
         turn(0, "fault", 5);
         turn(0, "boil", 20);

@@ -63,7 +63,8 @@ final class TimeScenario {
     /** Each death moves a row whose alarm may be due too. Questions keep an instance alive, broadcasts do not. */
     private void deaths() {
         for (int i = 0; i < 9; i++) {
-            machine.send(machine.spawn(new Kettle.Buy()), new Kettle.Do("end", i % 3 == 0 ? 100_000 : 10));
+            machine.send(machine.spawn(new Kettle.Buy()),
+                    i % 3 == 0 ? new Kettle.Do("whistle", 100_000) : new Kettle.Do("end", 10));
         }
         for (int passing : new int[] {10, 1000, 1000}) {
             machine.send(machine.all(Kettle.class), new Kettle.Do("all", 0));

@@ -78,6 +78,8 @@ class IdleWorkTest {
 
         record Done() implements Message<Booking> {}
 
+        record Call(Id<Porter> porter) implements Message<Booking> {}
+
         record Fail() implements Message<Booking> {}
 
         record Await(Place place) implements Question<Booking, String> {}
@@ -131,6 +133,11 @@ class IdleWorkTest {
                 case REPEATING_ALARM -> beat().after(ofSeconds(10));
                 case REPEATING_TIMER -> world.sendEvery(time, id(), new Done());
             }
+        }
+
+        @Receive
+        void call(Call call, World world) {
+            world.ask(call.porter(), new Porter.Greet(), ofHours(1)).thenSend(id(), _ -> new Done());
         }
 
         @OnAlarm("release")
@@ -191,12 +198,14 @@ class IdleWorkTest {
         }
     }
 
-    /** Answers five minutes late, or never. */
+    /** Answers at once, five minutes late, or never. */
     @ActorType
     abstract static class Porter implements Actor<Porter> {
         record Hire() implements Spawning<Porter> {}
 
         record Fetch() implements Question<Porter, String> {}
+
+        record Greet() implements Question<Porter, String> {}
 
         record Ignore() implements Question<Porter, String> {}
 
@@ -221,6 +230,11 @@ class IdleWorkTest {
         void fetch(Fetch question, Answer<String> answer) {
             asker(answer);
             back().after(ofMinutes(5));
+        }
+
+        @Receive
+        String greet(Greet question) {
+            return "hello";
         }
 
         @Receive
@@ -371,19 +385,21 @@ class IdleWorkTest {
 
     @Test
     void aTickBetweenAReplyAndItsMessageEndsNobody() {
-        for (int seed = 0; seed < 40; seed++) {
+        for (int seed = 0; seed < 160; seed++) {
             kay.close();
             Simulation simulation = Simulation.seeded(seed);
             kay = new ActorTestKit(simulation.drive(new ActorSystemBuilder().actorType(Booking.class)
                     .actorType(Porter.class)
                     .partitions(1)).start(), simulation, "seed " + seed, "");
             booking = kay.trySpawn(new Booking.Open());
-            begin(Work.ASK);
-            kay.run();
-            ClockProbe.skip(simulation, ofMinutes(5));
+            kay.send(booking, new Booking.Call(kay.trySpawn(new Porter.Hire())));
+            for (int steps = seed % 8; steps > 0; steps--) {
+                kay.step();
+            }
+            ClockProbe.skip(simulation, ofSeconds(70));
             kay.run();
 
-            assertThat(kay.state(booking)).containsEntry("done", 1);
+            assertThat(kay.deadLetters()).isEmpty();
         }
     }
 

@@ -2,6 +2,8 @@ package io.kay.engine;
 
 import java.util.List;
 
+import io.kay.guard.Spelling;
+
 /** A setting names an actor type that the system does not have. */
 public final class UnknownActorTypeException extends IllegalArgumentException {
 
@@ -12,7 +14,8 @@ public final class UnknownActorTypeException extends IllegalArgumentException {
     private final transient List<String> known;
 
     UnknownActorTypeException(String name, List<String> known) {
-        super("A panic scope is set for the unknown actor type " + name + "; the actor types are " + known);
+        super("A panic scope is set for the unknown actor type " + name + Spelling.hint(name, known)
+                + "; the actor types are " + known);
         this.name = name;
         this.known = known;
     }

@@ -19,6 +19,7 @@ import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Durations;
+import io.kay.guard.Spelling;
 import io.kay.inspect.TypeView.Counters;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.persistence.Snapshots;
@@ -189,8 +190,9 @@ public final class Inspector {
         return page(definition, cursor == null ? AnswerPage.START : parse(cursor), limit, 0);
     }
 
-    private ActorTypeDefinition<?> named(String type) {
-        return definition(type).orElseThrow(() -> new IllegalArgumentException("No actor type is named " + type));
+    ActorTypeDefinition<?> named(String type) {
+        return definition(type).orElseThrow(() -> new IllegalArgumentException("No actor type is named " + type
+                + Spelling.hint(type, inspection.types().stream().map(ActorTypeDefinition::name).toList())));
     }
 
     private static void requireRange(String what, int value, int max) {

@@ -7,6 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.guard.Spelling;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.StateField;
@@ -32,7 +33,8 @@ record NumericField(String name, FieldKind kind, int offset, long distance) {
                 return new NumericField(name, field.kind(), field.offset(), type.layout().distance(field.offset()));
             }
         }
-        throw new IllegalArgumentException(type.name() + " has no field " + name + "; " + use(numeric));
+        throw new IllegalArgumentException(
+                type.name() + " has no field " + name + Spelling.hint(name, numeric) + "; " + use(numeric));
     }
 
     private static String use(List<String> numeric) {

@@ -11,6 +11,7 @@ import io.kay.Instance;
 import io.kay.KeyAddress;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.guard.Spelling;
 import io.kay.query.Condition;
 import io.kay.scan.RowFilter;
 import io.kay.state.StateField;
@@ -41,11 +42,7 @@ public final class RowReader {
      */
     public RowReader(Inspector inspector, String name) {
         inspection = inspector.inspection();
-        type = inspection.types()
-                .stream()
-                .filter(known -> known.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("No actor type is named " + name));
+        type = inspector.named(name);
         partitions = inspection.partitions(type).size();
     }
 
@@ -61,12 +58,12 @@ public final class RowReader {
      */
     public StateField withColumn(String name) {
         List<StateField> possible = fields().stream().filter(ColumnSweep::supports).toList();
+        List<String> names = possible.stream().map(StateField::name).toList();
         return possible.stream()
                 .filter(field -> field.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(type.name() + " has no column " + name
-                        + "; its numbers, times, enums and booleans are "
-                        + possible.stream().map(StateField::name).toList()));
+                        + Spelling.hint(name, names) + "; its numbers, times, enums and booleans are " + names));
     }
 
     /** Prepares a sweep whose bytes 1 to 255 are the values in a range, or ordinals plus one. */

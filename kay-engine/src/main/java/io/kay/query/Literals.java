@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ final class Literals {
 
     /** Far beyond it, as in 1E999999999, arithmetic takes minutes. */
     private static final int MAX_DIGITS = 1000;
+
+    /** {@link UUID#fromString} fills groups that are too short with zeros, so a cut UUID would be another one. */
+    private static final Pattern WHOLE_UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private Literals() {}
 
@@ -33,6 +37,48 @@ final class Literals {
         throw mismatch(field);
     }
 
+    /** Whether a value that {@link #convert} accepts names a whole day of a field of instants. */
+    static boolean isDay(FieldPath field, Object value) {
+        return field.type() == Instant.class && value instanceof String text && !text.contains("T");
+    }
+
+    /** The last instant of a day in UTC, whose first one {@link #convert} gives; or else the instant itself. */
+    static Object lastInstant(FieldPath field, Object value) {
+        Instant first = (Instant) convert(field, value);
+        return isDay(field, value) ? first.plus(Duration.ofDays(1).minusNanos(1)) : first;
+    }
+
+    /** As PostgreSQL does, refuses a pattern whose last backslash escapes nothing. */
+    static Object pattern(FieldPath field, Object like) {
+        String text = like.toString();
+        int at = 0;
+        while (at < text.length()) {
+            at += text.charAt(at) == '\\' ? 2 : 1;
+        }
+        if (at > text.length()) {
+            throw new InvalidQueryException("The pattern for " + field.name() + " ends with a backslash, which escapes"
+                    + " nothing; write two for a backslash", field.name());
+        }
+        return like;
+    }
+
+    static InvalidQueryException neverNull(FieldPath field) {
+        return new InvalidQueryException(
+                field.name() + " is never null, as only alarms and ids can be; compare it with "
+                        + switch (field.kind()) {
+                            case BOOLEAN -> "false";
+                            case CHAR -> "the character U+0000";
+                            case ENUM -> "its first constant";
+                            case INSTANT -> Instant.EPOCH;
+                            case DURATION -> Duration.ZERO;
+                            case LOCAL_DATE -> LocalDate.EPOCH;
+                            case UUID -> new UUID(0, 0);
+                            case TEXT, STRING -> "the empty text ''";
+                            default -> "0";
+                        } + ", which it is until it is set",
+                field.name());
+    }
+
     private static Object parsed(FieldPath field, String text) {
         return switch (field.kind()) {
             case BOOLEAN -> text.matches("(?i)true|false") ? Boolean.valueOf(text) : text;
@@ -44,7 +90,7 @@ final class Literals {
             case INSTANT, ALARM -> Instant.parse(text.contains("T") ? text : text + "T00:00:00Z");
             case DURATION -> Duration.parse(text);
             case LOCAL_DATE -> LocalDate.parse(text);
-            case UUID -> UUID.fromString(text);
+            case UUID -> WHOLE_UUID.matcher(text).matches() ? UUID.fromString(text) : text;
             default -> text;
         };
     }
@@ -74,10 +120,10 @@ final class Literals {
                     case CHAR -> "one character, such as 'a'";
                     case ENUM -> "one of " + String.join(", ", field.value().constants());
                     case ID -> "an id, such as 0.1.17.1";
-                    case INSTANT, ALARM -> "an instant, such as 2030-01-31T12:00:00Z";
+                    case INSTANT, ALARM -> "an instant with its zone, such as 2030-01-31T12:00:00Z, or a day in UTC";
                     case DURATION -> "a duration, such as PT90S";
                     case LOCAL_DATE -> "a date, such as 2030-01-31";
-                    case UUID -> "a UUID, such as 123e4567-e89b-12d3-a456-426614174000";
+                    case UUID -> "a whole UUID of 36 characters, such as 123e4567-e89b-12d3-a456-426614174000";
                     case TEXT, STRING -> "a text, such as 'pear'";
                     default -> "a number of up to " + MAX_DIGITS + " digits, such as 3 or 19.99";
                 }, field.name());

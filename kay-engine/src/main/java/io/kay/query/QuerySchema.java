@@ -8,11 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.guard.Spelling;
 import io.kay.query.Condition.AllOf;
 import io.kay.query.Condition.AnyOf;
 import io.kay.query.Condition.Comparison;
@@ -133,8 +135,9 @@ public final class QuerySchema {
                 name.equals(INSTANCE_ID) ? new FieldPath(name, Part.SCALAR, ID.stored(), ID.value()) : paths.get(name);
         if (path == null) {
             String shown = name.substring(0, Math.min(name.length(), MAX_SHOWN)).replaceAll("\\p{Cntrl}", "?");
-            throw new InvalidQueryException(
-                    type + " has no field '" + shown + "'; use one of " + String.join(", ", paths.keySet()), shown);
+            throw new InvalidQueryException(type + " has no field '" + shown + "'" + Spelling.hint(name, paths.keySet())
+                    + "; use one of " + String.join(", ", paths.keySet()), shown, 0,
+                    Spelling.nearest(name, paths.keySet()));
         }
         return path;
     }
@@ -238,12 +241,34 @@ public final class QuerySchema {
                     name + " is of kind " + field.kind() + ", not a text; use =, !=, <, <=, >, >=, between or in",
                     name);
         }
+        if (operator == Operator.NULL && field.kind() != FieldKind.ALARM && field.kind() != FieldKind.ID) {
+            throw Literals.neverNull(field);
+        }
         List<Object> converted = values.stream().map(value -> Literals.convert(field, value)).toList();
+        if (values.stream().anyMatch(value -> Literals.isDay(field, value))) {
+            return byDays(field, operator, converted,
+                    values.stream().map(value -> Literals.lastInstant(field, value)).toList());
+        }
         return switch (operator) {
+            case LIKE, LIKE_IGNORING_CASE ->
+                Condition.of(name, operator, Literals.pattern(field, converted.getFirst()));
             case CONTAINS ->
                 Condition.of(name, Operator.LIKE, "%" + Operator.escape((String) converted.getFirst()) + "%");
             case EMPTY -> Condition.of(name, Operator.IN, "");
             default -> new Comparison<>(name, operator, converted);
+        };
+    }
+
+    /** A day stands for all its instants, from the first to the last. */
+    private static <A> Condition<A> byDays(FieldPath field, Operator operator, List<Object> firsts,
+            List<Object> lasts) {
+        return switch (operator) {
+            case IN -> new AnyOf<>(IntStream.range(0, firsts.size())
+                    .mapToObj(i -> Condition.<A>of(field.name(), Operator.BETWEEN, firsts.get(i), lasts.get(i)))
+                    .toList());
+            case BETWEEN -> Condition.of(field.name(), operator, firsts.getFirst(), lasts.getLast());
+            case AT_MOST, GREATER -> new Comparison<>(field.name(), operator, lasts);
+            default -> new Comparison<>(field.name(), operator, firsts);
         };
     }
 }

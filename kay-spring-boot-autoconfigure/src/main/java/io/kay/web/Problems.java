@@ -53,7 +53,8 @@ final class Problems {
             case InvalidQueryException refusal when refusal.position() > 0 -> invalid(refusal);
             case InvalidQueryException refusal -> // its text lists fields that the application may not want to show
                 problem(HttpStatus.BAD_REQUEST, refusal.field() == null ? "The query is not valid."
-                        : "The query is not valid for the field '" + refusal.field() + "'.");
+                        : "The query is not valid for the field '" + refusal.field() + "'."
+                                + (refusal.nearest() == null ? "" : " Did you mean '" + refusal.nearest() + "'?"));
             case LimitExceededException refusal -> invalid(refusal);
             case IdempotencyKeyException refusal -> refusal.getBody();
             case BindingResult binding -> refusedAddress(binding);

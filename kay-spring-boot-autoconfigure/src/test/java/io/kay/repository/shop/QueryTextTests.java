@@ -33,7 +33,7 @@ class QueryTextTests {
             !div and state == 'LISTED' and sku <> "pear"       ; plum
             sku = 'fig' or sku = 'pear' and price = 2          ; fig
             not (sku in ('fig', 'pear') || sku in ())          ; plum
-            price not between 1 and 2 and sku is not null      ; pear
+            price not between 1 and 2 and id is not null       ; pear
             tags not contains 'p' and SIZE(tags) = 1           ; fig
             """)
     void aTextMeansWhatItDoesInSql(String text, String sku) {
@@ -89,7 +89,7 @@ class QueryTextTests {
 
         assertThat(QueryText.where(all, deepest).count().join()).isEqualTo(2);
         assertThat(QueryText.where(all, longest).count().join()).isOne();
-        assertThat(QueryText.where(all, "sku=" + "''".repeat(990)).count().join()).isZero();
+        assertThat(QueryText.where(all, "sku<" + "''".repeat(990)).count().join()).isZero();
         assertThatThrownBy(() -> QueryText.where(all, "(" + deepest + ")")).hasMessageContaining("more than 20 deep");
         assertThatThrownBy(() -> QueryText.where(all, "!".repeat(1990) + "div")).hasMessageContaining("20 deep");
         assertThatThrownBy(() -> QueryText.where(all, longest + " ")).hasMessageContaining("at most 2000");

@@ -10,6 +10,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.env.Environment;
 
 import io.kay.engine.UnknownActorTypeException;
+import io.kay.guard.Spelling;
 
 /** Explains a panic scope for an actor type that does not exist. */
 final class UnknownActorTypeFailureAnalyzer extends AbstractFailureAnalyzer<UnknownActorTypeException> {
@@ -33,7 +34,7 @@ final class UnknownActorTypeFailureAnalyzer extends AbstractFailureAnalyzer<Unkn
         }
         String description = "A panic scope is set for an actor type that does not exist:\n\n"
                 + ConfiguredProperties.describe(PREFIX + cause.name(), property.getValue(), property,
-                        reason(cause.known()));
+                        reason(cause.known()) + Spelling.hint(cause.name(), cause.known()));
         String action = """
                 Use the name of an actor type: its class name, or the name in @ActorType(name = "…"). If the type is \
                 missing from the list, add its package to kay.packages.""";

@@ -1,9 +1,9 @@
 package io.kay.repository;
 
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import org.springframework.core.ResolvableType;
 import org.springframework.data.repository.query.parser.Part;
@@ -70,7 +70,7 @@ final class Criterion {
     private void check(ResolvableType parameter) {
         ResolvableType value = parameter;
         if (keyword == Part.Type.IN || keyword == Part.Type.NOT_IN) {
-            value = parameter.isArray() ? parameter.getComponentType() : parameter.asCollection().getGeneric(0);
+            value = elementOf(parameter);
         }
         Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(value.toClass());
         boolean fits = type == field.type() || (type == KeyAddress.class && operator == Operator.IN && !ignoresCase)
@@ -84,6 +84,22 @@ final class Criterion {
         }
     }
 
+    /** Whether an instance can lack a value of a field. Its own id it always has. */
+    static boolean isNullable(FieldPath field) {
+        return field.isSingle() && !field.stored().equals(QuerySchema.ID.stored())
+                && (field.kind() == FieldKind.ALARM || field.kind() == FieldKind.ID);
+    }
+
+    int arguments() {
+        return keyword.getNumberOfArguments();
+    }
+
+    /** Whether its argument may be null, which Spring Data reads as {@code IsNull}. */
+    boolean takesNull() {
+        return isNullable(field)
+                && (keyword == Part.Type.SIMPLE_PROPERTY || keyword == Part.Type.NEGATING_SIMPLE_PROPERTY);
+    }
+
     /** Takes its arguments. */
     <A> Condition<A> bind(Iterator<Object> arguments) {
         Object[] values = switch (keyword) {
@@ -93,18 +109,32 @@ final class Criterion {
             case IN, NOT_IN -> elements(arguments.next());
             default -> new Object[] {arguments.next()};
         };
+        if (takesNull() && values[0] == null) {
+            return keyword == Part.Type.SIMPLE_PROPERTY ? isNull() : this.<A>isNull().not();
+        }
         Condition<A> condition = ignoresCase || operator == Operator.LIKE
                 ? new Condition.AnyOf<>(Stream.of(values).map(text -> this.<A>like((String) text)).toList())
                 : Condition.of(field.name(), operator, values);
         return switch (keyword) {
-            case NEGATING_SIMPLE_PROPERTY, NOT_IN, NOT_LIKE, NOT_CONTAINING, IS_NOT_EMPTY, IS_NOT_NULL ->
-                condition.not();
+            // As in SQL, null is not unequal to a value either.
+            case NEGATING_SIMPLE_PROPERTY, NOT_IN ->
+                (isNullable(field) && values.length > 0 ? condition.or(isNull()) : condition).not();
+            case NOT_LIKE, NOT_CONTAINING, IS_NOT_EMPTY, IS_NOT_NULL -> condition.not();
             default -> condition;
         };
     }
 
-    private static Object[] elements(Object many) {
-        return many instanceof Collection<?> collection ? collection.toArray() : ObjectUtils.toObjectArray(many);
+    private <A> Condition<A> isNull() {
+        return Condition.of(field.name(), Operator.NULL);
+    }
+
+    static ResolvableType elementOf(ResolvableType many) {
+        return many.isArray() ? many.getComponentType() : many.as(Iterable.class).getGeneric(0);
+    }
+
+    static Object[] elements(Object many) {
+        return many instanceof Iterable<?> all ? StreamSupport.stream(all.spliterator(), false).toArray()
+                : ObjectUtils.toObjectArray(many);
     }
 
     private <A> Condition<A> like(String text) {

@@ -2,14 +2,22 @@ package io.kay.repository;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.data.annotation.QueryAnnotation;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Sort;
@@ -35,21 +43,31 @@ final class DerivedQuery<A> {
 
     private static final List<Class<?>> SPECIAL = List.of(Pageable.class, Sort.class, Limit.class, Class.class);
 
+    /** Keys that are looked up at once. More could fill the inboxes. */
+    private static final int LOOKUPS = 256;
+
+    private final String name;
     private final Actors<A> actors;
     private final MethodNames names;
     private final PartTree tree;
     private final List<Class<?>> parameters;
     private final Query<A> ordered;
     private final boolean byKey;
+    private final boolean byKeys;
     private final List<List<Criterion>> alternatives = new ArrayList<>();
 
     DerivedQuery(Actors<A> actors, MethodNames names, Method method, Class<?> repository) {
         if (method.getName().matches("(save|delete|remove|update|insert)(\\p{Lu}.*)?")) {
             throw new IllegalArgumentException("A repository only reads; send a message to change an instance");
         }
+        if (MergedAnnotations.from(method).isPresent(QueryAnnotation.class)) {
+            throw new IllegalArgumentException("kay runs no query of an annotation; remove it and let the name say the"
+                    + " query, or write a default method that builds on query()");
+        }
+        this.name = method.getName();
         this.actors = actors;
         this.names = names;
-        this.tree = names.parse(method.getName());
+        this.tree = names.parse(isFindAllById(method) ? "findAllByIdIn" : method.getName());
         this.parameters = List.of(method.getParameterTypes());
         this.ordered = sorted(Query.from(actors), tree.getSort());
         if (tree.isDistinct()) {
@@ -65,8 +83,9 @@ final class DerivedQuery<A> {
             throw new IllegalArgumentException("It has " + values.size() + " parameters besides Pageable, Sort, Limit"
                     + " and Class; declare the " + needed + " that its name needs");
         }
-        byKey = needed == 1 && isLookup(tree.getParts().toList(), values.getFirst().toClass());
-        if (!byKey) {
+        byKeys = needed == 1 && isLookupOfMany(tree.getParts().toList(), values.getFirst(), isFindAllById(method));
+        byKey = needed == 1 && !byKeys && isLookup(tree.getParts().toList(), values.getFirst().toClass());
+        if (!byKey && !byKeys) {
             Iterator<ResolvableType> next = values.iterator();
             for (PartTree.OrPart parts : tree) {
                 alternatives.add(parts.stream().map(part -> new Criterion(schema(), field(part), part, next)).toList());
@@ -93,10 +112,35 @@ final class DerivedQuery<A> {
         boolean byId = field(part).equals(QuerySchema.ID.name());
         boolean fits = ClassUtils.isAssignable(key.type(), parameter);
         if (byId && !fits && parameter != Id.class) {
-            throw new IllegalArgumentException("It takes a " + parameter.getSimpleName() + "; use "
-                    + key.type().getSimpleName() + ", the key of " + actors.name() + ", or its Id");
+            throw wrongKey(key, parameter);
         }
         return fits && (byId || field(part).equals(key.name()));
+    }
+
+    private static boolean isFindAllById(Method method) {
+        return method.getName().equals("findAllById") && method.getParameterCount() > 0
+                && Iterable.class.isAssignableFrom(method.getParameterTypes()[0]);
+    }
+
+    /** As {@link #isLookup}, for {@code findAllById} and {@code ByIdIn}. The latter gives way to a field named id. */
+    private boolean isLookupOfMany(List<Part> parts, ResolvableType parameter, boolean findAllById) {
+        KeyDefinition key = names.key();
+        Part part = parts.getFirst();
+        if (key == null || parts.size() > 1 || part.getType() != Part.Type.IN
+                || part.shouldIgnoreCase() != Part.IgnoreCaseType.NEVER || !field(part).equals(QuerySchema.ID.name())
+                || (!findAllById && schema().stored().contains(QuerySchema.ID.name()))) {
+            return false;
+        }
+        Class<?> element = Criterion.elementOf(parameter).toClass();
+        if (element != Id.class && !ClassUtils.isAssignable(key.type(), element)) {
+            throw wrongKey(key, element);
+        }
+        return true;
+    }
+
+    private IllegalArgumentException wrongKey(KeyDefinition key, Class<?> given) {
+        return new IllegalArgumentException("It takes a " + given.getSimpleName() + "; use "
+                + key.type().getSimpleName() + ", the key of " + actors.name() + ", or its Id");
     }
 
     QuerySchema schema() {
@@ -115,6 +159,25 @@ final class DerivedQuery<A> {
         return Stream.of(arguments).filter(special::isInstance).map(special::cast).findFirst();
     }
 
+    /** Refuses null, except where it means {@code IsNull}. */
+    void requireValues(@Nullable Object[] arguments) {
+        Iterator<Boolean> nullable = alternatives.stream()
+                .flatMap(List::stream)
+                .flatMap(one -> Collections.nCopies(one.arguments(), one.takesNull()).stream())
+                .iterator();
+        for (int i = 0; i < arguments.length; i++) {
+            boolean allowed = isValue(i) && nullable.hasNext() && nullable.next();
+            if (arguments[i] == null && !allowed) {
+                throw nullArgument();
+            }
+        }
+    }
+
+    private IllegalArgumentException nullArgument() {
+        return new IllegalArgumentException("An argument of " + name + " is null, which only Is and Not of an alarm or"
+                + " an id accept; give a value, Pageable.unpaged() or Sort.unsorted()");
+    }
+
     /** The query for a call. It is there at once, unless a key must be looked up. */
     CompletableFuture<Query<A>> bind(Object[] arguments) {
         Query<A> query = sorted(ordered, argument(arguments, Sort.class).orElse(Sort.unsorted())
@@ -126,10 +189,41 @@ final class DerivedQuery<A> {
                     .thenApply(id -> query
                             .where(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, id.stream().toArray())));
         }
+        if (byKeys) {
+            return findAll(values.next())
+                    .thenApply(ids -> query.where(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, ids.toArray())));
+        }
         return CompletableFuture.completedFuture(query.where(alternatives.stream()
                 .map(all -> all.stream().map(one -> one.<A>bind(values)).reduce(Condition.always(), Condition::and))
                 .reduce(Condition::or)
                 .orElse(Condition.always())));
+    }
+
+    private CompletableFuture<Queue<Object>> findAll(Object many) {
+        Queue<Object> ids = new ConcurrentLinkedQueue<>();
+        Set<Object> keys = new LinkedHashSet<>();
+        for (Object one : Criterion.elements(many)) {
+            if (one == null) {
+                throw nullArgument();
+            }
+            (one instanceof Id<?> ? ids : keys).add(one);
+        }
+        return findInBatches(keys.iterator(), ids);
+    }
+
+    /** The result derives from a lookup that is under way, so that it stays a future of the system. */
+    private CompletableFuture<Queue<Object>> findInBatches(Iterator<Object> keys, Queue<Object> ids) {
+        CompletableFuture<?> batch = null;
+        for (int i = 0; i < LOOKUPS && keys.hasNext(); i++) {
+            CompletableFuture<?> found = find(keys.next()).thenAccept(id -> id.ifPresent(ids::add));
+            batch = batch == null ? found : both(batch, found);
+        }
+        return batch == null ? CompletableFuture.completedFuture(ids)
+                : batch.thenCompose(_ -> findInBatches(keys, ids));
+    }
+
+    private static CompletableFuture<?> both(CompletableFuture<?> one, CompletableFuture<?> other) {
+        return one.isDone() ? other.runAfterBoth(one, () -> {}) : one.runAfterBoth(other, () -> {});
     }
 
     private CompletableFuture<Optional<Id<A>>> find(Object key) {
@@ -144,10 +238,10 @@ final class DerivedQuery<A> {
         Query<A> sorted = query;
         for (Sort.Order order : sort) {
             FieldPath field = query.schema().single(names.field(order.getProperty()));
-            Sort.NullHandling reversed =
-                    order.isDescending() ? Sort.NullHandling.NULLS_LAST : Sort.NullHandling.NULLS_FIRST;
+            boolean nullsLast = (field.kind() == FieldKind.ALARM) == order.isAscending(); // no id is below Id.none()
+            Sort.NullHandling reversed = nullsLast ? Sort.NullHandling.NULLS_FIRST : Sort.NullHandling.NULLS_LAST;
             if ((order.isIgnoreCase() && field.isText())
-                    || (order.getNullHandling() == reversed && field.kind() == FieldKind.ALARM)) {
+                    || (order.getNullHandling() == reversed && Criterion.isNullable(field))) {
                 throw new InvalidQueryException("The order by " + field.name() + " can neither ignore case nor move"
                         + " nulls; use a plain one", field.name());
             }

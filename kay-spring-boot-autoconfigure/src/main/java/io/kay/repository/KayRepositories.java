@@ -4,15 +4,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.data.projection.DefaultMethodInvokingMethodInterceptor;
+import org.springframework.data.repository.CrudRepository;
 import org.springframework.util.ReflectionUtils;
 
 import io.kay.ActorSystem;
@@ -41,6 +40,11 @@ public final class KayRepositories {
             throw new InvalidRepositoryException(repository.getName(), new IllegalArgumentException("It names no actor"
                     + " type; extend KayRepository<Product, String>, or mark it @NoRepositoryBean"));
         }
+        if (CrudRepository.class.isAssignableFrom(repository)) {
+            throw new InvalidRepositoryException(repository.getName(), new IllegalArgumentException("It extends"
+                    + " CrudRepository, but only messages change instances; extend " + base.getSimpleName()
+                    + " alone"));
+        }
         return create(system.actors(type), repository);
     }
 
@@ -53,7 +57,7 @@ public final class KayRepositories {
             try {
                 if (method.getName().equals("query") && method.getParameterCount() == 0) {
                     methods.put(method, _ -> all);
-                } else if (Modifier.isAbstract(method.getModifiers())) {
+                } else if (Modifier.isAbstract(method.getModifiers()) || isOwn(method)) {
                     DerivedQuery<A> query = new DerivedQuery<>(actors, names, method, repository);
                     methods.put(method,
                             new RepositoryMethod<>(query,
@@ -63,21 +67,20 @@ public final class KayRepositories {
                 throw new InvalidRepositoryException(repository.getName() + "." + method.getName(), e);
             }
         }
-        ProxyFactory proxy = new ProxyFactory(repository, new DefaultMethodInvokingMethodInterceptor());
-        proxy.addAdvice((MethodInterceptor) call -> ReflectionUtils.isToStringMethod(call.getMethod())
-                ? repository.getName()
-                : Objects.requireNonNull(methods.get(call.getMethod()))
-                        .apply(Stream.of(call.getArguments())
-                                .map(argument -> required(argument, call.getMethod()))
-                                .toArray()));
+        ProxyFactory proxy = new ProxyFactory(repository, (MethodInterceptor) call -> {
+            Function<Object[], @Nullable Object> derived = methods.get(call.getMethod());
+            if (derived != null) {
+                return derived.apply(call.getArguments());
+            }
+            return ReflectionUtils.isToStringMethod(call.getMethod()) ? repository.getName() : call.proceed();
+        });
+        proxy.addAdvice(new DefaultMethodInvokingMethodInterceptor());
         return repository.cast(proxy.getProxy(repository.getClassLoader()));
     }
 
-    private static Object required(@Nullable Object argument, Method method) {
-        if (argument == null) {
-            throw new IllegalArgumentException("An argument of " + method.getName() + " is null, which state never is;"
-                    + " give a value, Pageable.unpaged() or Sort.unsorted(), or use IsNull");
-        }
-        return argument;
+    /** The default methods of kay's interfaces serve other implementations; derived, they take one query. */
+    private static boolean isOwn(Method method) {
+        return method.getDeclaringClass() == KayRepository.class
+                || method.getDeclaringClass() == ReactiveKayRepository.class;
     }
 }

@@ -2,6 +2,7 @@ package io.kay.repository;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 
 import org.springframework.data.domain.Page;
 import org.springframework.data.domain.Pageable;
@@ -43,6 +44,20 @@ public interface KayRepository<A, K> {
      * @param projection a record or an interface
      */
     <R> Optional<R> findById(K key, Class<R> projection);
+
+    /**
+     * {@return the instances with some keys, each once, in no particular order} Keys that nobody has are left out.
+     *
+     * @param <R> the projection
+     * @param keys keys or ids
+     * @param projection a record or an interface
+     */
+    default <R> List<R> findAllById(Iterable<K> keys, Class<R> projection) {
+        return StreamSupport.stream(keys.spliterator(), false)
+                .distinct()
+                .flatMap(key -> findById(key, projection).stream())
+                .toList();
+    }
 
     /**
      * {@return all instances}

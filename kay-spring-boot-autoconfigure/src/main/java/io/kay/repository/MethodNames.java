@@ -4,6 +4,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.springframework.data.repository.query.parser.PartTree;
 import org.springframework.util.StringUtils;
 
 import io.kay.dispatch.KeyDefinition;
+import io.kay.guard.Spelling;
 import io.kay.query.FieldPath;
 import io.kay.query.QuerySchema;
 
@@ -26,6 +28,8 @@ final class MethodNames {
     private final QuerySchema schema;
     private final @Nullable KeyDefinition key;
     private final Map<String, String> fieldByProperty = new LinkedHashMap<>();
+    /** Beside a field {@code addressCity}, only {@code Address_City} means {@code address.city}. */
+    private final Map<String, String> aliasBySpelling = new LinkedHashMap<>();
     private final Class<?> standIn;
 
     MethodNames(QuerySchema schema, @Nullable KeyDefinition key) {
@@ -52,7 +56,14 @@ final class MethodNames {
     }
 
     private void add(String path, String field) {
-        fieldByProperty.putIfAbsent(property(path), field);
+        String taken = fieldByProperty.putIfAbsent(property(path), field);
+        if (taken != null && !taken.equals(field) && path.contains(".")) {
+            String alias = property(path) + "$" + aliasBySpelling.size();
+            fieldByProperty.put(alias, field);
+            aliasBySpelling.put(
+                    Stream.of(path.split("\\.")).map(StringUtils::capitalize).collect(Collectors.joining("_")),
+                    StringUtils.capitalize(alias));
+        }
     }
 
     private static String property(String path) {
@@ -66,12 +77,18 @@ final class MethodNames {
     }
 
     PartTree parse(String method) {
+        String source = method.matches("count|(find|stream)All") ? method + "By" : method;
+        for (Map.Entry<String, String> alias : aliasBySpelling.entrySet()) {
+            source = source.replace(alias.getKey(), alias.getValue());
+        }
         try {
-            return new PartTree(property(method.matches("count|(find|stream)All") ? method + "By" : method), standIn);
+            return new PartTree(property(source), standIn);
         } catch (PropertyReferenceException e) {
-            throw new IllegalArgumentException(schema.type() + " has no field '" + e.getPropertyName()
-                    + "', nor is that a keyword; name the method as in findByStateAndPriceLessThan, with "
-                    + String.join(", ", fieldByProperty.keySet()), e);
+            List<String> known = fieldByProperty.keySet().stream().filter(name -> !name.contains("$")).toList();
+            throw new IllegalArgumentException(schema.type() + " has no field '" + e.getPropertyName() + "'"
+                    + Spelling.hint(e.getPropertyName(), known)
+                    + ", nor is that a keyword; name the method as in findByStateAndPriceLessThan, with "
+                    + String.join(", ", known), e);
         }
     }
 

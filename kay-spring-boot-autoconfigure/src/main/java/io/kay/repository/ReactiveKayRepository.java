@@ -41,6 +41,17 @@ public interface ReactiveKayRepository<A, K> {
     <R> Mono<R> findById(K key, Class<R> projection);
 
     /**
+     * {@return the instances with some keys, each once, in no particular order} Keys that nobody has are left out.
+     *
+     * @param <R> the projection
+     * @param keys keys or ids
+     * @param projection a record or an interface
+     */
+    default <R> Flux<R> findAllById(Iterable<K> keys, Class<R> projection) {
+        return Flux.fromIterable(keys).distinct().concatMap(key -> findById(key, projection));
+    }
+
+    /**
      * {@return all instances, read page by page as they are requested}
      *
      * @param <R> the projection

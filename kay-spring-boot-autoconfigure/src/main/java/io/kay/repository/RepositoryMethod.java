@@ -73,6 +73,7 @@ final class RepositoryMethod<A> {
 
     @Nullable
     Object call(Object[] arguments) {
+        derived.requireValues(arguments);
         Call call = new Call(arguments);
         if (returned.getName().equals(MONO)) {
             return Publishers.mono(call::run);

@@ -39,6 +39,8 @@ public final class QueryText {
 
     private static final SpelExpressionParser PARSER = new SpelExpressionParser();
     private static final Pattern KEY = Pattern.compile("\\s*+(" + Tokens.WORD + ")(?:[\\s,]++((?i)asc|desc)\\b)?\\s*+");
+    private static final Pattern WHERE = Pattern.compile("(?i)\\s*+(where|select)(?![\\p{L}\\p{N}_$.])");
+    private static final Pattern ORDER_BY = Pattern.compile("(?i)\\s*+(order)\\s++by\\b");
 
     private final QuerySchema schema;
     private final Tokens tokens;
@@ -61,6 +63,10 @@ public final class QueryText {
             return query;
         }
         requireShort(text);
+        Slips.requirePlainSigns(text);
+        refuseStart(WHERE, text, query.schema(),
+                "Leave out 'where', and all before it; begin with the condition itself,"
+                        + " as in speed < 3");
         Tokens tokens = new Tokens(text, MAX_DEPTH);
         try {
             SpelNode tree = PARSER.parseRaw(tokens.skeleton()).getAST();
@@ -83,6 +89,8 @@ public final class QueryText {
             return query;
         }
         requireShort(text);
+        Slips.requirePlainSigns(text);
+        refuseStart(ORDER_BY, text, query.schema(), "Leave out 'order by'; begin with the field, as in speed desc");
         Query<A> ordered = query;
         Matcher key = KEY.matcher(text);
         for (int at = 0; at <= text.length(); at = key.end() + 1) {
@@ -107,6 +115,14 @@ public final class QueryText {
         if (text.length() > MAX_LENGTH) {
             throw new InvalidQueryException("The text has " + text.length() + " characters; use at most " + MAX_LENGTH,
                     null).at(MAX_LENGTH + 1);
+        }
+    }
+
+    /** Refuses the word by which SQL begins a clause, unless a field has that name. */
+    private static void refuseStart(Pattern word, String text, QuerySchema schema, String advice) {
+        Matcher start = word.matcher(text);
+        if (start.lookingAt() && !schema.has(start.group(1))) {
+            throw new InvalidQueryException(advice, null).at(start.start(1) + 1);
         }
     }
 
@@ -139,7 +155,8 @@ public final class QueryText {
             case "<=" -> compare(field, Operator.AT_MOST, value);
             case ">" -> compare(field, Operator.GREATER, value);
             case ">=" -> compare(field, Operator.AT_LEAST, value);
-            case "contains" -> compare(field, Operator.CONTAINS, value);
+            case "contains" -> field.part() == FieldPath.Part.COLLECTION ? member(field, value)
+                    : compare(field, Operator.CONTAINS, value);
             case "like" -> compare(field, Operator.LIKE, value);
             case "ilike" -> compare(field, Operator.LIKE_IGNORING_CASE, value);
             case "startswith" -> checked(field, Operator.LIKE, value, Operator.escape(literal(field, value)) + "%");
@@ -154,7 +171,24 @@ public final class QueryText {
     private <A> Condition<A> several(FieldPath field, Operator operator, SpelNode list) {
         List<Token> values = IntStream.range(0, list.getChildCount()).mapToObj(i -> token(list.getChild(i))).toList();
         values.forEach(value -> compare(field, Operator.IN, value)); // for the position of a wrong one
-        return checked(field, operator, token(list), values.stream().map(Token::value).toArray());
+        Condition<A> condition = checked(field, operator, token(list), values.stream().map(Token::value).toArray());
+        if (operator == Operator.IN) {
+            PossibleValues.requireSeparate(field, values);
+            values.forEach(value -> PossibleValues.requireStorable(field, value));
+        } else if (condition instanceof Condition.Comparison<A> range) {
+            PossibleValues.requireAscending(field, values.getFirst(), range.values());
+        }
+        return condition;
+    }
+
+    private <A> Condition<A> member(FieldPath collection, Token value) {
+        Condition<A> condition = compare(collection, Operator.CONTAINS, value);
+        FieldPath members = schema.members(collection);
+        if (value.keyword().equals("null") || schema.has(value.text())) {
+            var _ = literal(members, value);
+        }
+        PossibleValues.requireStorable(members, value);
+        return condition;
     }
 
     private <A> Condition<A> equality(FieldPath field, String word, Token value) {
@@ -165,7 +199,9 @@ public final class QueryText {
                 return checked(field, Operator.EMPTY, value);
             }
         }
-        return compare(field, Operator.IN, value);
+        Condition<A> condition = compare(field, Operator.IN, value);
+        PossibleValues.requireStorable(field, value);
+        return condition;
     }
 
     private <A> Condition<A> compare(FieldPath field, Operator operator, Token value) {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -102,7 +103,8 @@ final class Tokens {
         negations = 0;
         if (range) {
             if (!(take(OPERAND, "{v") && take(AND, ",") && take(OPERAND, "v}"))) {
-                throw wrong("Expected two bounds, as in " + field + " between 1 and 5");
+                throw wrong(Objects.requireNonNullElse(Slips.afterComparison(text.substring(at)),
+                        "Expected two bounds, as in " + field + " between 1 and 5"));
             }
         } else if ((list || field == null) && take('(', list ? "{" : "(")) {
             open.push(list ? "}" : ")");
@@ -128,11 +130,13 @@ final class Tokens {
         } else if (take(AND, "and") || take(OR, "or")) {
             field = null;
         } else if (field != null) {
-            throw wrong("Expected 'and', 'or' or the end after the comparison of " + field);
+            throw wrong(Objects.requireNonNullElse(Slips.afterComparison(text.substring(at)),
+                    "Expected 'and', 'or' or the end after the comparison of " + field));
         } else {
             field = before.isQuoted() ? "a field" : before.text();
             if (!take(COMPARISON, "==")) {
-                throw wrong("Expected a comparison after " + field + "; use " + OPERATORS);
+                throw wrong(Objects.requireNonNullElse(Slips.afterComparison(text.substring(at)),
+                        "Expected a comparison after " + field + "; use " + OPERATORS));
             }
             operator = last.keyword();
         }

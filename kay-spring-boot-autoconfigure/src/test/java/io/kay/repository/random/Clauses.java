@@ -102,29 +102,39 @@ final class Clauses<A> {
         }
         Field<A, Object> field = any(fields.values());
         String name = field.name();
-        Object one = sample(name);
-        Object other = sample(name);
+        List<Object> samples = Stream.of(sample(name), sample(name)).sorted(Model::compare).toList();
+        boolean lowerFirst = random.nextBoolean();
+        Object one = lowerFirst ? samples.getFirst() : samples.getLast();
+        Object other = lowerFirst ? samples.getLast() : samples.getFirst();
+        Object low = samples.getFirst();
+        Object high = samples.getLast();
+        boolean nullable = name.equals("due") || one instanceof Id<?>;
         if ((Object) field instanceof TextField && random.nextBoolean()) {
             return ofText(new TextField<>(name), model.text());
         }
         Predicate<Entry> equal = compared(name, one, sign -> sign == 0);
+        Predicate<Entry> isNull =
+                name.equals("due") ? entry -> entry.data().due().isEmpty() : having(name, Id.none()::equals);
         Predicate<Entry> atLeast = compared(name, one, sign -> sign >= 0);
-        return switch (random.nextInt(9)) {
+        return switch (random.nextInt(nullable ? 9 : 8)) {
             case 0 -> clause(name, field.is(one), "= %s", "", equal, one);
-            case 1 -> clause(name, field.isNot(one), "!= %s", "Not", equal.negate(), one);
+            case 1 -> name.equals("due") || name.equals("has.friend") // the name of a method leaves out null
+                    ? clause(name, field.isNot(one).and(field.isNull().not()), "!= %s and " + name + " is not null",
+                            "Not",
+                            equal.or(isNull).negate(), one).enclosed()
+                    : clause(name, field.isNot(one), "!= %s", "Not", equal.negate(), one);
             case 2 -> clause(name, field.lessThan(one), "< %s", "LessThan", compared(name, one, sign -> sign < 0), one);
             case 3 -> clause(name, field.atMost(one), "<= %s", "LessThanEqual", compared(name, one, sign -> sign <= 0),
                     one);
             case 4 -> clause(name, field.greaterThan(one), "> %s", "After", compared(name, one, sign -> sign > 0), one);
             case 5 -> clause(name, field.atLeast(one), ">= %s", "GreaterThanEqual", atLeast, one);
-            case 6 -> clause(name, field.between(one, other), "between %s and %s", "Between",
-                    having(name, value -> Model.compare(value, one) >= 0 && Model.compare(value, other) <= 0), one,
-                    other);
+            case 6 -> clause(name, field.between(low, high), "between %s and %s", "Between",
+                    having(name, value -> Model.compare(value, low) >= 0 && Model.compare(value, high) <= 0), low,
+                    high);
             case 7 -> clause(name, field.in(List.of(one, other)), "in (%s)", "In",
                     equal.or(compared(name, other, sign -> sign == 0)),
                     (Object) List.of(one, other).toArray((Object[]) Array.newInstance(one.getClass(), 0)));
-            default -> clause(name, field.isNull(), "is null", "IsNull",
-                    name.equals("due") ? entry -> entry.data().due().isEmpty() : having(name, Id.none()::equals));
+            default -> clause(name, field.isNull(), "is null", "IsNull", isNull);
         };
     }
 

@@ -138,6 +138,8 @@ class RepositoriesTests {
             assertThat(listed.limitRate(1).collectList().block()).containsExactlyInAnyOrder(PEAR, PLUM);
             assertThat(reactive.findAll(CHEAPEST, Offer.class).collectList().block()).containsExactly(PEAR, FIG, PLUM);
             assertThat(reactive.findById("fig", Offer.class).block()).isEqualTo(FIG);
+            assertThat(reactive.findAllById(List.of("fig", "kiwi", "pear"), Offer.class).collectList().block())
+                    .containsExactlyInAnyOrder(FIG, PEAR);
             assertThat(reactive.count().block()).isEqualTo(3);
         });
     }

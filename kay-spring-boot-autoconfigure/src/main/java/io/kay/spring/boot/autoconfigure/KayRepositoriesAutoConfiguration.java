@@ -6,9 +6,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.data.repository.query.parser.PartTree;
 
 /** With Spring Data on the class path, makes a bean of each repository of an actor type. */
-@AutoConfiguration(after = KayAutoConfiguration.class)
+@AutoConfiguration(after = KayAutoConfiguration.class,
+        afterName = "org.springframework.boot.data.autoconfigure.web.DataWebAutoConfiguration")
 @ConditionalOnClass(PartTree.class)
-@Import(RepositoriesRegistrar.class)
+@Import({RepositoriesRegistrar.class, PageableConfiguration.class})
 public final class KayRepositoriesAutoConfiguration {
 
     KayRepositoriesAutoConfiguration() {}

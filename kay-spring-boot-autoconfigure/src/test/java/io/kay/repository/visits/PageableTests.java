@@ -1,0 +1,78 @@
+package io.kay.repository.visits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.annotation.ImportCandidates;
+import org.springframework.data.domain.Pageable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+import io.kay.ActorSystem;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.repository.visits.Visits.Named;
+
+@FromTier(Tier.CI)
+class PageableTests {
+
+    @EnableAutoConfiguration
+    @RestController
+    static class Application {
+
+        private final Visits visits;
+
+        Application(Visits visits) {
+            this.visits = visits;
+        }
+
+        /** Does not block, so that it also suits WebFlux. */
+        @GetMapping("/visits")
+        CompletableFuture<List<Named>> page(Pageable page) {
+            return CompletableFuture.supplyAsync(() -> visits.findAll(page, Named.class).getContent());
+        }
+    }
+
+    /** The last case has Spring Boot's own support, whose property must hold. */
+    @ParameterizedTest
+    @CsvSource({"servlet, false, size", "reactive, false, size", "servlet, true, rows"})
+    void aControllerTakesAPageable(String stack, boolean withModule, String size) throws Exception {
+        List<String> excluded = ImportCandidates.load(AutoConfiguration.class, null)
+                .getCandidates()
+                .stream()
+                .filter(name -> name.matches(".*\\.(security|jdbc)\\..*") || (!withModule && name.contains("DataWeb")))
+                .toList();
+        try (var context = new SpringApplicationBuilder(Application.class)
+                .properties("spring.main.web-application-type=" + stack, "server.address=127.0.0.1", "server.port=0",
+                        "server.shutdown=immediate", "spring.main.banner-mode=off", "logging.level.root=warn",
+                        "kay.ask.timeout=60s", "spring.data.web.pageable.size-parameter=rows",
+                        "spring.autoconfigure.exclude=" + String.join(",", excluded))
+                .run()) {
+            Visit.four(context.getBean(ActorSystem.class));
+            String base = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port") + "/visits?";
+
+            assertThat(get(base + "page=1&sort=seen,desc&" + size + "=2"))
+                    .isEqualTo("200 [{\"name\":\"first\"},{\"name\":\"before\"}]");
+            assertThat(get(base + "sort=prize")).startsWith("400").contains("Did you mean 'price'?");
+        }
+    }
+
+    private static String get(String uri) throws Exception {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            var answer =
+                    client.send(HttpRequest.newBuilder(URI.create(uri)).build(), HttpResponse.BodyHandlers.ofString());
+            return answer.statusCode() + " " + answer.body();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.kay.repository.visits;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.repository.KayRepository;
+
+interface Visits extends KayRepository<Visit, String> {
+
+    record Named(String name) {}
+
+    List<Named> findAllById(Iterable<String> names);
+
+    long countByIdIn(Set<String> names);
+
+    List<Named> findByDue(@Nullable Instant due);
+
+    List<Named> findByDueNot(@Nullable Instant due);
+
+    List<Named> findByDueNotIn(List<Instant> dues);
+
+    long countByNameContaining(@Nullable String part);
+
+    long countByNameLike(String pattern);
+
+    long countByAddress_City(String city);
+
+    long countByAddressCity(String city);
+}

@@ -38,7 +38,9 @@ public final class ColumnSweep {
     private final double from;
     private final double scale;
     private byte[][] blocks = new byte[0][];
+    private final @Nullable ValueSample sample;
     private long instances;
+    private long unset;
     private long nanos;
     private double lowest = Double.POSITIVE_INFINITY;
     private double highest = Double.NEGATIVE_INFINITY;
@@ -49,6 +51,7 @@ public final class ColumnSweep {
         this.field = shown == null ? null
                 : new NumericField(shown.name(), shown.kind(), shown.offset(), layout.distance(shown.offset()));
         this.nanosDistance = shown == null ? 0 : layout.distance(shown.offset() + Long.BYTES);
+        this.sample = ranged ? new ValueSample() : null;
         this.from = ranged ? from : 0;
         this.scale = !ranged ? 1 : to > from ? STEPS / (to - from) : 0;
     }
@@ -78,6 +81,11 @@ public final class ColumnSweep {
         if ((value < lowest || value > highest) && Double.isFinite(value)) {
             lowest = Math.min(lowest, value);
             highest = Math.max(highest, value);
+        }
+        if (sample != null && Double.isFinite(value)) {
+            sample.add(value);
+        } else if (Double.isNaN(value)) {
+            unset++;
         }
         int slot = Id.slot(StateReader.id(chunk, row));
         block(slot / BLOCK)[slot % BLOCK] = (byte) (1 + Math.clamp((int) ((value - from) * scale + 0.5), 0, STEPS));
@@ -129,6 +137,21 @@ public final class ColumnSweep {
 
     public double highest() {
         return highest;
+    }
+
+    /** The instances with NaN or with an alarm that is not set. */
+    public long unset() {
+        return unset;
+    }
+
+    /** The number of finite values of a field with a range. */
+    public long values() {
+        return sample == null ? 0 : sample.count();
+    }
+
+    /** Up to 1,000 of those values, ascending, each the last of an equal part of all; from a sample beyond 10,000. */
+    public List<Double> quantiles() {
+        return sample == null ? List.of() : sample.quantiles();
     }
 
     /** The slots of {@link #bytes}, as pairs of a first slot and a length. */

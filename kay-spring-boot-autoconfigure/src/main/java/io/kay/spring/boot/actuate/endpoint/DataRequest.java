@@ -25,8 +25,11 @@ sealed interface DataRequest<H> {
     record Column(String type, @Nullable String field, @Nullable String where, double from, double to,
             boolean shared) implements DataRequest<Swept> {}
 
-    /** Comes with the bytes; see {@link io.kay.inspect.ColumnSweep}. */
-    record Swept(List<List<Integer>> runs, long instances, double lowest, double highest, long nanos) {}
+    /** Comes with the bytes; see {@link io.kay.inspect.ColumnSweep}. An older build sends no {@code spread}. */
+    record Swept(List<List<Integer>> runs, long instances, double lowest, double highest, long nanos,
+            @Nullable Spread spread) {}
+
+    record Spread(long values, long unset, List<Double> quantiles) {}
 
     /** Begins a watch. */
     record Watch(String type, String id, UUID watch) implements DataRequest<Events> {}

@@ -81,7 +81,8 @@ final class DomainService {
                 cursor = instances.waiting().await(reader.sweep(sweep, cursor));
             }
             return new Packet<>(
-                    new Swept(sweep.runs(), sweep.instances(), sweep.lowest(), sweep.highest(), sweep.nanos()),
+                    new Swept(sweep.runs(), sweep.instances(), sweep.lowest(), sweep.highest(), sweep.nanos(),
+                            new DataRequest.Spread(sweep.values(), sweep.unset(), sweep.quantiles())),
                     sweep.bytes());
         });
     }

@@ -1,5 +1,6 @@
 package io.kay.spring.boot.actuate.endpoint;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -14,24 +15,47 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 
-/** Writes the lines of an export, in UTF-8. CSV is that of RFC 4180, with every text in quotes. */
-enum ExportFormat {
+/**
+ * Writes the lines of an export, in UTF-8. CSV is that of RFC 4180, with every text in quotes.
+ *
+ * @param raw whether a text stays as it is, even if a spreadsheet might evaluate it
+ * @param excel whether it begins with a byte order mark, and keeps digits that Excel would drop
+ * @param decimalComma whether numbers have a decimal comma, and semicolons separate the cells
+ */
+record ExportFormat(boolean json, boolean raw, boolean excel, boolean decimalComma) {
 
-    /** A text that a spreadsheet might evaluate gets an apostrophe before it, and so does one that begins with one. */
-    CSV,
-    RAW_CSV,
-    JSON_LINES;
+    static final ExportFormat CSV = new ExportFormat(false, false, false, false);
+    static final ExportFormat JSON_LINES = new ExportFormat(true, true, false, false);
 
     /** With their full-width forms, which some locales accept. */
-    private static final Pattern FORMULA =
-            Pattern.compile("['\\t\\r\\n]|[\\p{Z}\\p{C}]*+[-=+@\\uFF0D\\uFF1D\\uFF0B\\uFF20]");
+    private static final String SIGNS = "[-=+@\\uFF0D\\uFF1D\\uFF0B\\uFF20]";
+    private static final Pattern FORMULA = Pattern.compile("['\\t\\r\\n]|[\\p{Z}\\p{C}]*+" + SIGNS);
+    private static final Pattern INNER_FORMULA = formulaAfter(";\\t\\r\\n");
+    private static final Pattern INNER_FORMULA_WITH_COMMA = formulaAfter(",;\\t\\r\\n");
+
+    /** Excel reads digits as a number, and keeps neither leading zeros nor more than 15 of them. */
+    private static final int EXCEL_DIGITS = 15;
+    private static final Pattern DIGITS_AT_RISK = Pattern.compile("0\\d++|\\d{16,}+");
+
+    static ExportFormat csv(Parameters parameters) {
+        return new ExportFormat(false, parameters.flag("raw", false), parameters.flag("excel", false),
+                parameters.choice("decimal", "point", "comma").equals("comma"));
+    }
+
+    /**
+     * A spreadsheet that splits at another separator than the file's ignores the quotes, so a cell may begin inside a
+     * text. The blanks that are skipped leave out the separators, which keeps the search linear.
+     */
+    private static Pattern formulaAfter(String separators) {
+        return Pattern.compile("[" + separators + "](?='|[\\p{Z}\\p{C}\"&&[^\\t\\r\\n]]*+" + SIGNS + ")");
+    }
 
     String mediaType() {
-        return this == JSON_LINES ? "application/x-ndjson" : "text/csv;charset=UTF-8";
+        return json ? "application/x-ndjson" : "text/csv;charset=UTF-8";
     }
 
     String extension() {
-        return this == JSON_LINES ? ".jsonl" : ".csv";
+        return json ? ".jsonl" : ".csv";
     }
 
     /** The name of the first column gives way to a field. */
@@ -40,7 +64,8 @@ enum ExportFormat {
     }
 
     byte[] head(List<String> fields) {
-        return this == JSON_LINES ? new byte[0] : csv(Stream.concat(Stream.of(idColumn(fields)), fields.stream()));
+        return json ? new byte[0]
+                : joined(Stream.concat(Stream.of((excel ? "\uFEFF" : "") + idColumn(fields)), fields.stream()));
     }
 
     byte[] line(Id<?> id, List<String> fields, List<@Nullable Object> values) {
@@ -49,12 +74,12 @@ enum ExportFormat {
         for (int i = 0; i < fields.size(); i++) {
             row.put(fields.get(i), values.get(i));
         }
-        if (this != JSON_LINES) {
-            return csv(row.values().stream().map(this::cell));
+        if (!json) {
+            return joined(row.values().stream().map(this::cell));
         }
-        byte[] json = Json.of(row);
-        byte[] line = Arrays.copyOf(json, json.length + 1);
-        line[json.length] = '\n';
+        byte[] object = Json.of(row);
+        byte[] line = Arrays.copyOf(object, object.length + 1);
+        line[object.length] = '\n';
         return line;
     }
 
@@ -64,21 +89,36 @@ enum ExportFormat {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private static byte[] csv(Stream<String> cells) {
-        return cells.collect(Collectors.joining(",", "", "\r\n")).getBytes(StandardCharsets.UTF_8);
+    private byte[] joined(Stream<String> cells) {
+        return cells.collect(Collectors.joining(decimalComma ? ";" : ",", "", "\r\n")).getBytes(StandardCharsets.UTF_8);
     }
 
     private String cell(@Nullable Object value) {
         return switch (value) {
             case null -> "";
-            case Number _,Boolean _ -> value.toString();
+            case Number number -> number(number);
+            case Boolean _ -> value.toString();
             case byte[] bytes -> quoted(Base64.getEncoder().encodeToString(bytes));
             case Map<?, ?> _,List<?> _ -> quoted(Json.MAPPER.writeValueAsString(value));
             default -> quoted(value.toString());
         };
     }
 
+    private String number(Number number) {
+        String text = decimalComma ? number.toString().replace('.', ',') : number.toString();
+        boolean tooLong = excel && !raw && (number instanceof Long || number instanceof BigDecimal)
+                && new BigDecimal(number.toString()).stripTrailingZeros().precision() > EXCEL_DIGITS;
+        return tooLong ? "\"'" + text + "\"" : text;
+    }
+
     private String quoted(String text) {
-        return (this == CSV && FORMULA.matcher(text).lookingAt() ? "\"'" : "\"") + text.replace("\"", "\"\"") + "\"";
+        return "\"" + (raw ? text : asText(text)).replace("\"", "\"\"") + "\"";
+    }
+
+    /** Puts an apostrophe where a formula might begin, and before one that stands there, so that it can be undone. */
+    private String asText(String text) {
+        boolean marked = FORMULA.matcher(text).lookingAt() || (excel && DIGITS_AT_RISK.matcher(text).matches());
+        return (marked ? "'" : "")
+                + (decimalComma ? INNER_FORMULA_WITH_COMMA : INNER_FORMULA).matcher(text).replaceAll("$0'");
     }
 }

@@ -99,6 +99,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         if (target.route() != DataTarget.Route.ACCESS) {
             own.requireType(target.type());
         }
+        KnownParameters.require(target.route(), parameters.all().keySet());
         List<DomainClient> domains = domains(target, viewer);
         QueryOperations queries = new QueryOperations(own.instanceOperations(), domains, target, parameters);
         return switch (target.route()) {
@@ -116,7 +117,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
             case INSTANCE_EVENTS -> watch(domains, target.type(), Id.parse(String.valueOf(target.name())));
             case KEY_EVENTS ->
                 watch(domains, target.type(), own.idWithKey(target.type(), String.valueOf(target.name())));
-            case CSV -> export(queries, parameters.flag("raw", false) ? ExportFormat.RAW_CSV : ExportFormat.CSV);
+            case CSV -> export(queries, ExportFormat.csv(parameters));
             case JSON_LINES -> export(queries, ExportFormat.JSON_LINES);
         };
     }
@@ -162,7 +163,8 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
             throw new IllegalArgumentException("from must not be above to");
         }
         return new Picture.Request(target.type(), field, where,
-                field != null && ColumnSweep.hasRange(reader.withColumn(field)), from, to, shared);
+                field != null && ColumnSweep.hasRange(reader.withColumn(field)), from, to,
+                parameters.flag("trim", false), shared);
     }
 
     /** The domains name the viewer, so only those with the same rights share a picture. */

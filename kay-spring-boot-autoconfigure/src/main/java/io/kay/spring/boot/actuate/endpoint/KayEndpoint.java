@@ -13,10 +13,12 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
 import io.kay.ActorSystem;
+import io.kay.Actors;
 import io.kay.Id;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
 import io.kay.guard.Durations;
+import io.kay.guard.Spelling;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.Order;
 import io.kay.inspect.SystemView;
@@ -93,7 +95,7 @@ public class KayEndpoint {
         this.sanitizer = new StateSanitizer(sanitizingFunctions);
         this.panics = new PanicOperations(system, sanitizer, waiting);
         this.instances = new InstanceOperations(system, inspector, keys, sanitizer, waiting);
-        this.ofType = new TypeOperations(inspector, sanitizer, waiting);
+        this.ofType = new TypeOperations(instances, inspector, sanitizer, waiting);
         this.snapshots = new SnapshotOperations(system, inspector, waiting);
         this.timers = new TimerOperations(system, sanitizer);
         this.samples = new SampleOperations(inspector, sanitizer, waiting);
@@ -325,7 +327,8 @@ public class KayEndpoint {
     TypeView requireType(String name) {
         return (isFront() ? view().types().stream().filter(type -> type.name().equals(name)).findFirst()
                 : inspector.type(name))
-                .orElseThrow(() -> KayEndpointException.notFound("There is no actor type with this name"));
+                .orElseThrow(() -> KayEndpointException.notFound("There is no actor type with this name"
+                        + Spelling.hint(name, instances.system().types().stream().map(Actors::name).toList())));
     }
 
     void requirePanic(long number) {

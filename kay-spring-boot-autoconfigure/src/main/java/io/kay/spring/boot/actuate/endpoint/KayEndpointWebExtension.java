@@ -154,8 +154,8 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
     private static OperationResponseBody write(KayEndpoint delegate, Target target, Change change) {
         return switch (target) {
             case Target.Snapshots() -> delegate.takeSnapshot();
-            case Target.Panics() -> delegate.resolvePanics(PanicOperations.action(change.action), change.type,
-                    change.exception);
+            case Target.Panics() -> delegate.resolvePanics(PanicOperations.action(change.action),
+                    change.type == null ? null : delegate.requireType(change.type).name(), change.exception);
             case Target.Panic(long number) -> {
                 delegate.requirePanic(number); // tells of an unknown panic before it tells of an unknown action
                 yield delegate.resolvePanic(number, PanicOperations.action(change.action));

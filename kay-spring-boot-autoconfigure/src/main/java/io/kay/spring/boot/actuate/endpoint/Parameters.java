@@ -42,6 +42,15 @@ record Parameters(Map<String, List<String>> all) {
         return Double.valueOf(text);
     }
 
+    /** One of two words, by default the first. */
+    String choice(String name, String usual, String other) {
+        String text = text(name);
+        if (text != null && !text.equals(usual) && !text.equals(other)) {
+            throw new IllegalArgumentException(name + " must be " + usual + " or " + other);
+        }
+        return text == null ? usual : text;
+    }
+
     boolean flag(String name, boolean absent) {
         return switch (text(name)) {
             case "true" -> true;

@@ -26,11 +26,13 @@ final class Picture {
      *
      * @param ranged whether the bytes divide a range
      * @param from null for the lowest value; {@code to} likewise
+     * @param trim whether a range that is not given leaves out outliers
      */
     record Request(String type, @Nullable String field, @Nullable String where, boolean ranged, @Nullable Double from,
-            @Nullable Double to, boolean shared) {}
+            @Nullable Double to, boolean trim, boolean shared) {}
 
-    record Header(String type, @Nullable String field, @Nullable Double from, @Nullable Double to, int slots,
+    record Header(String type, @Nullable String field, @Nullable Double from, @Nullable Double to,
+            Distribution.@Nullable Figures values, int slots,
             double sweepMillis, List<Domain> domains, List<DomainsDescriptor.Unanswered> unanswered) {}
 
     /** The bytes of a domain begin at {@code offset}, and belong to the slots of its {@code runs}. */
@@ -57,11 +59,9 @@ final class Picture {
         if (request.from != null && request.to != null) {
             return new Picture(domains, request, request.from, request.to);
         }
-        List<Swept> seen = before.orElseGet(() -> new Picture(domains, request, 0, 0)).sweeps;
-        double from = request.from != null ? request.from
-                : seen.stream().mapToDouble(Swept::lowest).filter(Double::isFinite).min().orElse(0);
-        double to = request.to != null ? request.to
-                : seen.stream().mapToDouble(Swept::highest).filter(Double::isFinite).max().orElse(0);
+        Distribution seen = new Distribution(before.orElseGet(() -> new Picture(domains, request, 0, 0)).sweeps);
+        double from = request.from != null ? request.from : seen.from(request.trim);
+        double to = request.to != null ? request.to : seen.to(request.trim);
         return request.to != null ? new Picture(domains, request, Math.min(from, to), to)
                 : new Picture(domains, request, from, Math.max(from, to));
     }
@@ -90,6 +90,7 @@ final class Picture {
         });
         bytes = all.toByteArray();
         header = new Header(request.type, request.field, request.ranged ? from : null, request.ranged ? to : null,
+                request.ranged ? new Distribution(sweeps).figures() : null,
                 bytes.length, sweeps.stream().mapToLong(Swept::nanos).sum() / 1e6, answered, unanswered);
     }
 

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,13 +68,16 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
         String by = target.field();
         String of = parameters.text("sum");
         int limit = parameters.number("limit", 1, MAX_OFFSET, KayEndpoint.MAX_LIMIT);
+        boolean largest = parameters.choice("order", "key", "count").equals("count");
         var _ = requireShown(Stream.concat(compared(query).stream(),
                 Stream.of(by, of).filter(Objects::nonNull).map(name -> query.schema().single(name).stored().name()))
                 .toList());
         List<Group> groups =
                 await(query.groups(by == null ? List.of() : List.of(by), of == null ? List.of() : List.of(of)), 0);
+        Stream<Group> ordered =
+                largest ? groups.stream().sorted(Comparator.comparingLong(Group::count).reversed()) : groups.stream();
         return new Groups(target.type(), by, of, groups.size(),
-                groups.stream().limit(limit).map(group -> describe(group, by, of)).toList());
+                ordered.limit(limit).map(group -> describe(group, by, of)).toList());
     }
 
     private Figures describe(Group group, @Nullable String by, @Nullable String of) {

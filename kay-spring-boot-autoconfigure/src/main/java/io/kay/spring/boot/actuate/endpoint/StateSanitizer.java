@@ -28,6 +28,7 @@ import io.kay.inspect.PartitionQueues;
 import io.kay.inspect.QueueView;
 import io.kay.inspect.SentMessage;
 import io.kay.inspect.WatchedMessage;
+import io.kay.query.Summary;
 
 /**
  * Creates the descriptors that contain an application's data. Each value is sanitized under a key made of type and
@@ -92,12 +93,14 @@ final class StateSanitizer {
                 Arrays.stream(Text.stackTrace(panic.cause())).map(StackTraceElement::toString).toList(), actions);
     }
 
-    StatisticsDescriptor describe(FieldStatistics found, boolean showValues) {
+    StatisticsDescriptor describe(FieldStatistics found, @Nullable Summary<Object, Object> exact, boolean showValues) {
         String key = found.type() + "." + found.field();
-        boolean hidden = hides(key, found.min(), showValues) || hides(key, found.max(), showValues);
+        boolean hidden = hides(key, found.min(), showValues) || hides(key, found.max(), showValues)
+                || (exact != null && (hides(key, exact.min(), showValues) || hides(key, exact.max(), showValues)));
         return new StatisticsDescriptor(found.type(), found.field(), found.count(), found.notNumbers(),
-                number(key, found.min(), showValues), number(key, found.max(), showValues),
-                number(key, found.mean(), showValues),
+                number(key, exact == null ? found.min() : exact.min(), showValues),
+                number(key, exact == null ? found.max() : exact.max(), showValues),
+                number(key, exact == null ? found.mean() : exact.mean(), showValues),
                 hidden ? List.of()
                         : found.histogram()
                                 .stream()
@@ -106,8 +109,8 @@ final class StateSanitizer {
                                 .toList());
     }
 
-    private @Nullable Object number(String key, double value, boolean showValues) {
-        return Double.isNaN(value) ? null : sanitize(key, value, showValues);
+    private @Nullable Object number(String key, @Nullable Object value, boolean showValues) {
+        return value == null || value.equals(Double.NaN) ? null : sanitize(key, value, showValues);
     }
 
     /** Whether sanitizing changes the value of a field of an instance. */

@@ -7,11 +7,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Instance;
+import io.kay.inspect.FieldStatistics;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.Order;
+import io.kay.query.Query;
+import io.kay.query.Summary;
+import io.kay.state.FieldKind;
 
 /** Reads numeric fields over all instances of an actor type, and what is queued for them. */
-record TypeOperations(Inspector inspector, StateSanitizer sanitizer, Waiting waiting) {
+record TypeOperations(InstanceOperations state, Inspector inspector, StateSanitizer sanitizer, Waiting waiting) {
 
     private static final int DEFAULT_MESSAGES = 20;
     private static final int DEFAULT_BUCKETS = 20;
@@ -21,8 +25,21 @@ record TypeOperations(Inspector inspector, StateSanitizer sanitizer, Waiting wai
             boolean showUnsanitized) {
         Duration within = within(seconds);
         int bars = NumberParameter.BUCKETS.orDefault(buckets, DEFAULT_BUCKETS);
-        return sanitizer.describe(
-                waiting.await(inspector.statistics(type, field, bars, within), withReserve(within)), showUnsanitized);
+        FieldStatistics found = waiting.await(inspector.statistics(type, field, bars, within), withReserve(within));
+        return sanitizer.describe(found, exact(found, within), showUnsanitized);
+    }
+
+    /** The figures from another pass, for a field whose values a double does not hold; else null. */
+    private @Nullable Summary<Object, Object> exact(FieldStatistics found, Duration within) {
+        Query<?> all = QueryOperations.query(state, found.type(), null).in(state.system().domain()).within(within);
+        FieldKind kind = all.schema().has(found.field()) ? all.schema().path(found.field()).kind() : null;
+        if (kind != FieldKind.DECIMAL && !(kind == FieldKind.LONG && Math.max(-found.min(), found.max()) >= 0x1p53)) {
+            return null;
+        }
+        return waiting.await(all.groups(List.of(), List.of(found.field())), withReserve(within))
+                .getFirst()
+                .summaries()
+                .getFirst();
     }
 
     TopDescriptor top(String type, String field, @Nullable Integer k, @Nullable Order order,

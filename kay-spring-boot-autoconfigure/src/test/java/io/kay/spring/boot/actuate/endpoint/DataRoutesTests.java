@@ -187,7 +187,9 @@ class DataRoutesTests {
     @Test
     void anExportReadsBackEqualAndAFormulaStaysText() throws Exception {
         assertThat(kay.csv("types/Safe/export.csv?order=weight", "note"))
-                .isEqualTo(TEXTS.stream().map(text -> TEXTS.indexOf(text) < FORMULAS ? "'" + text : text).toList());
+                .isEqualTo(TEXTS.stream()
+                        .map(text -> TEXTS.indexOf(text) < FORMULAS ? "'" + text.replace("\t", "\t'") : text)
+                        .toList());
         assertThat(kay.csv("types/Safe/export.csv?raw=true", "note")).containsExactlyInAnyOrderElementsOf(TEXTS);
         assertThat(kay.jsonLines("types/Safe/export.jsonl?order=weight")).map(line -> line.at("/tags/1").asString())
                 .isEqualTo(TEXTS);
@@ -235,6 +237,42 @@ class DataRoutesTests {
             "column/lock.pin,403,masked", "find?order=size(spares),403,masked"})
     void aRefusalSaysWhatWouldBeRight(String path, String status, String hint) throws Exception {
         assertThat(kay.answer("types/Safe/" + path)).startsWith(status).contains(hint);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"types/Safe/find?filter=weight > 1,it takes where", "types/Safe/find?wehre=x,mean 'where'?",
+            "types/Safe/groups/door?offset=1,offset", "types/Safe/column?filter=x,filter",
+            "types/Safe/column/-/events?filter=x,filter", "types/Safe/export.csv?sort=weight,order",
+            "types/Safe/export.jsonl?excel=true,excel", "types/Safe/keys/s1/events?events=1,events",
+            "types/Safe/instances?where=weight > 1,cursor", "types/Safe/top/weight?limit=3,takes k",
+            "types/Safe/statistics/weight?where=weight > 1,buckets", "timers?path=types,path", "panics?type=Safe,type",
+            "cluster/domains/0/types/Safe/instances?where=x,where", "cluster/flow?type=Safe,type"})
+    void anUnknownParameterIsRefusedByEachRoute(String path, String hint) throws Exception {
+        assertThat(kay.answer(path)).startsWith("400").contains("no parameter", hint);
+    }
+
+    @Test
+    void aMisspeltFilterOfAChangeDoesNotApplyToAll() throws Exception {
+        assertThat(city.post("/actuator/kay/panics", "{\"action\":\"kill-instance\",\"typ\":\"Safe\"}"))
+                .returns(400, HttpResponse::statusCode)
+                .satisfies(answer -> assertThat(answer.body()).contains("did you mean 'type'?"));
+        assertThat(city.post("/actuator/kay/panics", "{\"action\":\"kill-instance\",\"type\":\"Save\"}").body())
+                .contains("did you mean 'Safe'?");
+        assertThat(city.get("/actuator/kay?type=Safe").statusCode()).isEqualTo(400);
+        assertThat(kay.answer("types?_=1&continue")).startsWith("200");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"safe,Safe", "Safes/find,Safe", "Safe/top/wieght,weight", "Safe/column/wieght,weight",
+            "Safe/find?order=wieght,weight", "Safe/groups/dor,door", "Safe/export.csv?fields=notes,note"})
+    void anUnknownNameOffersTheNearest(String path, String nearest) throws Exception {
+        assertThat(kay.answer("types/" + path)).contains("did you mean '" + nearest + "'?");
+    }
+
+    @Test
+    void theLargestGroupsCanComeFirst() throws Exception {
+        assertThat(kay.text("types/Safe/groups/door?where=weight > 0 and weight < 4&order=count&limit=1"))
+                .contains("\"total\":2,\"groups\":[{\"key\":\"SHUT\",\"count\":2}]");
     }
 
     @Test

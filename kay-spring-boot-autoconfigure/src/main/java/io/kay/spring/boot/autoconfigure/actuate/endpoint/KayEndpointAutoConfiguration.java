@@ -28,6 +28,7 @@ import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointJmxExtension;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
 import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
+import io.kay.spring.boot.actuate.endpoint.UnknownParameterAdvisor;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
 import io.kay.spring.boot.browser.BrowserSessions;
@@ -69,6 +70,12 @@ public final class KayEndpointAutoConfiguration {
     KayDataRoutes kayDataRoutes(KayEndpoint endpoint, KayEndpointProperties properties,
             ObjectProvider<EndpointAccessResolver> access) {
         return new KayDataRoutes(endpoint, properties.showValues(), properties.roles(), isWritable(access));
+    }
+
+    @Bean
+    @ConditionalOnBean(KayEndpointWebExtension.class)
+    static UnknownParameterAdvisor kayUnknownParameterAdvisor() {
+        return new UnknownParameterAdvisor();
     }
 
     private static boolean isWritable(ObjectProvider<EndpointAccessResolver> access) {

@@ -22,10 +22,12 @@ export interface Type {
 export interface Instance { id: string; state: State }
 export interface Found { count: number; instances: Instance[] }
 export interface Groups {
+    total: number;
     groups: { key: unknown; count: number; sum?: unknown; mean?: unknown; min?: unknown; max?: unknown }[];
 }
 export interface Column {
     from: number; to: number; sweepMillis: number; bytes: Uint8Array; unanswered?: Unanswered[];
+    values?: { unset: number; min?: number; p50?: number; p99?: number; max?: number };
     domains: (Origin & { offset: number; slots: number; instances: number; runs: [slot: number, length: number][] })[];
 }
 

@@ -4,6 +4,7 @@
 const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const ROUGH = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
 const DATE = new Intl.DateTimeFormat("sv", { dateStyle: "short", timeStyle: "medium" }); // as ISO 8601, in local time
+const MOST_PLACES = 100; // that Intl formats
 export const NONE = "–";
 
 /** @param {(value: number) => string} format @returns {(value?: number) => string} */
@@ -13,6 +14,25 @@ export const count = optional(WHOLE.format);
 export const instances = optional(number => `${count(number)} ${number === 1 ? "instance" : "instances"}`);
 export const rough = optional(value => (Math.abs(value) < 100 ? ROUGH : WHOLE).format(value));
 export const percent = optional(share => `${share > 0 && share < 0.001 ? "< 0.1" : (100 * share).toFixed(1)} %`);
+
+/** The significant digits of a number. @param {string} number */
+export const digitsOf = number => number.replace(/e.*|\D/gi, "").replace(/^0+|(?<!0)0+$/g, "");
+
+/** A number with all digits of its text, or with ≈ if it is rounded. Other values stay as they are.
+ * @param {unknown} value @param {number} [significant] digits to round to, but never to fewer than two places */
+export function figure(value, significant) {
+    const source = String(value ?? NONE);
+    const [number, fraction = "", exponent = "0"] = /^-?\d+(?:\.(\d+))?(?:e([-+]?\d+))?$/i.exec(source) ?? [];
+    const places = Math.max(0, fraction.length - Number(exponent));
+    if (!number || places > MOST_PLACES || !Number.isFinite(Number(number))) {
+        return source;
+    }
+    // Intl reads a text exactly.
+    const shown = new Intl.NumberFormat("en", significant
+        ? { maximumFractionDigits: 2, maximumSignificantDigits: significant, roundingPriority: "morePrecision" }
+        : { minimumFractionDigits: places, maximumFractionDigits: places }).format(/** @type {any} */ (number));
+    return digitsOf(shown) === digitsOf(number) ? shown : `≈ ${shown}`;
+}
 
 /** @param {Record<string, number>} units from the smallest */
 function scaled(units) {

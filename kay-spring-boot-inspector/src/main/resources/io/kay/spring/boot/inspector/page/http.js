@@ -1,4 +1,5 @@
 // Requests to the endpoint.
+import { digitsOf } from "./format.js";
 /** @import {Column} from "./answers.js" */
 /** @typedef {Record<string, string | number | undefined>} Params */
 
@@ -55,17 +56,24 @@ async function exchange(address, options) {
     return response;
 }
 
-/** A long that no JavaScript number can hold stays text. @param {string} text */
-function parse(text) {
+/** A long or a decimal that no JavaScript number can hold stays text.
+ * @param {string} text @param {boolean} verbatim whether all fractions do, with their trailing zeros */
+function parse(text, verbatim = false) {
     /** @type {(key: string, value: unknown, context?: {source: string}) => unknown} */
-    const exact = (_, value, context) => typeof value === "number" && !Number.isSafeInteger(value)
-        && context && /^-?\d+$/.test(context.source) ? context.source : value;
+    const exact = (_, value, context) => {
+        if (typeof value !== "number" || !context) {
+            return value;
+        }
+        const kept = /^-?\d+$/.test(context.source) ? !Number.isSafeInteger(value)
+            : verbatim || digitsOf(context.source) !== digitsOf(String(value));
+        return kept ? context.source : value;
+    };
     return JSON.parse(text, exact);
 }
 
-/** @param {string} route @param {AbortSignal} [signal] */
-export async function getJson(route, signal) {
-    return parse(await (await request(route, { signal, headers: { Accept: "application/json" } })).text());
+/** @param {string} route @param {AbortSignal} [signal] @param {boolean} [verbatim] whether fractions stay text */
+export async function getJson(route, signal, verbatim) {
+    return parse(await (await request(route, { signal, headers: { Accept: "application/json" } })).text(), verbatim);
 }
 
 /** @param {string} route @param {AbortSignal} signal @returns {Promise<Column>} */

@@ -117,9 +117,9 @@ async function repeat(repeated, signal) {
 }
 
 /** The latest answer of a route. @template T @param {string} route @returns {Live<T>} */
-export function poll(route, seconds = 2) {
+export function poll(route, seconds = 2, verbatim = false) {
     return source(route, async (live, signal) => {
-        live.data = await getJson(route, signal);
+        live.data = await getJson(route, signal, verbatim);
         return seconds;
     });
 }

@@ -21,7 +21,8 @@ function secondsBetween({ sweepMillis, bytes }) {
 
 /** @param {Type} type @param {Field} [field] @param {string} [where] @returns {Live<Column>} */
 function column(type, field, where) {
-    const route = path([...within(), "types", type.name, "column", ...field ? [field.name] : []], { where });
+    const route = path([...within(), "types", type.name, "column", ...field ? [field.name] : []],
+        { where, trim: field && "true" });
     return source(route, async (live, signal) => {
         const first = !live.data;
         live.data = await getColumn(route, signal);

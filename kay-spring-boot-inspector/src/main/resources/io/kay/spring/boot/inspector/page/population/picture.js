@@ -198,7 +198,7 @@ class Picture extends HTMLElement {
         const at = this.#instanceAt(cell);
         const scale = this.#scene?.colour;
         this.#readout.textContent = at && scale ? [at.machine, `slot ${at.slot}`, scale.field
-            && `${scale.field.name} ${scale.categories ? "=" : "≈"} ${scale.label(scale.column.bytes[at.index])}`,
+            && `${scale.field.name} ${scale.reading(scale.column.bytes[at.index])}`,
         ].filter(Boolean).join(" · ") : "";
         this.#paint();
     }

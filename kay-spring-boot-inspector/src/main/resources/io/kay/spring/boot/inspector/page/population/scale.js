@@ -30,10 +30,20 @@ export class Scale {
         this.isTime = /INSTANT|ALARM|DATE/.test(field?.kind ?? "");
     }
 
+    /** @param {number} byte also with a fraction */
+    unrounded(byte) {
+        return this.column.from + (this.column.to - this.column.from) * (byte - 1) / 254;
+    }
+
     /** @param {number} byte */
     value(byte) {
-        const value = this.column.from + (this.column.to - this.column.from) * (byte - 1) / 254;
-        return this.isWhole ? Math.round(value) : value;
+        return this.isWhole ? Math.round(this.unrounded(byte)) : this.unrounded(byte);
+    }
+
+    /** Whether a byte is at an end of the range, and also holds values beyond it. @param {number} byte */
+    isOpen(byte) {
+        const { from, to, values } = this.column;
+        return byte === 1 ? (values?.min ?? from) < from : byte === 255 && (values?.max ?? to) > to;
     }
 
     /** @param {number} byte */
@@ -41,7 +51,16 @@ export class Scale {
         if (this.categories) {
             return this.categories[byte - 1] ?? format.NONE;
         }
-        const value = this.value(byte);
+        return (!this.isOpen(byte) ? "" : byte === 1 ? "≤ " : "≥ ") + this.text(this.value(byte));
+    }
+
+    /** What a byte says of one instance, after the name of the field. @param {number} byte */
+    reading(byte) {
+        return (this.categories ? "= " : this.isOpen(byte) ? "" : "≈ ") + this.label(byte);
+    }
+
+    /** @param {number} value */
+    text(value) {
         if (this.isTime || this.field?.kind === "DURATION") {
             return (this.isTime ? format.time : format.millis)(1000 * value);
         }

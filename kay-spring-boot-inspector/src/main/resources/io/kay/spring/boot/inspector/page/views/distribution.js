@@ -1,4 +1,5 @@
 // How a field is distributed. The histogram is counted from the picture's bytes, so it costs the server nothing.
+// Those are too coarse for quantiles, which come in the picture's header.
 import { linkWith, parameter } from "../address.js";
 import * as format from "../format.js";
 import { path } from "../http.js";
@@ -17,6 +18,8 @@ import { linkToMatches } from "./find.js";
 
 const MOST_BUCKETS = 51;
 const MOST_GROUPS = 100;
+/** The decimal digits that a float and a double hold, and those shown of a mean. */
+const [FLOAT_DIGITS, DOUBLE_DIGITS, MEAN_DIGITS] = [7, 15, 6];
 /** @type {WeakMap<Column, number[]>} */
 const counted = new WeakMap();
 
@@ -29,6 +32,7 @@ function countsOf(column) {
             counts[column.bytes[index]]++;
         }
         counts[0] = 0;
+        counts[1] -= column.values?.unset ?? 0;
         counted.set(column, counts);
     }
     return counts;
@@ -40,12 +44,25 @@ function conditionOf(scale, first, last) {
     if (field && scale.categories) {
         return format.condition(field, scale.label(first));
     }
-    if (!field?.numeric || scale.isTime || field.kind === "DURATION") {
+    if (!field?.numeric || scale.isTime || field.kind === "DURATION" || scale.column.from === scale.column.to) {
         return undefined;
     }
-    const [from, to] = scale.isWhole ? [scale.value(first), scale.value(last)]
-        : [first - 0.5, last + 0.5].map(byte => Number(scale.value(byte).toPrecision(7)));
-    return from === to ? format.condition(field, from) : `${field.name} >= ${from} and ${field.name} <= ${to}`;
+    // A byte holds the values within half a step of its own, and the outer ones all beyond.
+    const [from, to] = [first - 0.5, last + 0.5].map(byte => scale.unrounded(byte))
+        .map(bound => scale.isWhole ? Math.ceil(bound) : Number(bound.toPrecision(15)));
+    return scale.isWhole && to === from + 1 && !scale.isOpen(first) && !scale.isOpen(last)
+        ? format.condition(field, from)
+        : [first > 1 && `${field.name} >= ${from}`, last < 255 && `${field.name} < ${to}`]
+            .filter(Boolean).join(" and ");
+}
+
+/** @param {Scale} scale @param {number} first byte @param {number} last byte */
+function labelOf(scale, first, last) {
+    if (scale.isOpen(first)) {
+        return `≤ ${scale.text(scale.value(last))}`;
+    }
+    return scale.isOpen(last) ? `≥ ${scale.text(scale.value(first))}`
+        : [...new Set([scale.label(first), scale.label(last)])].join(" to ");
 }
 
 /** @param {Scale} scale @returns {Bucket[]} */
@@ -61,7 +78,7 @@ function bucketsOf(scale) {
     return buckets.map(bytes => {
         const [first, last] = [bytes[0], bytes[bytes.length - 1]];
         return {
-            label: [...new Set([scale.label(first), scale.label(last)])].join(" to "),
+            label: labelOf(scale, first, last),
             count: sum(bytes, byte => counts[byte]),
             colour: css(scale.colour(bytes.find(byte => counts[byte]) ?? first)),
             where: conditionOf(scale, first, last),
@@ -69,21 +86,30 @@ function bucketsOf(scale) {
     });
 }
 
-/** @param {Scale} scale @param {Bucket[]} buckets @param {number} total */
-function histogram(scale, buckets, total) {
+/** The figures are doubles, and the quantiles of many instances come from a sample. @param {Scale} scale */
+function summary(scale) {
+    const { values } = scale.column;
+    return figures(/** @type {const} */ (["min", "p50", "p99", "max"]).map(name => {
+        const number = values?.[name];
+        if (number === undefined) {
+            return [name, format.NONE];
+        }
+        const digits = scale.field?.kind === "FLOAT" ? FLOAT_DIGITS : DOUBLE_DIGITS;
+        const rounded = Number(number.toPrecision(digits));
+        const isRough = name.startsWith("p") || rounded !== number && digits === DOUBLE_DIGITS;
+        const text = scale.field?.numeric ? format.figure(rounded) : scale.text(number);
+        return [name, isRough ? `≈ ${text}` : text];
+    }));
+}
+
+/** @param {Bucket[]} buckets */
+function histogram(buckets) {
     const highest = Math.max(...buckets.map(bucket => bucket.count));
-    /** @param {number} share */
-    const quantile = share => {
-        let seen = 0;
-        return `≈ ${scale.label(countsOf(scale.column).findIndex(count => (seen += count) >= share * total))}`;
-    };
     return html`<div class="histogram" aria-hidden="true">${buckets.map(({ label, count, colour, where }) => html`
             <span title="${label}: ${format.count(count)}"
                 @click=${() => where && location.assign(linkToMatches(where))}>
                 <i .style=${`height: ${count && Math.max(2, 100 * count / highest)}%; background: ${colour}`}></i>
-            </span>`)}</div>
-        ${figures([["min", scale.label(1)], ["p50", quantile(0.5)], ["p99", quantile(0.99)],
-            ["max", scale.label(255)]])}`;
+            </span>`)}</div>`;
 }
 
 /** @param {Population} all */
@@ -95,8 +121,10 @@ export function distributionCard({ colour: scale }) {
     }
     const isRange = !scale.categories && buckets.length > 1;
     const asTable = Boolean(parameter("table"));
-    return card("Distribution", `${scale.field.name} of all`, isRange && !asTable
-        ? histogram(scale, buckets, total)
+    const unset = scale.column.values?.unset;
+    const hint = `${scale.field.name} of all${unset ? ` but ${format.count(unset)} without a value` : ""}`;
+    return card("Distribution", hint, isRange && !asTable
+        ? [histogram(buckets), summary(scale)]
         : table("Distribution", buckets.filter(bucket => scale.categories || bucket.count), [
             [scale.field.name,
                 ({ label, where }) => where ? html`<a href=${linkToMatches(where)}>${label}</a>` : label],
@@ -123,13 +151,19 @@ export function groupsCard(type) {
     }
     /** @type {Live<Groups>} */
     const live = poll(path([...within(), "types", type.name, "groups", ...by ? [by.name] : []],
-        { sum: of, where: parameter("where"), shared: "true" }), querySeconds(type.name));
+        { sum: of, where: parameter("where"), order: "count", limit: MOST_GROUPS, shared: "true" }),
+    querySeconds(type.name), true);
+    // The last digits of a sum of floating-point numbers are noise. All other sums are exact.
+    const noise = { FLOAT: FLOAT_DIGITS, DOUBLE: DOUBLE_DIGITS }[fields.find(field => field.name === of)?.kind ?? ""];
+    const digits = { sum: noise, mean: MEAN_DIGITS, min: noise, max: noise };
     /** @type {TableColumn<Groups["groups"][0]>[]} */
     const sums = /** @type {const} */ (["sum", "mean", "min", "max"]).map(name => [name, ({ [name]: figure }) =>
-        html`<span title=${figure}>${typeof figure === "number" ? format.rough(figure) : figure}</span>`, "number"]);
-    const cut = (live.data?.groups.length ?? 0) > MOST_GROUPS ? `the ${MOST_GROUPS} largest ` : "";
-    return card("Groups", cut + (parameter("where") && "of matches"), loaded(live, ({ groups }) =>
-        table("Groups", groups.toSorted((a, b) => b.count - a.count).slice(0, MOST_GROUPS), [
+        html`<span title=${figure}>${format.figure(figure, digits[name])}</span>`, "number"]);
+    const total = live.data?.total ?? 0;
+    const hint = [total > MOST_GROUPS && `the ${MOST_GROUPS} largest of ${format.count(total)}, by instances`,
+        parameter("where") && "of matches"].filter(Boolean).join(", ");
+    return card("Groups", hint, loaded(live, ({ groups }) =>
+        table("Groups", groups, [
             [by?.name ?? "group", ({ key }) => by ? value(key) : "all"],
             ["instances", ({ count }) => format.count(count), "number"], ...of ? sums : [],
         ], "No instance matches.")), tools);

@@ -11,6 +11,8 @@ import { access, isCluster, machineOf, querySeconds, within } from "../system.js
 /** @import {TableColumn} from "../parts.js" */
 
 const ROWS = 20;
+/** Excel expects the decimal sign of the user's locale. */
+const EXCEL = { excel: "true", decimal: (0.5).toLocaleString().includes(",") ? "comma" : "" };
 
 const offset = () => Math.max(0, Number(parameter("offset")) || 0);
 const query = () => ({ where: parameter("where"), order: parameter("order") });
@@ -64,14 +66,15 @@ function fieldColumn({ name, kind, masked, numeric, column }) {
 export function matchesCard(type) {
     const { data, problem } = found(type);
     const end = offset() + (data?.instances.length ?? 0);
-    /** @param {string} file */
-    const download = file => url(path([...within(), "types", type.name, file], query()));
+    /** @param {string} file @param {Record<string, string>} form */
+    const download = (file, form = {}) => url(path([...within(), "types", type.name, file], { ...query(), ...form }));
     /** @type {TableColumn<Instance>[]} */
     const machine = isCluster() ? [["machine", ({ id }) => machineOf(id), "hint"]] : [];
     return card("Instances", data?.instances.length ? `${offset() + 1} to ${end} of ${format.count(data.count)}` : "",
         problem ? empty("The search has failed.") : loaded({ data }, ({ instances }) => table("Instances", instances,
             [["id", ({ id }) => value(id)], ...machine, ...type.fields.map(fieldColumn)], "No instance matches.")),
         html`${access().data?.values ? html`<a class="button" download href=${download("export.csv")}>CSV</a>
+                <a class="button" download href=${download("export.csv", EXCEL)}>CSV for Excel</a>
                 <a class="button" download href=${download("export.jsonl")}>JSON Lines</a>` : nothing}
             <button ?disabled=${offset() === 0} @click=${() => choose({ offset: offset() - ROWS })}>Previous</button>
             <button ?disabled=${data && end >= data.count} @click=${() => choose({ offset: end })}>Next</button>`);

@@ -105,10 +105,7 @@ public class Field<A, V> {
         return Condition.of(name, Operator.BETWEEN, lowest, highest);
     }
 
-    /**
-     * {@return the condition that an alarm is not set, or an id is that of nobody} Other state is never null, so a
-     * query refuses it there.
-     */
+    /** {@return the condition that an alarm is not set, or an id is that of nobody} Other state is never null. */
     public final Condition<A> isNull() {
         return Condition.of(name, Operator.NULL);
     }

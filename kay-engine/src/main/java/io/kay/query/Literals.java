@@ -62,9 +62,8 @@ final class Literals {
         return like;
     }
 
-    static InvalidQueryException neverNull(FieldPath field) {
-        return new InvalidQueryException(
-                field.name() + " is never null, as only alarms and ids can be; compare it with "
+    static String neverNull(FieldPath field) {
+        return field.name() + " is never null, as only alarms and ids can be; compare it with "
                         + switch (field.kind()) {
                             case BOOLEAN -> "false";
                             case CHAR -> "the character U+0000";
@@ -75,8 +74,7 @@ final class Literals {
                             case UUID -> new UUID(0, 0);
                             case TEXT, STRING -> "the empty text ''";
                             default -> "0";
-                        } + ", which it is until it is set",
-                field.name());
+                        } + ", which it is until it is set";
     }
 
     private static Object parsed(FieldPath field, String text) {

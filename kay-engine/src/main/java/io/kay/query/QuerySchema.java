@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -241,9 +242,6 @@ public final class QuerySchema {
                     name + " is of kind " + field.kind() + ", not a text; use =, !=, <, <=, >, >=, between or in",
                     name);
         }
-        if (operator == Operator.NULL && field.kind() != FieldKind.ALARM && field.kind() != FieldKind.ID) {
-            throw Literals.neverNull(field);
-        }
         List<Object> converted = values.stream().map(value -> Literals.convert(field, value)).toList();
         if (values.stream().anyMatch(value -> Literals.isDay(field, value))) {
             return byDays(field, operator, converted,
@@ -257,6 +255,16 @@ public final class QuerySchema {
             case EMPTY -> Condition.of(name, Operator.IN, "");
             default -> new Comparison<>(name, operator, converted);
         };
+    }
+
+    /**
+     * {@return why it is probably a mistake to ask whether a field is null; empty if it can be}
+     *
+     * @param field a field of this schema
+     */
+    public static Optional<String> whyNeverNull(FieldPath field) {
+        return field.kind() == FieldKind.ALARM || field.kind() == FieldKind.ID ? Optional.empty()
+                : Optional.of(Literals.neverNull(field));
     }
 
     /** A day stands for all its instants, from the first to the last. */

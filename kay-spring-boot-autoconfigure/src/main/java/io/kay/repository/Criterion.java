@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import org.slf4j.LoggerFactory;
 import org.springframework.core.ResolvableType;
 import org.springframework.data.repository.query.parser.Part;
 import org.springframework.util.ClassUtils;
@@ -45,6 +46,12 @@ final class Criterion {
         }
         schema.checked(part.getNumberOfArguments() == 0 ? bind(Collections.emptyIterator())
                 : Condition.of(field.name(), Operator.IN));
+        if (operator == Operator.NULL) { // not refused, as an application may be running with it
+            QuerySchema.whyNeverNull(field)
+                    .ifPresent(why -> LoggerFactory.getLogger(KayRepository.class)
+                            .warn("IsNull in a repository of {} matches nothing, and IsNotNull everything: {}",
+                                    schema.type(), why));
+        }
         for (int i = 0; i < part.getNumberOfArguments(); i++) {
             check(parameters.next());
         }

@@ -194,7 +194,11 @@ public final class QueryText {
     private <A> Condition<A> equality(FieldPath field, String word, Token value) {
         if (!field.value().constants().contains(value.text())) {
             if (value.keyword().equals("null")) {
-                return checked(field, Operator.NULL, value);
+                Condition<A> isNull = checked(field, Operator.NULL, value);
+                QuerySchema.whyNeverNull(field).ifPresent(why -> {
+                    throw value.wrong(why, field.name());
+                });
+                return isNull;
             } else if (value.keyword().equals("empty") && word.startsWith("is")) {
                 return checked(field, Operator.EMPTY, value);
             }

@@ -13,10 +13,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.mockito.Mockito;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Profile;
 import org.springframework.data.jdbc.repository.query.Query;
 import org.springframework.data.repository.CrudRepository;
@@ -90,7 +93,14 @@ class SpringDataHabitsTests {
 
     @NoRepositoryBean
     interface NeverNull extends KayRepository<Visit, String> {
-        long countBySeenIsNull();
+        long countBySeenIsNotNull();
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aMethodThatAsksForNullWhereThereIsNoneWorksWithAWarning(CapturedOutput output) {
+        assertThat(KayRepositories.create(kit.system(), NeverNull.class).countBySeenIsNotNull()).isEqualTo(4);
+        assertThat(output).contains("IsNotNull everything: seen is never null");
     }
 
     @NoRepositoryBean
@@ -114,7 +124,7 @@ class SpringDataHabitsTests {
 
     @Test
     void whatKayCannotDoIsRefusedAtTheStart() {
-        Map.of(NeverNull.class, "seen is never null", Annotated.class, "no query of an annotation", Misspelt.class,
+        Map.of(Annotated.class, "no query of an annotation", Misspelt.class,
                 "did you mean 'guests'?", WrongKeys.class, "use String, the key", Both.class, "KayRepository alone")
                 .forEach((wrong, advice) -> assertThatThrownBy(() -> KayRepositories.create(kit.system(), wrong))
                         .isInstanceOf(InvalidRepositoryException.class)

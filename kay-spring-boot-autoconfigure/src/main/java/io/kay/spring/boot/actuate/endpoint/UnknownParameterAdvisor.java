@@ -13,10 +13,13 @@ import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
+import io.kay.api.Internal;
+
 /**
  * Refuses unknown parameters of {@link KayEndpointWebExtension}, in the address or in the body. The operations
  * themselves get only those that they declare.
  */
+@Internal
 public final class UnknownParameterAdvisor implements OperationInvokerAdvisor {
 
     private static final EndpointId KAY = EndpointId.of("kay");

@@ -179,7 +179,8 @@ final class ManifestReader {
         }
         return new Manifest.Store(Integer.parseInt(words[1]), Integer.parseInt(words[2]),
                 new StoreImage(Integer.parseInt(words[3]), Integer.parseInt(words[4]), rows, slots, tails,
-                        isNext("keys") ? keys() : null, timers()));
+                        isNext("keys") ? keys() : null, timers(),
+                        words.length > 5 && words[5].equals(ManifestWriter.CLEARED)));
     }
 
     private List<TimerTableImage> timers() {

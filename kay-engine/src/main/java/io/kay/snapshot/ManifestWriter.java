@@ -37,7 +37,8 @@ import io.kay.store.TimerTableImage;
  * trait 2 Payer                            number, name
  * retired 3 Loan                           as trait, for a type or trait that no longer exists
  * message 4 Account$Pay (amount%0020long)  tag, class, components; %0020 is a blank. Keys follow in the same form
- * store 1 0 40 1                           type, partition, instances, first companion handle never used
+ * store 1 0 40 1 cleared                   type, partition, instances, first companion handle never used; whether unused
+ *                                          bytes are zero. A reader may ignore the last word, and a writer leave it out
  * rows 6                                   a row's number shifted right by this is its chunk's number
  * part rows-1-0-0 2048 1920 1841 a4f25a8e  name, capacity, bytes used, offset or "own" for a file of its own, checksum
  * slots 10                                 as rows; parts follow
@@ -59,6 +60,7 @@ final class ManifestWriter {
     /** Stands for an empty list or text. */
     static final String NONE = "-";
     static final String COLUMNS = "columns";
+    static final String CLEARED = "cleared";
 
     private final StringBuilder text = new StringBuilder();
 
@@ -126,7 +128,8 @@ final class ManifestWriter {
 
     private void store(Manifest.Store store) {
         StoreImage image = store.image();
-        line("store", store.type(), store.partition(), image.count(), image.externals());
+        line("store", store.type(), store.partition(), image.count(), image.externals(),
+                image.cleared() ? CLEARED : NONE);
         line("rows", image.rows().shift());
         parts(image.rows());
         line("slots", image.slots().shift());

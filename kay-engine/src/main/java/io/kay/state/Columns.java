@@ -49,6 +49,9 @@ public final class Columns {
     /** As {@link RowAccess#setText}. */
     public static void setText(MemorySegment chunk, long row, int offset, String value, int maxLength, String field) {
         RowAccess.requireFit(value, maxLength, field);
+        for (int i = chunk.get(RowAccess.INT, row + distance(offset)) - 1; i >= value.length(); i--) {
+            chunk.set(RowAccess.CHAR, row + distance(offset + Integer.BYTES + i * Character.BYTES), '\0');
+        }
         chunk.set(RowAccess.INT, row + distance(offset), value.length());
         for (int i = 0; i < value.length(); i++) {
             chunk.set(RowAccess.CHAR, row + distance(offset + Integer.BYTES + i * Character.BYTES), value.charAt(i));

@@ -36,7 +36,7 @@ public final class RowAccess {
     }
 
     /**
-     * Writes a text into its reserved space.
+     * Writes a text into its reserved space, and clears the rest of a longer one that was there.
      *
      * @param field name of the field for errors, such as {@code Car.name}
      * @throws LimitExceededException if the text is longer than declared
@@ -44,6 +44,9 @@ public final class RowAccess {
     public static void setText(MemorySegment chunk, long offset, String value, int maxLength, String field) {
         requireFit(value, maxLength, field);
         int length = value.length();
+        for (int i = chunk.get(INT, offset) - 1; i >= length; i--) {
+            chunk.set(CHAR, offset + Integer.BYTES + 2L * i, '\0');
+        }
         chunk.set(INT, offset, length);
         for (int i = 0; i < length; i++) {
             chunk.set(CHAR, offset + Integer.BYTES + 2L * i, value.charAt(i));

@@ -80,6 +80,8 @@ abstract class RowEntries extends RowValue {
         if (size == 0) {
             setNumber(COUNT, 0);
             setNumber(END, HEADER);
+        } else {
+            erase(number(END), Math.min(added, size - number(END))); // where the slots were
         }
     }
 
@@ -104,6 +106,12 @@ abstract class RowEntries extends RowValue {
                 tail.set(RowAccess.INT, at, tail.get(RowAccess.INT, at) + bytes); // move has announced the write
             }
         }
+        if (bytes < 0) {
+            erase(end + bytes, -bytes);
+        }
+        if (places < 0) {
+            erase(slot(count - 1), SLOT);
+        }
         setNumber(COUNT, count + places);
         setNumber(END, end + bytes);
     }
@@ -111,6 +119,12 @@ abstract class RowEntries extends RowValue {
     private void move(int from, int to, int distance) {
         long target = writable(from + distance, to - from);
         MemorySegment.copy(tail(), page() + from, tail(), target, to - from);
+    }
+
+    /** Snapshots save the free bytes of a page too. */
+    private void erase(int at, int length) {
+        tails.beforeWrite(chunk, row, offset, 1, at, length);
+        tails.clear(tails.ref(chunk, row, offset), at, length);
     }
 
     private void write(int start, SlottedPage.Entry entry) {

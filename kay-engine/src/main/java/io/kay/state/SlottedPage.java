@@ -77,6 +77,16 @@ public final class SlottedPage {
         return bytes;
     }
 
+    /** Where the free bytes begin in a page that is not empty. */
+    public static int freeStart(MemorySegment tail, long page) {
+        return tail.get(RowAccess.INT, page + END);
+    }
+
+    /** Where they end. */
+    public static int freeEnd(MemorySegment tail, long page, int pageBytes) {
+        return pageBytes - tail.get(RowAccess.INT, page + COUNT) * SLOT;
+    }
+
     static int slot(int pageBytes, int index) {
         return pageBytes - (index + 1) * SLOT;
     }

@@ -80,6 +80,9 @@ public abstract class Tails {
         touch(ref);
     }
 
+    /** Sets content that is no longer used to zero, and announces that. Only tails that reach files need it. */
+    protected void clear(int ref, int at, int length) {}
+
     /** Content capacity of a tail, in bytes; 0 for no tail. */
     protected abstract int capacity(int ref);
 
@@ -211,11 +214,19 @@ public abstract class Tails {
             MemorySegment.copy(tail, content + from + (long) removed * elementBytes, tail,
                     content + from + (long) inserted * elementBytes, rest);
         }
+        clearRest(ref, (int) needed, used);
         chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES, size - removed + inserted);
         if (removed > inserted && needed < capacity(ref) / 4) {
             shrinkLater(chunk, row, offset, ref);
         }
         return content + from;
+    }
+
+    /** Clears the end of a value if it has become shorter. Whoever may undo that must have saved it. */
+    private void clearRest(int ref, int used, int usedBefore) {
+        if (used < usedBefore) {
+            clear(ref, used, usedBefore - used);
+        }
     }
 
     final void requirePossible(int offset, long bytes) {
@@ -258,6 +269,7 @@ public abstract class Tails {
             ref(chunk, row, offset, ref);
         }
         touch(ref, 0, bytes);
+        clearRest(ref, bytes, used);
         chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES, bytes);
         if (bytes < capacity(ref) / 4) {
             shrinkLater(chunk, row, offset, ref);
@@ -385,6 +397,11 @@ public abstract class Tails {
         });
     }
 
+    /** Whether an earlier state of the instance in a row is kept. */
+    public final boolean hasKept(MemorySegment chunk, long row) {
+        return !kept.isEmpty() && !kept(chunk, row).isEmpty();
+    }
+
     private List<StateBefore> kept(MemorySegment chunk, long row) {
         return kept.getOrDefault(StateReader.id(chunk, row), List.of());
     }
@@ -416,6 +433,7 @@ public abstract class Tails {
         undo.touch(this, ref);
         undo.copySaved(chunk(ref), offset(ref) + undo.savedFrom(), undo.savedFrom(), undo.savedBytes());
         undo.applyLog(chunk(ref), offset(ref), undo.used());
+        clearRest(ref, undo.used(), used);
         chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES, undo.used() / field.elementBytes());
         if (undo.used() < capacity(ref) / 4) {
             shrinkLater(chunk, row, offset, ref);

@@ -148,6 +148,7 @@ final class Chunks {
      * @param count number of elements in use, starting with 0
      */
     ChunkImage image(String name, long count, ChunkSink snapshot) {
+        eraseRestOfGroup((int) count);
         sink = snapshot;
         nextPending = 0;
         List<ChunkPart> image = new ArrayList<>();
@@ -162,7 +163,8 @@ final class Chunks {
                 continue;
             }
             ChunkPart part;
-            if (guards[i] == CLEAN && before != null && before.saved() != null) {
+            // Removing the last elements writes nothing, but the file of the chunk still has them.
+            if (guards[i] == CLEAN && before != null && before.saved() != null && before.used() == used) {
                 assert before.isFull() : Invariants.broken("only a chunk with a file of its own is linked");
                 part = before.again();
             } else {
@@ -173,6 +175,37 @@ final class Chunks {
             image.add(part);
         }
         return new ChunkImage(shift, image);
+    }
+
+    /** The last group is saved whole, with elements that were removed and with what its memory held before. */
+    private void eraseRestOfGroup(int count) {
+        int used = count & (group - 1);
+        if (used > 0) {
+            for (long column = 0; column < elementWords(); column++) {
+                erase(count, offset(count - used) + (column * group + used) * Long.BYTES,
+                        (long) (group - used) * Long.BYTES);
+            }
+        }
+    }
+
+    /**
+     * Sets unused bytes in the chunk of an element to zero, for a snapshot that is about to be taken. Commits do not get
+     * them. If they are zero already, the chunk stays clean.
+     */
+    void erase(int element, long offset, long length) {
+        MemorySegment chunk = chunk(element);
+        long end = offset + length;
+        long at = offset;
+        while (at + Long.BYTES <= end && chunk.get(RowAccess.LONG, at) == 0) {
+            at += Long.BYTES;
+        }
+        while (at < end && chunk.get(RowAccess.BYTE, at) == 0) {
+            at++;
+        }
+        if (at < end) {
+            touchUnmarked(element);
+            chunk.asSlice(at, end - at).fill((byte) 0);
+        }
     }
 
     /**

@@ -25,6 +25,8 @@ import io.kay.state.RowAccess;
  * page: strided (1 bit), table (7), first word (56) | mask (8) | lowest byte (4 bits), number of bytes (4)
  *       | for each bit of the mask, these bytes of its word, lowest first
  * </pre>
+ *
+ * <p>A page with no bytes sets its words to zero, so clearing a large value takes little room.
  */
 public final class DirtyWords {
 
@@ -174,11 +176,17 @@ public final class DirtyWords {
         MemorySegment chunk = chunks.numbered(number);
         int to = buffer.arrayOffset() + buffer.position();
         byte[] bytes = buffer.array();
+        long any = 0;
         for (; mask != 0; mask &= mask - 1, to += length) {
             long word = chunk.get(RowAccess.LONG, (first + Long.numberOfTrailingZeros(mask) * step) * Long.BYTES);
             WORD.set(bytes, to, word >>> (lowest * Byte.SIZE)); // the next one overwrites what is too much
+            any |= word;
         }
-        buffer.position(to - buffer.arrayOffset());
+        if (any == 0) {
+            buffer.put(buffer.position() - 1, (byte) 0);
+        } else {
+            buffer.position(to - buffer.arrayOffset());
+        }
     }
 
     /**
@@ -193,7 +201,7 @@ public final class DirtyWords {
             int span = section.get();
             int shift = (span >>> 4) * Byte.SIZE;
             int length = span & 0xF;
-            long bits = -1L >>> (Long.SIZE - length * Byte.SIZE) << shift;
+            long bits = length == 0 ? -1L : -1L >>> (Long.SIZE - length * Byte.SIZE) << shift;
             Chunks target = targets[table(key)];
             for (long first = key & ~(-1L << TABLE_SHIFT); mask != 0; mask &= mask - 1) {
                 long value = read(section, length) << shift;

@@ -49,6 +49,8 @@ public final class InstanceStore implements Rows {
     /** Null if the type has no key. */
     private final @Nullable KeyedRows keys;
     private final AlarmIndex alarms;
+    /** Whether all unused bytes of rows and tails are zero; see {@link Leftovers}. */
+    boolean cleared = true;
 
     private @Nullable IntConsumer beforeRemoval;
     /** Null unless changes are tracked. */
@@ -423,7 +425,7 @@ public final class InstanceStore implements Rows {
         List<TailImage> tailImages = grows ? tails.image("tails-" + name, snapshot) : List.of();
         return new StoreImage(count, tails.externalLimit(), rows.image("rows-" + name, count, snapshot),
                 slots.image("slots-" + name, snapshot), tailImages,
-                keys == null ? null : keys.image(name, snapshot));
+                keys == null ? null : keys.image(name, snapshot), cleared);
     }
 
     /**
@@ -460,6 +462,7 @@ public final class InstanceStore implements Rows {
         }
         count = StoreChanges.count(image, sections);
         alarms.loaded(count);
+        cleared = image.cleared();
     }
 
     /**
@@ -469,6 +472,7 @@ public final class InstanceStore implements Rows {
      * @param conversion converts the old state to the new one
      */
     public void takeOver(InstanceStore before, BiFunction<Long, RowImage, RowImage> conversion) {
+        cleared = before.cleared; // a conversion may copy unused bytes with the values
         for (int slot = 0; slot < before.slots.size(); slot++) {
             int entry = before.slots.get(slot);
             if (entry != 0) {

@@ -9,6 +9,8 @@ import io.kay.state.RowAccess;
 /**
  * The tails of one size. Each begins with eight bytes: the slot of its instance and the offset of its field. In a hole,
  * these bytes hold the neighbours in the list of holes, so that any hole can be unlinked at once. One thread at a time.
+ *
+ * <p>Snapshots save all places below the count. So a hole is zero behind its header, as is the unused rest of a tail.
  */
 final class SizeClass {
 
@@ -66,7 +68,7 @@ final class SizeClass {
         chunk(index).set(RowAccess.INT, offset(index) + Integer.BYTES, value);
     }
 
-    /** A place with undefined contents. */
+    /** A place whose content is zero. */
     int allocate(int slot, int field) {
         recounted = true;
         int index;
@@ -77,6 +79,7 @@ final class SizeClass {
             index = count;
             elements.ensure(count + 1); // first, because it may run out of memory
             count++;
+            clear(index, 0, bytes - HEADER);
         }
         set(index, slot, field);
         return index;
@@ -85,6 +88,7 @@ final class SizeClass {
     void free(int index) {
         recounted = true;
         if (index < count - 1) {
+            clear(index, 0, bytes - HEADER);
             set(index, link(firstHole), link(NONE));
             if (firstHole != NONE) {
                 field(firstHole, link(index));
@@ -136,7 +140,7 @@ final class SizeClass {
         holes--;
     }
 
-    private boolean isHole(int index) {
+    boolean isHole(int index) {
         return slot(index) < 0;
     }
 
@@ -155,6 +159,17 @@ final class SizeClass {
         if (!elements.isOpen(index)) {
             elements.touch(index, offset(index) + HEADER + at, length);
         }
+    }
+
+    /** Sets a range of the content of a tail to zero. */
+    void clear(int index, int at, int length) {
+        touch(index, at, length);
+        chunk(index).asSlice(offset(index) + HEADER + at, length).fill((byte) 0);
+    }
+
+    /** As {@link Chunks#erase}, for the content of a tail between two offsets. */
+    void erase(int index, int from, int to) {
+        elements.erase(index, offset(index) + HEADER + from, to - from);
     }
 
     void writeCounts(int number, CommitOutput out) {

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param tails their growing values
  * @param keys their keys, null if the type had none
  * @param timers the timers of the partition
+ * @param cleared whether its unused bytes are known to be zero; see {@link Leftovers}
  */
 public record StoreImage(int count, int externals, ChunkImage rows, ChunkImage slots, List<TailImage> tails,
-        @Nullable KeyIndexImage keys, List<TimerTableImage> timers) {
+        @Nullable KeyIndexImage keys, List<TimerTableImage> timers, boolean cleared) {
 
     public StoreImage {
         tails = List.copyOf(tails);
@@ -26,13 +27,13 @@ public record StoreImage(int count, int externals, ChunkImage rows, ChunkImage s
 
     /** An image without timers. */
     public StoreImage(int count, int externals, ChunkImage rows, ChunkImage slots, List<TailImage> tails,
-            @Nullable KeyIndexImage keys) {
-        this(count, externals, rows, slots, tails, keys, List.of());
+            @Nullable KeyIndexImage keys, boolean cleared) {
+        this(count, externals, rows, slots, tails, keys, List.of(), cleared);
     }
 
     /** The same instances with timers. */
     public StoreImage with(List<TimerTableImage> tables) {
-        return new StoreImage(count, externals, rows, slots, tails, keys, tables);
+        return new StoreImage(count, externals, rows, slots, tails, keys, tables, cleared);
     }
 
     /** All chunks. */

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.commit.CommitOutput;
+import io.kay.state.SlottedPage;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.state.StateReader;
@@ -101,6 +102,11 @@ final class TailStore extends Tails {
     @Override
     protected void touch(int ref, int at, int length) {
         sizeClass(ref).touch(index(ref), at, length);
+    }
+
+    @Override
+    protected void clear(int ref, int at, int length) {
+        sizeClass(ref).clear(index(ref), at, length);
     }
 
     @Override
@@ -240,6 +246,30 @@ final class TailStore extends Tails {
             }
         }
         abandonExternals(chunk, row);
+    }
+
+    /** Erases what the holes contain; see {@link Leftovers}. */
+    void eraseHoles() {
+        for (SizeClass of : classes) {
+            for (int index = 0; of != null && of.holes > 0 && index < of.count(); index++) {
+                if (of.isHole(index)) {
+                    of.erase(index, 0, of.bytes() - SizeClass.HEADER);
+                }
+            }
+        }
+    }
+
+    /** Erases the bytes of a tail that its value does not use; see {@link Leftovers}. */
+    void eraseUnused(MemorySegment chunk, long row, StateField field) {
+        int ref = tailOf(chunk, row, field.offset());
+        if (ref != 0) {
+            int used = size(chunk, row, field.offset()) * field.elementBytes();
+            sizeClass(ref).erase(index(ref), used, capacity(ref));
+            if (used > 0 && field.kind().isSlotted()) {
+                sizeClass(ref).erase(index(ref), SlottedPage.freeStart(chunk(ref), offset(ref)),
+                        SlottedPage.freeEnd(chunk(ref), offset(ref), used));
+            }
+        }
     }
 
     /** Places in use, including holes. */

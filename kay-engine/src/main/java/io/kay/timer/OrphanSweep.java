@@ -1,6 +1,10 @@
 package io.kay.timer;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 import io.kay.Id;
 import io.kay.store.InstanceStore;
@@ -26,6 +30,8 @@ public final class OrphanSweep {
     private long swept;
     private long seen;
     private boolean planned;
+    /** The numbers of the orphans that wait to become dead letters. Some may have fired. */
+    private final Set<Long> spared = new LinkedHashSet<>();
     /** Where the sweep continues; beyond the tables if none is under way. */
     private int table = Integer.MAX_VALUE;
     private long number;
@@ -44,6 +50,40 @@ public final class OrphanSweep {
             sweep();
         }
         return isUnderWay() || store.deaths() != seen;
+    }
+
+    /** Sweeps restored timers, as the earlier process may have ended before its sweep. Before the first turn. */
+    public void restored() {
+        if (timers.isUsed()) {
+            begin();
+            while (isUnderWay()) {
+                sweep();
+            }
+        }
+    }
+
+    /** Whether orphans may wait to become dead letters. Also at a cut. */
+    public boolean hasSpared() {
+        return !spared.isEmpty();
+    }
+
+    /** Ends those orphans, and returns their messages, each with its envelope. */
+    public List<byte[]> takeSpared() {
+        List<byte[]> letters = new ArrayList<>();
+        if (!timers.system.lifeCycle.accepting()) { // the last snapshot has them, so the next run reports them
+            return letters;
+        }
+        synchronized (timers) {
+            for (long orphan : spared) {
+                int row = timers.table(orphan).find(orphan);
+                if (row != TimerTable.NONE) {
+                    letters.add(timers.table(orphan).rows.spec(row).letter());
+                    timers.cancel(orphan);
+                }
+            }
+        }
+        spared.clear();
+        return letters;
     }
 
     private boolean isUnderWay() {
@@ -97,13 +137,16 @@ public final class OrphanSweep {
 
     private void endIfOrphan(TimerTable from, int row) {
         long to = from.rows.to(row);
-        if (from.rows.isFree(row) || from.rows.isEnding(row) || Id.version(to) == 0
+        if (from.rows.isFree(row) || Id.version(to) == 0
                 || !timers.mailbox.equals(timers.system.registry.mailboxOf(to))
                 || store.find(to) != InstanceStore.NONE || store.unborn(to)) {
             return;
         }
-        if (from.ending() < DEAD_LETTERS) {
+        if (from.rows.isEnding(row) || from.ending() < DEAD_LETTERS) {
             from.endAfterFiring(row);
+            if (spared.add(from.rows.number(row)) && spared.size() > DEAD_LETTERS * (StoredTable.TABLES + 1)) {
+                spared.removeIf(orphan -> timers.table(orphan).find(orphan) == TimerTable.NONE);
+            }
         } else {
             from.remove(row);
         }

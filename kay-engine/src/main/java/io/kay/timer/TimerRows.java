@@ -74,10 +74,6 @@ final class TimerRows {
         return (long) count * WORDS + bodyEnd;
     }
 
-    int words(int row) {
-        return WORDS + bodyWords(row);
-    }
-
     long bytes() {
         return rows.bytes() + bodies.bytes();
     }
@@ -299,11 +295,19 @@ final class TimerRows {
         }
     }
 
+    /** Clears the body of a timer that ends, as snapshots save free rows too. Returns the words that it took. */
+    int clear(int row) {
+        int words = bodyWords(row);
+        bodies.fill(body(row), body(row) + words, 0);
+        return WORDS + words;
+    }
+
     /** Moves a timer down to a free row, or leaves it. Returns the end of its body. */
     int move(int from, int to, int body) {
         int words = bodyWords(from);
         if (from != to) {
             bodies.copy(body(from), body, words);
+            bodies.fill(Math.max(body(from), body + words), body(from) + words, 0);
             rows.copy(from * WORDS, to * WORDS, BODY);
             rows.set(to * WORDS + BODY, (long) body << Integer.SIZE | (rows.get(from * WORDS + BODY) & 0xFFFFFFFFL));
             due(from, FREE);

@@ -157,7 +157,7 @@ final class TimerTable {
             shortestPeriod = NEVER;
         }
         live--;
-        liveWords -= rows.words(row);
+        liveWords -= rows.clear(row);
         schedule(row, FREE);
     }
 

@@ -16,11 +16,13 @@ import io.kay.inbox.InboxReader;
 import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
+import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.reply.Asker;
 import io.kay.reply.PendingReplies;
 import io.kay.route.Counters;
+import io.kay.route.DeadLetters;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.KeyedRecipient;
@@ -29,6 +31,7 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 import io.kay.store.ChunkSink;
 import io.kay.store.InstanceStore;
+import io.kay.store.Leftovers;
 import io.kay.timer.HandlerTimers;
 import io.kay.timer.OrphanSweep;
 import io.kay.timer.PartitionTime;
@@ -66,6 +69,8 @@ public final class Partition implements Asker {
     private final PartitionTimers ownTimers;
     private final HandlerTimers handlerTimers;
     private final OrphanSweep orphans;
+    private final Leftovers leftovers;
+    private final DeadLetters deadLetters;
     private final boolean commits;
     /** Limits the messages per turn, so that the worker's other partitions do not wait long. */
     private final CallBudget budget = new CallBudget(FIRST_TURN_MESSAGES, Integer.MAX_VALUE / 2, TURN_NANOS);
@@ -106,6 +111,8 @@ public final class Partition implements Asker {
         this.alarmPass = new AlarmPass(turn, panics, new IdleExpiry(turn, replies, ownTimers, owed), owed);
         this.handlerTimers = new HandlerTimers(timers, ownTimers, turn.time(), new TimerTurn(turn));
         this.orphans = new OrphanSweep(ownTimers, store);
+        this.leftovers = new Leftovers(store);
+        this.deadLetters = services.deadLetters();
         this.firings = new Firings(turn, alarmPass, timers, ownTimers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);
     }
@@ -116,6 +123,7 @@ public final class Partition implements Asker {
         turn.begin(execution.dispatcher(turn, dispatcher));
         requests.answers().owed().begin();
         firings.announceAlarms();
+        orphans.restored();
     }
 
     /** What all threads see of it. Any thread. */
@@ -407,6 +415,11 @@ public final class Partition implements Asker {
 
     /** An image of the partition. Under a cut; everything it sent is published. */
     public PartitionImage image(ChunkSink sink) {
+        if (orphans.hasSpared()) {
+            mailbox.execute(this::endOrphans, _ -> {
+            });
+        }
+        leftovers.erase();
         List<BroadcastPass> underWay = passes.underWay();
         List<RetainedBlock> ofUsers = new ArrayList<>();
         List<RetainedBlock> ofEssential = new ArrayList<>();
@@ -428,6 +441,19 @@ public final class Partition implements Asker {
                 ofUsers.forEach(retained -> routing.blocks().release(retained.block()));
                 ofEssential.forEach(retained -> routing.blocks().release(retained.block()));
             }
+        }
+    }
+
+    /**
+     * Makes dead letters of the timers to dead instances, or all snapshots would have their messages until they are due.
+     * Not at the cut: listeners cannot run there, and a snapshot has each message that has not ended before it.
+     */
+    private void endOrphans() {
+        for (byte[] letter : orphans.takeSpared()) {
+            Block block = EncodedMessage.open(letter);
+            counters.dead++;
+            deadLetters.dead(type().name(), Envelope.recipient(block, 0), null, messages().of(Envelope.tag(block, 0)),
+                    block, 0);
         }
     }
 

@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
 import io.kay.commit.CommitOutput;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
+import io.kay.state.FieldKind;
 import io.kay.state.KeyFormat;
 import io.kay.state.RowAccess;
+import io.kay.state.SlottedPage;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 
@@ -51,7 +53,7 @@ public final class StoreReplica {
         return out.finish().remaining();
     }
 
-    /** Compares every byte that has a meaning. */
+    /** Compares every byte that a snapshot would save of rows in use, tails, slots and keys. */
     public void requireEqual() {
         require(count == store.count(), "the count", count);
         StateLayout layout = store.layout();
@@ -62,6 +64,7 @@ public final class StoreReplica {
             for (StateField field : growing) {
                 require(isEqual(row, field), field.name(), row);
             }
+            requireCleared(row);
         }
         for (int slot = 0; slot < Math.max(store.slotLimit(), copy.slotLimit()); slot++) {
             require(store.slots.get(slot) == copy.slots.get(slot), "slot", slot);
@@ -78,6 +81,33 @@ public final class StoreReplica {
         }
     }
 
+    /** Snapshots save unused bytes too, so nothing may be left in them. */
+    private void requireCleared(int row) {
+        MemorySegment bytes = MemorySegment.ofArray(store.layout().copy(store.chunk(row), store.offset(row)));
+        for (StateField field : store.layout().fields()) {
+            String what = "the unused bytes of " + field.name() + " in row";
+            int first =
+                    bytes.byteSize() - field.offset() < Integer.BYTES ? 0 : bytes.get(RowAccess.INT, field.offset());
+            if (field.kind() == FieldKind.TEXT) {
+                require(isZero(bytes, field.offset() + Integer.BYTES + 2L * first, field.offset() + field.size()), what,
+                        row);
+            } else if (field.hasTail() && first != 0 && bytes.get(RowAccess.LONG, field.offset()) > 0) {
+                MemorySegment tail = store.tails.chunk(first);
+                long start = store.tails.offset(first);
+                int used = store.tails.content(store.chunk(row), store.offset(row), field).length;
+                require(isZero(tail, start + used, start + store.tails.capacity(first)), what, row);
+                require(used == 0 || !field.kind().isSlotted() || isZero(tail,
+                        start + SlottedPage.freeStart(tail, start), start + SlottedPage.freeEnd(tail, start, used)),
+                        what,
+                        row);
+            }
+        }
+    }
+
+    private static boolean isZero(MemorySegment bytes, long from, long to) {
+        return bytes.asSlice(from, to - from).mismatch(MemorySegment.ofArray(new byte[(int) (to - from)])) < 0;
+    }
+
     private boolean isEqual(int row, StateField field) {
         if (field.kind().hasTail()) {
             return Arrays.equals(store.tails.content(store.chunk(row), store.offset(row), field),
@@ -90,7 +120,12 @@ public final class StoreReplica {
     private static void requireEqual(SizeClass one, SizeClass other) {
         require(one.count() == other.count() && one.firstHole == other.firstHole && one.holes == other.holes,
                 "the counts of the size class", one.bytes());
-        requireEqual(one.elements, other.elements, one.count(), SizeClass.HEADER, "the header of tail");
+        requireEqual(one.elements, other.elements, one.count(), one.bytes(), "tail");
+        for (int i = 0; i < one.count(); i++) {
+            require(!one.isHole(i)
+                    || isZero(one.chunk(i), one.offset(i) + SizeClass.HEADER, one.offset(i) + one.bytes()),
+                    "the content of hole", i);
+        }
     }
 
     private static void requireEqual(KeyIndex one, KeyIndex other) {

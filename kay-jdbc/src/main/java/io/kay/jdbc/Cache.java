@@ -5,11 +5,18 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,11 +33,18 @@ import io.kay.file.SnapshotDirectory;
  * The local copies of one store, in {@code kay-cache-N/domain-D/copy-RANDOM}. Each download fills a new directory, and
  * takes from older ones only files with the right hashes. So a stale, torn or foreign cache costs only time. One
  * download at a time.
+ *
+ * <p>A copy in which no system runs stays, to shorten a later download. It is {@linkplain #prune pruned}, or it would keep
+ * what was erased in the database.
  */
 final class Cache implements AutoCloseable {
 
+    static final Duration PRUNE_INTERVAL = Duration.ofMinutes(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
     private static final Disk DISK = CacheDisk.UNFLUSHED;
+    private static final String PREFIX = "domain-";
+    private static final Pattern DOMAIN = Pattern.compile(PREFIX + "\\d{1,9}");
 
     private final SnapshotDirectory root;
     private final boolean temporary;
@@ -38,6 +52,12 @@ final class Cache implements AutoCloseable {
     private final Set<Path> inUse = ConcurrentHashMap.newKeySet();
     private final Map<Integer, LocalCopy> downloaded = new HashMap<>();
     private final Pieces cutter = new Pieces();
+    /** The copies in which no system runs, with the number of the snapshot whose files they were last reduced to. */
+    private final Map<Path, Long> pruned = new HashMap<>();
+    /** Whether the last download is so recent that its copy may still be read. Volatile: also cleared by the timer. */
+    private volatile boolean fresh;
+    /** Guarded by this object. Another process may take the folder once it is set. */
+    private boolean closed;
 
     /**
      * A complete download.
@@ -79,9 +99,9 @@ final class Cache implements AutoCloseable {
         }
     }
 
-    /** A claimed copy stays until it is {@linkplain #release released}, any other until the next download. */
+    /** A claimed copy stays until it is {@linkplain #release released}, any other for the interval of pruning. */
     Copy download(Sql sql, int domain, boolean claimed) throws SQLException, IOException {
-        Path parent = root.path().resolve("domain-" + domain);
+        Path parent = root.path().resolve(PREFIX + domain);
         DISK.createDirectories(parent);
         List<Path> older = DISK.list(parent).stream().filter(copy -> !inUse.contains(copy)).toList();
         List<Path> snapshots = older.stream()
@@ -99,6 +119,8 @@ final class Cache implements AutoCloseable {
                 inUse.add(directory);
             }
             older.forEach(Cache::remove);
+            older.forEach(pruned::remove);
+            fresh = true;
             return copy;
         } catch (SQLException | IOException | RuntimeException e) {
             remove(directory);
@@ -110,15 +132,101 @@ final class Cache implements AutoCloseable {
             throws IOException, SQLException {
         for (Path snapshot : snapshots) {
             Path candidate = snapshot.resolve(file.name());
-            if (Files.isRegularFile(candidate) && Files.isReadable(candidate) && Files.size(candidate) == file.size()) {
-                List<String> pieces = known.isUntouched(candidate) ? known.pieces(candidate) : null;
-                if (file.pieces().equals(pieces != null ? pieces : cutter.cut(candidate, (_, _) -> {}))) {
-                    var _ = DISK.linkOrCopy(target, candidate);
-                    return true;
-                }
+            if (matches(candidate, known, file)) {
+                var _ = DISK.linkOrCopy(target, candidate);
+                return true;
             }
         }
         return false;
+    }
+
+    private boolean matches(Path candidate, LocalCopy known, FileList.File file) throws IOException, SQLException {
+        if (!Files.isRegularFile(candidate) || !Files.isReadable(candidate) || Files.size(candidate) != file.size()) {
+            return false;
+        }
+        List<String> pieces = known.isUntouched(candidate) ? known.pieces(candidate) : null;
+        return file.pieces().equals(pieces != null ? pieces : cutter.cut(candidate, (_, _) -> {}));
+    }
+
+    /** Prunes after each interval until it is closed. The session must be the one that downloads. */
+    void pruneRegularly(Session transfers, Duration interval) {
+        CompletableFuture.delayedExecutor(interval.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+                .execute(() -> {
+                    if (!isClosed()) {
+                        tryToPrune(transfers);
+                        pruneRegularly(transfers, interval);
+                    }
+                });
+    }
+
+    private void tryToPrune(Session transfers) {
+        try {
+            if (fresh) {
+                fresh = false;
+            } else if (!unused().isEmpty()) {
+                var _ = transfers.attempt(this::prune);
+            }
+        } catch (SQLException | IOException | RuntimeException e) {
+            LOG.debug("The cache cannot be pruned; it is tried again", e);
+        }
+    }
+
+    private List<Path> unused() throws IOException {
+        List<Path> copies = new ArrayList<>();
+        for (Path parent : DISK.list(root.path())) {
+            if (DOMAIN.matcher(parent.getFileName().toString()).matches() && Files.isDirectory(parent)) {
+                DISK.list(parent).stream().filter(copy -> !inUse.contains(copy)).forEach(copies::add);
+            }
+        }
+        return copies;
+    }
+
+    /** Reduces the copies in which no system runs to the files that the database has too. Returns whether it did. */
+    private boolean prune(Sql sql) throws SQLException, IOException {
+        if (fresh) { // a download has ended while this waited for the session
+            return false;
+        }
+        for (Path copy : unused()) {
+            int domain = Integer.parseInt(copy.getName(copy.getNameCount() - 2).toString().substring(PREFIX.length()));
+            long number = sql.number("select coalesce(max(number), 0) from kay_snapshot where domain = ?", domain);
+            if (!Objects.equals(pruned.get(copy), number)) {
+                List<byte[]> rows =
+                        sql.query("select files from kay_snapshot where domain = ?", row -> row.getBytes(1), domain);
+                FileList stored = rows.isEmpty() ? FileList.EMPTY
+                        : FileList.decode(rows.getFirst(), "The row of domain " + domain + " in kay_snapshot");
+                downloaded.put(domain, reduce(copy, downloaded.getOrDefault(domain, LocalCopy.NONE), stored));
+                pruned.put(copy, number);
+            }
+        }
+        return true;
+    }
+
+    private LocalCopy reduce(Path copy, LocalCopy known, FileList stored) throws SQLException, IOException {
+        Map<String, FileList.File> byName = new HashMap<>();
+        stored.files().forEach(file -> byName.put(file.name(), file));
+        List<FileList.File> left = new ArrayList<>();
+        try (Stream<Path> tree = Files.walk(copy)) {
+            for (Path path : tree.filter(Files::isRegularFile).toList()) {
+                FileList.File file = byName.get(path.getFileName().toString());
+                if (file != null && matches(path, known, file)) {
+                    String within = copy.relativize(path).toString().replace(path.getFileSystem().getSeparator(), "/");
+                    left.add(new FileList.File(within, file.size(), file.pieces()));
+                } else {
+                    deleteUnlessClosed(path);
+                }
+            }
+        }
+        return LocalCopy.of(copy, new FileList("", left));
+    }
+
+    private synchronized void deleteUnlessClosed(Path file) throws IOException {
+        if (!closed) {
+            DISK.deleteIfExists(file);
+        }
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
     }
 
     /** Any thread. */
@@ -135,7 +243,8 @@ final class Cache implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         try (root) {
             if (temporary) {
                 DISK.list(root.path()).stream().filter(Files::isDirectory).forEach(Cache::remove);

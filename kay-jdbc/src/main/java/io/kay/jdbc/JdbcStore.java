@@ -60,6 +60,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         }
         this.transfers = session("snapshots");
         this.writer = new LogWriter(session("commits"), settings.timeout());
+        cache.pruneRegularly(transfers, Cache.PRUNE_INTERVAL);
     }
 
     /**

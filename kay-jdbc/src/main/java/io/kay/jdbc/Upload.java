@@ -66,7 +66,8 @@ final class Upload {
      * Replaces the snapshot, and removes what only older ones needed. Call it in a transaction. The lock on the
      * snapshot's row keeps an abandoned attempt from pruning between the check of the pieces and the commit.
      *
-     * @param seq the last row of the log that the snapshot contains. It stays, as the next append looks for it
+     * @param seq the last row of the log that the snapshot contains. It stays, as the next append looks for it, but
+     *     loses its content, which may have been erased since
      */
     void publish(FileList list, long number, long seq) throws SQLException, IOException {
         requireOwner();
@@ -83,6 +84,7 @@ final class Upload {
             throw new SQLException("Pieces have vanished during the upload", "40001");
         }
         unnamed.removeAll(named);
+        sql.update("update kay_log set body = ? where domain = ? and seq = ?", Body.of(new byte[0]), domain, seq);
         // The log grows to about the size of the state.
         long bytes = Math.max(64L, named.size() + (long) unnamed.size()) * Pieces.BYTES;
         var _ = sql.large(bytes, """

@@ -40,6 +40,7 @@ import io.kay.benchmarks.stores.PostgresSnapshotTable;
 import io.kay.benchmarks.stores.QueryTables;
 import io.kay.benchmarks.stores.StoreTable;
 import io.kay.benchmarks.stores.TransferTable;
+import io.kay.benchmarks.texts.TextTable;
 import io.kay.benchmarks.timers.TimerTables;
 
 /** Measures the table that is named, or all, and prints it. */
@@ -67,7 +68,7 @@ public final class Benchmarks {
                 ScaleTable.table(), DurableTable.table(), TimerTables.fired(), TimerTables.pending(),
                 PostgresAskerTable.table(), PostgresSnapshotTable.table(), PostgresSizeTable.table(),
                 CommitTables.askers(), CommitTables.broadcast(), CommitTables.size(), TransferTable.table(),
-                QueryTables.queries(), QueryTables.asks());
+                QueryTables.queries(), QueryTables.asks(), TextTable.table());
     }
 
     /**

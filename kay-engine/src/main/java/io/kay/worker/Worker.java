@@ -43,6 +43,7 @@ public class Worker implements Runnable, Runner {
 
     /** How long messages from external threads gather before they are taken over. */
     private static final long GATHER_NANOS = 5_000;
+    private static final long FULL_HEAP_PAUSE_NANOS = 20_000_000;
 
     private final Services services;
     private final Workers workers;
@@ -196,9 +197,19 @@ public class Worker implements Runnable, Runner {
     }
 
     @Override
-    @SuppressWarnings("ThreadPriorityCheck") // as a favour, not a way to order things
     public void run() {
         UserCode.ownThread();
+        while (workers.running()) {
+            try {
+                work();
+            } catch (OutOfMemoryError _) { // between two turns, where it owns no partition
+                LockSupport.parkNanos(FULL_HEAP_PAUSE_NANOS);
+            }
+        }
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck") // as a favour, not a way to order things
+    private void work() {
         readClock();
         while (workers.running()) {
             standIfWanted();
@@ -252,14 +263,33 @@ public class Worker implements Runnable, Runner {
                 LOG.error("{} stopped the system, and a later action failed", name(), thrown);
                 return;
             }
-            failed(partition, thrown);
-            if (!whole) {
-                partition.leaveAfterFailure(this);
-            }
+            recover(partition, thrown, whole);
         }
         turning = null;
         UserCode.clearInterrupt(); // a handler may have left it set, and then the worker could not sleep
         ended();
+    }
+
+    /** The panic must be recorded before the partition is left. If the heap is too full for that, it waits for room. */
+    private void recover(Partition partition, Throwable thrown, boolean left) {
+        boolean recorded = false;
+        while (true) {
+            try {
+                if (!recorded) {
+                    failed(partition, thrown);
+                    recorded = true;
+                }
+                if (!left) {
+                    partition.leaveAfterFailure(this);
+                }
+                return;
+            } catch (OutOfMemoryError full) {
+                if (!workers.running()) {
+                    throw full;
+                }
+                LockSupport.parkNanos(FULL_HEAP_PAUSE_NANOS);
+            }
+        }
     }
 
     /** The first part of a turn: handles messages. */

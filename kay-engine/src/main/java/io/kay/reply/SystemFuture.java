@@ -170,6 +170,12 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
             this.source = source;
         }
 
+        /** It leaves this one out, whose value would otherwise stay on the heap for as long as the new one does. */
+        @Override
+        public <U> CompletableFuture<U> newIncompleteFuture() {
+            return new Derived<>(source);
+        }
+
         @Override
         public String about() {
             return source.about();

@@ -13,6 +13,9 @@ import io.kay.state.Tails;
 /** Compares a decimal by its unscaled value. Only one that is too long for its row becomes an object. */
 final class DecimalFilter extends ValueFilter<BigDecimal> {
 
+    /** No packed decimal has this many digits before or after its point. */
+    private static final int BEYOND_PACKED = 200;
+
     private final int offset;
     private final @Nullable LongSet[] byScale = new LongSet[1 << Byte.SIZE];
 
@@ -65,10 +68,18 @@ final class DecimalFilter extends ValueFilter<BigDecimal> {
     private LongSet matching(int scale) {
         LongSet known = byScale[scale - Byte.MIN_VALUE];
         if (known == null) {
-            known = LongSet.of(operator, constants.stream().map(value -> value.scaleByPowerOfTen(scale)).toList());
+            known = LongSet.of(operator,
+                    constants.stream().map(value -> moderate(value).scaleByPowerOfTen(scale)).toList());
             byScale[scale - Byte.MIN_VALUE] = known;
         }
         return known;
+    }
+
+    /** Compares with all packed decimals as the value does. Rounding 1E-999999999 would compute a power of that size. */
+    private static BigDecimal moderate(BigDecimal value) {
+        long magnitude = (long) value.precision() - value.scale();
+        return Math.abs(magnitude) <= BEYOND_PACKED ? value
+                : BigDecimal.valueOf(value.signum(), magnitude > 0 ? -BEYOND_PACKED : BEYOND_PACKED);
     }
 
     @Override

@@ -87,8 +87,8 @@ record Filters(QuerySchema schema, StateLayout layout) {
             case INSTANT, DURATION, UUID -> new PairFilter(field.kind(), place.distance(offset),
                     place.distance(offset + Long.BYTES), operator, values);
             case TEXT, STRING -> operator == Operator.LIKE || operator == Operator.LIKE_IGNORING_CASE
-                    ? new LikeFilter(new TextView(field, place), String.valueOf(values.getFirst()),
-                            operator == Operator.LIKE_IGNORING_CASE)
+                    ? new LikeFilter(new TextView(field, place), new LikePattern(field.name(),
+                            String.valueOf(values.getFirst()), operator == Operator.LIKE_IGNORING_CASE))
                     : new TextFilter(new TextView(field, place), operator, values);
             default -> new RankFilter(ranks(field), operator, values);
         };

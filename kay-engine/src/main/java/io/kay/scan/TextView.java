@@ -68,6 +68,24 @@ final class TextView {
         return (char) (wide ? (byteAt(2 * index) << Byte.SIZE) | byteAt(2 * index + 1) : byteAt(index));
     }
 
+    /** As {@link String#codePointAt}. */
+    int codePointAt(int index) {
+        char high = charAt(index);
+        return Character.isHighSurrogate(high) && index + 1 < length ? pairOr(high, index) : high;
+    }
+
+    /** As {@link String#codePointBefore}. */
+    int codePointBefore(int index) {
+        char low = charAt(index - 1);
+        return Character.isLowSurrogate(low) && index > 1 ? pairOr(low, index - 2) : low;
+    }
+
+    private int pairOr(char single, int index) {
+        char high = charAt(index);
+        char low = charAt(index + 1);
+        return Character.isSurrogatePair(high, low) ? Character.toCodePoint(high, low) : single;
+    }
+
     private int byteAt(int index) {
         return Byte.toUnsignedInt(memory.get(RowAccess.BYTE, start + 1 + index));
     }

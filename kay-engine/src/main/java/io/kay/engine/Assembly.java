@@ -77,6 +77,7 @@ import io.kay.route.Routing;
 import io.kay.route.TypeNumbers;
 import io.kay.sample.Sampling;
 import io.kay.scan.Courtesy;
+import io.kay.scan.HeapBudget;
 import io.kay.scan.Queries;
 import io.kay.scan.QueryHost;
 import io.kay.snapshot.SnapshotReader;
@@ -161,6 +162,7 @@ final class Assembly {
     Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
             @Nullable Persistence persistence) {
         MemoryLimit.requireUsable(settings.memoryLimit());
+        HeapBudget queryBudget = execution.queryBudget();
         this.settings = settings;
         this.execution = execution;
         crashCost = CrashCost.of(persistence, settings.commits());
@@ -240,7 +242,7 @@ final class Assembly {
         hire();
         scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
-                execution, new Courtesy(workers, pendingAsks, execution)),
+                execution, new Courtesy(workers, pendingAsks, execution), queryBudget),
                 gate == null ? new DomainCalls() : gate.calls());
         resolver = new PanicResolver(panics, partitions, results, execution);
         stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
@@ -254,7 +256,8 @@ final class Assembly {
         committer = stored == null || persistence == null || !commits.isOn() ? null
                 : stored.snapshots().withCommits(commitParts, persistence);
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
-                timers, callbacks, results, ingress, scans, execution, stored == null ? null : stored.snapshots(),
+                timers, callbacks, results, ingress, scans, queryBudget, execution,
+                stored == null ? null : stored.snapshots(),
                 stored == null ? null : stored.journal());
     }
 

@@ -15,6 +15,7 @@ import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.persistence.SnapshotExecution;
 import io.kay.reply.Results;
+import io.kay.scan.HeapBudget;
 import io.kay.turn.Partitions;
 import io.kay.turn.TurnExecution;
 import io.kay.worker.Worker;
@@ -83,6 +84,16 @@ public interface Execution extends TimeSource, TurnExecution, IngressExecution, 
      * @return the observers to use
      */
     List<Consumer<? super DeadLetter>> deadLetters(List<Consumer<? super DeadLetter>> observers);
+
+    /**
+     * The heap for the queries of a system. A system that is driven step by step shares it with no other, as its
+     * steps must not depend on other threads.
+     *
+     * @return the budget
+     */
+    default HeapBudget queryBudget() {
+        return HeapBudget.separate();
+    }
 
     /**
      * A system is about to be built.

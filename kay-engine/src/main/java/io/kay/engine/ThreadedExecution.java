@@ -32,6 +32,7 @@ import io.kay.persistence.SnapshotJob;
 import io.kay.reply.SystemFuture;
 import io.kay.route.Routing;
 import io.kay.route.SendProbe;
+import io.kay.scan.HeapBudget;
 import io.kay.timer.Timers;
 import io.kay.turn.Partitions;
 import io.kay.turn.TurnPublisher;
@@ -139,6 +140,11 @@ final class ThreadedExecution implements Execution {
     @Override
     public List<Consumer<? super DeadLetter>> deadLetters(List<Consumer<? super DeadLetter>> observers) {
         return observers;
+    }
+
+    @Override
+    public HeapBudget queryBudget() {
+        return HeapBudget.ofProcess();
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.kay.SlowCall;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Ingress;
+import io.kay.guard.UserCode;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
@@ -34,6 +35,9 @@ import io.kay.route.DeadLetters;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.scan.HeapBudget;
+import io.kay.scan.HeapBudget.Lease;
+import io.kay.scan.HeapSize;
 import io.kay.store.ChunkStorage;
 import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
@@ -50,6 +54,9 @@ import io.kay.worker.Workers;
 @Internal
 public final class Inspection {
 
+    /** A page of instances may be this many times as large as that of a query's cursor, as nobody holds it for long. */
+    private static final int PAGES_OF_CURSOR = 4;
+
     private final LifeCycle lifeCycle;
     private final Registry registry;
     private final Partitions partitions;
@@ -63,6 +70,7 @@ public final class Inspection {
     private final Results results;
     private final Ingress sender;
     private final Scans scans;
+    private final HeapBudget budget;
     private final TimeSource time;
     private final @Nullable Snapshots snapshots;
     private final @Nullable IngressJournal journal;
@@ -85,6 +93,7 @@ public final class Inspection {
      * @param results makes the futures of inspections
      * @param sender sends what is ordered with messages
      * @param scans the scans under way
+     * @param budget the heap of queries
      * @param time the time of the system
      * @param snapshots null if the system has no directory
      * @param journal null if the system has no directory
@@ -93,7 +102,7 @@ public final class Inspection {
             SlowCalls slowCalls,
             DeadLetters deadLetters, Panics panics, ChunkStorage storage, Timers timers, Callbacks callbacks,
             Results results,
-            Ingress sender, Scans scans, TimeSource time, @Nullable Snapshots snapshots,
+            Ingress sender, Scans scans, HeapBudget budget, TimeSource time, @Nullable Snapshots snapshots,
             @Nullable IngressJournal journal) {
         this.lifeCycle = lifeCycle;
         this.registry = registry;
@@ -108,6 +117,7 @@ public final class Inspection {
         this.results = results;
         this.sender = sender;
         this.scans = scans;
+        this.budget = budget;
         this.time = time;
         this.snapshots = snapshots;
         this.journal = journal;
@@ -264,7 +274,8 @@ public final class Inspection {
     }
 
     /**
-     * Instances of a type in slot order, read by the owner of one partition between two turns.
+     * Instances of a type in slot order, read by the owner of one partition between two turns. Large ones end
+     * the page early.
      *
      * @param cursor as in {@link AnswerPage}
      * @throws IllegalArgumentException if the cursor does not belong to this type
@@ -282,8 +293,10 @@ public final class Inspection {
             SlotScan scan = new SlotScan(owner.store(), from.slot());
             List<Instance<?>> instances = new ArrayList<>();
             int row;
-            while (instances.size() < limit && (row = scan.next()) != InstanceStore.NONE) {
+            long room = PAGES_OF_CURSOR * budget.pageBytes();
+            while (instances.size() < limit && room > 0 && (row = scan.next()) != InstanceStore.NONE) {
                 instances.add(owner.image(row));
+                room -= HeapSize.of(instances.getLast().state());
             }
             return new AnswerPage<>(instances, scan.cursor(from, ofType.size()).encoded());
         });
@@ -299,7 +312,11 @@ public final class Inspection {
      */
     <V> CompletableFuture<V> scan(ActorTypeDefinition<?> type, ScanVisitor<V> visitor, Duration within) {
         requireNoFront();
-        return scans.start(registered(type), visitor, within);
+        RegisteredType<?> scanned = registered(type);
+        Lease lease = budget.open();
+        CompletableFuture<V> result = scans.start(scanned, new BudgetedScan<>(visitor, lease), within);
+        UserCode.whenDone(result, (_, _) -> lease.close());
+        return result;
     }
 
     /**

@@ -34,6 +34,15 @@ interface ScanVisitor<V> {
     default void pause(LongFunction<Optional<Instance<?>>> pictures) {}
 
     /**
+     * The most images that it holds at a time.
+     *
+     * @return their number
+     */
+    default int keptPictures() {
+        return Integer.MAX_VALUE;
+    }
+
+    /**
      * Called after all instances have been visited. Returns the result, or null to visit them all again.
      *
      * @return the result

@@ -89,6 +89,11 @@ final class TopScan implements ScanVisitor<List<Instance<?>>> {
     }
 
     @Override
+    public int keptPictures() {
+        return limit;
+    }
+
+    @Override
     public List<Instance<?>> finish() {
         return kept.stream().sorted().<Instance<?>>mapMulti((candidate, next) -> {
             if (candidate.picture != null) {

@@ -28,14 +28,16 @@ import io.kay.query.QuerySource.Scope;
  * an {@link InvalidQueryException} at once. A result is whole, or fails: with a {@link io.kay.PanickedException} if
  * instances are paused, and with an {@link io.kay.InspectionException} if the time is over or a domain does not answer.
  *
+ * <p>All queries of a process share a budget of heap. A query waits while others have it, and fails with an
+ * {@link InvalidQueryException} if it alone needs too much.
+ *
  * @param <A> the actor type
  */
 public final class Query<A> {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** The most rows of one pass. Each worker keeps that many. */
-    private static final int LIST_WINDOW = 100_000;
+    /** The most rows in a page of an ordered cursor. */
     private static final int CURSOR_WINDOW = 20_000;
 
     private final QuerySource source;
@@ -195,17 +197,26 @@ public final class Query<A> {
 
     /** {@return the number of matches} */
     public CompletableFuture<Long> count() {
-        return groups(List.of(), List.of()).thenApply(all -> all.getFirst().count());
+        return derived(groups(List.of(), List.of()), all -> all.getFirst().count());
     }
 
     /** {@return the rows, and the number of all matches} */
+    @SuppressWarnings("unchecked") // the source is that of this type
     public CompletableFuture<Matches<A>> page() {
-        return cursor(LIST_WINDOW).rest(new ArrayList<>());
+        return derived(source.range(scope, selected, order, List.of(), skip, limit, true),
+                page -> new Matches<>(page.rows().stream().map(row -> (Row<A>) row).toList(), page.total()));
+    }
+
+    /** As {@code thenApply}, but a result that is cancelled or times out also ends the query, which frees its heap. */
+    private static <T, R> CompletableFuture<R> derived(CompletableFuture<T> query, Function<T, R> mapping) {
+        CompletableFuture<R> result = query.thenApply(mapping);
+        var _ = result.handle((_, _) -> query.isDone() || query.cancel(false));
+        return result;
     }
 
     /** {@return the rows} All of them are on the heap; for very many, use {@link #cursor()}. */
     public CompletableFuture<List<Row<A>>> list() {
-        return page().thenApply(Matches::rows);
+        return derived(page(), Matches::rows);
     }
 
     /**
@@ -216,24 +227,21 @@ public final class Query<A> {
      */
     public <R extends Record> CompletableFuture<List<R>> list(Class<R> record) {
         Projection<R> projection = Projection.of(schema(), record);
-        return select(projection.fields()).list().thenApply(rows -> rows.stream().map(projection::read).toList());
+        return derived(select(projection.fields()).list(), rows -> rows.stream().map(projection::read).toList());
     }
 
     /** {@return the ids of the rows} */
     public CompletableFuture<List<Id<A>>> ids() {
-        return select(List.of()).list().thenApply(rows -> rows.stream().map(Row::id).toList());
+        return derived(select(List.of()).list(), rows -> rows.stream().map(Row::id).toList());
     }
 
     /**
-     * {@return the rows page by page} Without an order they come as they are stored. With one, each 20,000 rows take a
-     * pass over all instances, and an instance whose place in the order changes meanwhile may repeat or be missed.
+     * {@return the rows page by page} Without an order they come as they are stored. With one, each page of up to
+     * 20,000 rows takes a pass over all instances, and an instance whose place in the order changes meanwhile may repeat
+     * or be missed.
      */
     public QueryCursor<A> cursor() {
-        return cursor(order.isEmpty() ? 0 : CURSOR_WINDOW);
-    }
-
-    private QueryCursor<A> cursor(int window) {
-        return new QueryCursor<>(source, scope, selected, order, window, skip, limit);
+        return new QueryCursor<>(source, scope, selected, order, order.isEmpty() ? 0 : CURSOR_WINDOW, skip, limit);
     }
 
     /** {@return the rows of a {@link #cursor()}} The stream blocks for each page, so it is not for handlers. */
@@ -283,7 +291,7 @@ public final class Query<A> {
      * @param of the field
      */
     public <V, S> CompletableFuture<Summary<V, S>> summary(NumberField<A, V, S> of) {
-        return groups(List.of(), List.of(of.name())).thenApply(all -> typed(of, all.getFirst()));
+        return derived(groups(List.of(), List.of(of.name())), all -> typed(of, all.getFirst()));
     }
 
     /**
@@ -293,7 +301,7 @@ public final class Query<A> {
      * @param of the field
      */
     public <V> CompletableFuture<Summary<V, Object>> summary(Field<A, V> of) {
-        return groups(List.of(), List.of(of.name())).thenApply(all -> typed(of, all.getFirst()));
+        return derived(groups(List.of(), List.of(of.name())), all -> typed(of, all.getFirst()));
     }
 
     /**
@@ -324,7 +332,7 @@ public final class Query<A> {
 
     private <K, R> CompletableFuture<SequencedMap<K, R>> byKey(Field<A, K> by, List<String> of,
             Function<Group, R> value) {
-        return groups(List.of(by.name()), of).thenApply(groups -> groups.stream()
+        return derived(groups(List.of(by.name()), of), groups -> groups.stream()
                 .collect(Collectors.toMap(group -> by.typed(group.key().getFirst()), value, (first, _) -> first,
                         LinkedHashMap::new)));
     }

@@ -29,7 +29,8 @@ public final class QueryCursor<A> {
     private List<@Nullable Object> after = List.of();
     private long skip;
     private long left;
-    private long total;
+    /** The rows of the next pass in order. Wide rows end a page early, and more would be read in vain. */
+    private int rows;
 
     QueryCursor(QuerySource source, Scope scope, List<String> fields, List<Ordering<?>> order, int window, long skip,
             long limit) {
@@ -38,6 +39,7 @@ public final class QueryCursor<A> {
         this.fields = fields;
         this.order = order;
         this.window = window;
+        this.rows = window;
         this.skip = skip;
         this.left = limit;
         this.domains = new ArrayDeque<>(window == 0 ? source.domains(scope.domain()) : List.of(scope.domain()));
@@ -57,29 +59,24 @@ public final class QueryCursor<A> {
             Scope one = new Scope(scope.where(), domains.getFirst(), scope.inspecting(), scope.timeout());
             return source.walk(one, fields, after).thenApply(this::advance);
         }
-        int rows = (int) Math.min(window, Math.min(skip, window) + Math.min(left, window));
-        return source.top(scope, skip >= rows ? List.of() : fields, order, after, rows).thenApply(this::advance);
+        return source.range(scope, fields, order, after, skip, Math.min(left, rows), false).thenApply(page -> {
+            skip = 0;
+            rows = Math.clamp(2L * page.rows().size(), 1, window);
+            return advance(page);
+        });
     }
 
     @SuppressWarnings("unchecked") // the source is that of this type
     private List<Row<A>> advance(Page page) {
-        List<Row<A>> rows = page.rows().stream().skip(skip).limit(left).map(row -> (Row<A>) row).toList();
+        List<Row<A>> wanted = page.rows().stream().skip(skip).limit(left).map(row -> (Row<A>) row).toList();
         skip = Math.max(0, skip - page.rows().size());
-        left -= rows.size();
-        total = page.total();
+        left -= wanted.size();
         after = page.next();
-        if (left == 0 || (window > 0 && skip >= total)) {
+        if (left == 0) {
             domains.clear();
         } else if (after.isEmpty()) {
             domains.removeFirst();
         }
-        return rows;
-    }
-
-    CompletableFuture<Matches<A>> rest(List<Row<A>> rows) {
-        return next().thenCompose(page -> {
-            rows.addAll(page);
-            return hasNext() ? rest(rows) : CompletableFuture.completedFuture(new Matches<>(List.copyOf(rows), total));
-        });
+        return wanted;
     }
 }

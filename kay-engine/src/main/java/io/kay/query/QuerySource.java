@@ -36,6 +36,24 @@ public interface QuerySource {
             List<@Nullable Object> after, int limit);
 
     /**
+     * {@return a range of the matches in an order, as for {@link #top}}
+     *
+     * @param scope which instances
+     * @param fields what is read of them
+     * @param order possibly empty
+     * @param after the {@link Page#next} of the page before; empty for the first
+     * @param skip the number of rows that are left out first
+     * @param limit the most rows
+     * @param whole false if the page may end early, so that it is small
+     */
+    default CompletableFuture<Page> range(Scope scope, List<String> fields, List<Ordering<?>> order,
+            List<@Nullable Object> after, long skip, long limit, boolean whole) {
+        int most = Integer.MAX_VALUE;
+        return top(scope, fields, order, after, Math.clamp(Math.min(skip, most) + Math.min(limit, most), 0, most))
+                .thenApply(page -> new Page(page.rows().stream().skip(skip).toList(), page.total(), page.next()));
+    }
+
+    /**
      * {@return the next matches of one domain as they are stored, possibly none}
      *
      * @param scope which instances; names the domain

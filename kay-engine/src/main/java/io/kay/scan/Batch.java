@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.query.FieldPath;
 import io.kay.state.FieldAccess;
+import io.kay.state.StateField;
 import io.kay.state.Tails;
 
 /** Where some rows, or some elements of a list, lie. An array of their offsets selects them. One thread at a time. */
@@ -15,15 +16,35 @@ final class Batch {
     /** The most rows. Their offsets and values stay in the first-level cache. */
     static final int ROWS = 512;
 
+    private static final int NUMBER_BYTES = 32;
+    private static final int COMPONENT_BYTES = 128;
+
     /** For the values of one column, within one step. */
     final long[] scratch = new long[ROWS];
     MemorySegment chunk;
     Tails tails;
+    /** Must have room for a growing value before that becomes an object; null if none does. */
+    @Nullable HeapAccount heap;
 
     /** The value of a field of a row, as in a result. */
     @Nullable
     Object value(FieldPath field, int row) {
+        if (heap != null && field.stored().hasTail() && field.part() != FieldPath.Part.SIZE) {
+            heap.requireRoom(bytesToBuild(field.stored(), row));
+        }
         return field.part() == FieldPath.Part.SIZE ? (Object) FieldAccess.count(tails, chunk, row, field.stored())
                 : FieldAccess.value(tails, chunk, row, field.stored());
+    }
+
+    /** About the most heap that reading a growing value takes: a copy of its bytes, and the objects made of these. */
+    private long bytesToBuild(StateField field, int row) {
+        long stored = (long) Math.max(0, tails.count(chunk, row, field)) * field.elementBytes();
+        return switch (field.kind()) {
+            case BYTES -> stored;
+            case STRING, DECIMAL -> 2 * stored;
+            case EXTERNAL -> 0;
+            default -> 3 * stored + (long) FieldAccess.count(tails, chunk, row, field)
+                    * (NUMBER_BYTES + field.element().size() * COMPONENT_BYTES);
+        };
     }
 }

@@ -1,7 +1,9 @@
 package io.kay.scan;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +21,15 @@ final class GroupSink extends Sink {
 
     private static final int MAX_GROUPS = 100_000;
     private static final int CACHED = 1024;
+    /** An entry of the map with its key and totals, without the values of the key. */
+    private static final int GROUP_BYTES = 120;
+    /** A measure with its sum, and with extremes of a fixed size. */
+    private static final int MEASURE_BYTES = 240;
 
     private final SortKeys keys;
     private final List<FieldPath> measured;
     private final List<Ranks> measuredRanks;
-    private final Map<List<@Nullable Object>, Totals> groups = new HashMap<>();
+    private Map<Key, Totals> groups = new HashMap<>();
     private final Totals[] ofRow = new Totals[Batch.ROWS];
 
     /** With one key that has ranks, a row finds its group in the cache, without an object. */
@@ -35,9 +41,37 @@ final class GroupSink extends Sink {
         final Measure[] measures = measured.stream().map(Measure::new).toArray(Measure[]::new);
         long count;
         long rank;
+        /** What is counted for values without a fixed size, in each measure. */
+        long longest;
     }
 
-    GroupSink(Filters filters, Plan plan) {
+    /** It is comparable, so that the map stays fast if many keys have one hash code. */
+    private final class Key implements Comparable<Key> {
+
+        final List<@Nullable Object> values;
+
+        Key(List<@Nullable Object> values) {
+            this.values = values;
+        }
+
+        @Override
+        public int compareTo(Key other) {
+            return keys.compare(values, other.values);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key key && values.equals(key.values);
+        }
+
+        @Override
+        public int hashCode() {
+            return values.hashCode();
+        }
+    }
+
+    GroupSink(Filters filters, Plan plan, HeapAccount heap) {
+        super(heap);
         keys = SortKeys.of(filters.schema(), plan.keys());
         measured = plan.fields().stream().map(filters.schema()::single).toList();
         measuredRanks = measured.stream().map(filters::ranks).toList();
@@ -61,12 +95,35 @@ final class GroupSink extends Sink {
             long[] ranks = Ranks.existFor(measured.get(m)) ? measuredRanks.get(m).load(batch, rows, count) : null;
             for (int i = 0; i < count; i++) {
                 if (ranks == null) {
-                    ofRow[i].measures[m].add(batch, rows[i]);
+                    Object built = ofRow[i].measures[m].add(batch, rows[i]);
+                    if (built != null) {
+                        allow(ofRow[i], bytesToMeasure(built));
+                    }
                 } else {
                     ofRow[i].measures[m].add(batch, rows[i], ranks[i]);
                 }
             }
         }
+    }
+
+    /** A measure keeps two extremes. An exact sum also has all digits between the exponents of its values. */
+    private static long bytesToMeasure(@Nullable Object value) {
+        return switch (value) {
+            case String text -> 2 * HeapSize.of(text);
+            case BigDecimal number -> 3 * HeapSize.of(number) + Math.abs((long) number.scale());
+            case null, default -> 0;
+        };
+    }
+
+    private void allow(Totals group, long bytes) {
+        if (bytes > group.longest) {
+            heap.take((bytes - group.longest) * measured.size());
+            group.longest = bytes;
+        }
+    }
+
+    private long bytes(Key key, Totals group) {
+        return GROUP_BYTES + HeapSize.of(key.values) + (MEASURE_BYTES + group.longest) * measured.size();
     }
 
     private void assign(Batch batch, int[] rows, int count) {
@@ -94,49 +151,95 @@ final class GroupSink extends Sink {
         return group(key);
     }
 
-    private Totals group(List<@Nullable Object> key) {
-        Totals group = groups.computeIfAbsent(key, _ -> new Totals());
+    private Totals group(List<@Nullable Object> values) {
+        Key key = new Key(values);
+        Totals group = groups.get(key);
+        if (group == null) {
+            group = new Totals();
+            heap.take(bytes(key, group));
+            put(key, group);
+        }
+        return group;
+    }
+
+    private void put(Key key, Totals group) {
+        groups.put(key, group);
         if (groups.size() > MAX_GROUPS) {
             List<String> names = keys.fields().stream().map(FieldPath::name).toList();
             throw new InvalidQueryException("There are more than " + MAX_GROUPS + " groups by "
                     + String.join(", ", names) + "; add a condition, or group by a field with fewer values",
                     names.getFirst());
         }
-        return group;
     }
 
     @Override
-    Stream<List<@Nullable Object>> tuples() {
-        return groups.entrySet().stream().map(group -> {
-            List<@Nullable Object> tuple = new ArrayList<>(group.getKey());
+    void absorb(Sink other) {
+        GroupSink from = (GroupSink) other;
+        heap.takeOver(from.heap);
+        for (List<Map.Entry<Key, Totals>> left = from.removeAll(); !left.isEmpty();) {
+            Map.Entry<Key, Totals> found = left.removeLast();
+            Totals more = found.getValue();
+            Totals group = groups.get(found.getKey());
+            if (group == null) {
+                put(found.getKey(), more);
+            } else {
+                heap.free(bytes(found.getKey(), more));
+                allow(group, more.longest);
+                group.count += more.count;
+                for (int m = 0; m < measured.size(); m++) {
+                    group.measures[m].merge(more.measures[m].state());
+                }
+            }
+        }
+    }
+
+    /** The caller removes each group from the list as it reads it, so that the group's next form has room. */
+    private List<Map.Entry<Key, Totals>> removeAll() {
+        List<Map.Entry<Key, Totals>> all = new ArrayList<>(groups.size());
+        groups.forEach((key, group) -> all.add(Map.entry(key, group)));
+        groups = new HashMap<>();
+        return all;
+    }
+
+    @Override
+    int size() {
+        return groups.size();
+    }
+
+    @Override
+    void drain(Target target) {
+        for (List<Map.Entry<Key, Totals>> left = removeAll(); !left.isEmpty();) {
+            Map.Entry<Key, Totals> group = left.removeLast();
+            List<@Nullable Object> tuple = new ArrayList<>(group.getKey().values);
             tuple.add(group.getValue().count);
             Stream.of(group.getValue().measures).forEach(measure -> tuple.add(measure.state()));
-            return tuple;
-        });
+            heap.free(bytes(group.getKey(), group.getValue()));
+            target.add(tuple);
+        }
+        heap.clear();
+    }
+
+    /** The result for users. It takes the place of the totals, which are about as large. */
+    List<Group> groups() {
+        List<Map.Entry<Key, Totals>> sorted = removeAll();
+        sorted.sort(Map.Entry.<Key, Totals>comparingByKey().reversed());
+        List<Group> result = new ArrayList<>(sorted.size());
+        while (!sorted.isEmpty()) {
+            Map.Entry<Key, Totals> group = sorted.removeLast();
+            result.add(new Group(group.getKey().values, group.getValue().count,
+                    Stream.of(group.getValue().measures).map(Measure::summary).toList()));
+        }
+        return Collections.unmodifiableList(result);
     }
 
     @Override
-    List<List<@Nullable Object>> merge(Stream<List<@Nullable Object>> tuples) {
-        tuples.forEach(this::add);
-        return tuples().toList();
-    }
-
-    /** The result for users. */
-    List<Group> groups(Stream<List<@Nullable Object>> tuples) {
-        tuples.forEach(this::add);
-        return groups.entrySet()
-                .stream()
-                .sorted(Map.Entry.comparingByKey(keys))
-                .map(group -> new Group(group.getKey(), group.getValue().count,
-                        Stream.of(group.getValue().measures).map(Measure::summary).toList()))
-                .toList();
-    }
-
-    private void add(List<@Nullable Object> tuple) {
-        Totals group = group(tuple.subList(0, keys.size()));
+    void add(List<@Nullable Object> tuple) {
+        Totals group = group(new ArrayList<>(tuple.subList(0, keys.size())));
         group.count += (Long) Objects.requireNonNull(tuple.get(keys.size()));
         for (int m = 0; m < measured.size(); m++) {
-            group.measures[m].merge((List<?>) Objects.requireNonNull(tuple.get(keys.size() + 1 + m)));
+            List<?> state = (List<?>) Objects.requireNonNull(tuple.get(keys.size() + 1 + m));
+            allow(group, HeapSize.of(state) - MEASURE_BYTES);
+            group.measures[m].merge(state);
         }
     }
 }

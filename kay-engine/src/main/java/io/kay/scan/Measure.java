@@ -19,6 +19,10 @@ import io.kay.state.RowAlarm;
 /** Count, sum, minimum and maximum of one field in one group. One thread at a time. */
 final class Measure {
 
+    private static final int NEAR_SCALE = 200;
+    /** No message brings a larger one. */
+    private static final int MAX_EXPONENT = 32_768;
+
     private final FieldPath field;
     private long count;
     private @Nullable Object min;
@@ -30,6 +34,8 @@ final class Measure {
 
     /** An exact sum is {@code exact + unscaled / 10^scale}. Durations count in seconds. */
     private BigDecimal exact = BigDecimal.ZERO;
+    /** Decimals beyond the near scales are added last, as each later addition would compute a huge power of ten. */
+    private @Nullable BigDecimal far;
     private long unscaled;
     private int scale;
     private final DoubleSummaryStatistics real = new DoubleSummaryStatistics();
@@ -57,8 +63,9 @@ final class Measure {
         }
     }
 
-    /** Adds a row whose field has no rank. */
-    void add(Batch batch, int row) {
+    /** Adds a row whose field has no rank, and returns its value unless that is a packed decimal. */
+    @Nullable
+    Object add(Batch batch, int row) {
         long word = field.kind() == FieldKind.DECIMAL
                 ? batch.tails.decimalWord(batch.chunk, row, field.stored().offset())
                 : DecimalWords.NONE;
@@ -70,16 +77,23 @@ final class Measure {
                 highest = Long.MIN_VALUE;
             }
             add(batch, row, DecimalWords.unscaled(word));
-            return;
+            return null;
         }
         Object value = batch.value(field, row);
         count++;
         include(value);
-        if (value instanceof BigDecimal decimal) {
+        if (value instanceof BigDecimal decimal && Math.abs((long) decimal.scale()) > NEAR_SCALE) {
+            if (Math.abs((long) decimal.scale()) - decimal.precision() > MAX_EXPONENT) {
+                throw new InvalidQueryException("A value of " + field.name() + " has an exponent beyond " + MAX_EXPONENT
+                        + ", so an exact sum would be too long; exclude it by a condition", field.name());
+            }
+            far = far == null ? decimal : far.add(decimal);
+        } else if (value instanceof BigDecimal decimal) {
             exact = exact.add(decimal);
         } else if (value instanceof Duration duration) {
             exact = exact.add(Values.seconds(duration.toSeconds(), duration.toNanosPart()));
         }
+        return value;
     }
 
     private void addExact(long value) {
@@ -95,6 +109,12 @@ final class Measure {
         unscaled = 0;
     }
 
+    private void settle() {
+        carry();
+        exact = far == null ? exact : exact.add(far);
+        far = null;
+    }
+
     private void include(@Nullable Object value) {
         if (value != null) {
             min = min == null || Values.compare(field, value, min) < 0 ? value : min;
@@ -104,7 +124,7 @@ final class Measure {
 
     /** What {@link #merge} takes. */
     List<@Nullable Object> state() {
-        carry();
+        settle();
         return Arrays.<@Nullable Object>asList(count, exact, real.getSum(), min, max);
     }
 
@@ -117,7 +137,7 @@ final class Measure {
     }
 
     Summary<Object, Object> summary() {
-        carry();
+        settle();
         BigDecimal mean = exact.divide(BigDecimal.valueOf(Math.max(1, count)), MathContext.DECIMAL128);
         return switch (field.kind()) {
             case BYTE, SHORT, INT, LONG, DECIMAL -> summary(exact, mean);

@@ -1,14 +1,10 @@
 package io.kay.scan;
 
-import java.util.List;
-
-import org.jspecify.annotations.Nullable;
-
 /**
- * What a worker or a domain has found.
+ * What one domain has found, or several.
  *
  * @param total the number of matches
- * @param tuples rows or groups, as their {@link Sink} lays them out
+ * @param found the rows or groups
  * @param next for a walk, the {@code SlotCursor} where it goes on
  */
-record Partial(long total, List<List<@Nullable Object>> tuples, long next) {}
+record Partial(long total, Sink found, long next) {}

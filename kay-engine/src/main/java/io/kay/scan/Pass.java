@@ -2,7 +2,9 @@ package io.kay.scan;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,13 +38,17 @@ final class Pass {
     /** Ends a slice in a simulation too, where no time passes. No batch is faster. */
     private static final long BATCH_NANOS = 250;
     private static final int FIRST_BATCH = 32;
+    /** The arrays of a reader, its filter and its empty sink. */
+    private static final int READER_BYTES = 16 << 10;
     private static final Duration START_POLL = Duration.ofMillis(20);
 
     private final QueryHost host;
     private final RegisteredType<?> type;
     private final Filters filters;
     private final Plan plan;
+    private final Attempt attempt;
     private final @Nullable List<Long> ids;
+    private final Map<Partition, List<Long>> idsByPartition = new HashMap<>();
     private final SlotCursor from;
     private final List<Partition> partitions;
     private final List<Reader> readers = new ArrayList<>();
@@ -55,30 +61,51 @@ final class Pass {
     private final AtomicLong commit = new AtomicLong(OutputGate.NO_COMMIT);
     private SlotCursor next = SlotCursor.END;
 
-    Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan) {
+    Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan, Attempt attempt) {
         this.host = host;
         this.type = type;
         this.filters = filters;
         this.plan = plan;
+        this.attempt = attempt;
         this.ids = plan.ids(filters.schema()).orElse(null);
+        for (long id : Objects.requireNonNullElse(ids, List.<Long>of())) {
+            Partition home = host.partitions.of(id);
+            if (home != null) {
+                idsByPartition.computeIfAbsent(home, _ -> new ArrayList<>()).add(id);
+            }
+        }
         List<Partition> all = host.partitions.of(type);
         boolean walks = plan.kind() == Plan.Kind.WALK;
         this.from = walks && !plan.after().isEmpty()
                 ? SlotCursor.decode((Long) Objects.requireNonNull(plan.after().getFirst()), all.size())
                 : SlotCursor.START;
         this.partitions = walks ? List.of(all.get(from.partition()))
-                : all.stream().filter(partition -> ids == null || !idsIn(partition).isEmpty()).toList();
+                : all.stream().filter(partition -> ids == null || idsByPartition.containsKey(partition)).toList();
         this.result = host.result(type, plan.scope().timeout(),
                 () -> finished.get() == partitions.size() ? "It waits for a commit"
                         : host.results.diagnosis().of(type.mailboxes()));
-        while (readers.size() < Math.min(host.courtesy.readers(), partitions.size())) {
-            readers.add(new Reader(readers.size()));
-        }
     }
 
     CompletableFuture<Partial> start() {
-        begin();
+        Throwable failure = UserCode.attempt(() -> {
+            while (readers.size() < Math.min(attempt.serial ? 1 : host.courtesy.readers(), partitions.size())) {
+                readers.add(new Reader(readers.size()));
+            }
+            UserCode.whenDone(result, (_, _) -> dropSinks());
+            attempt.include(result);
+            begin();
+        });
+        if (failure != null) {
+            result.completeExceptionally(failure);
+        }
         return result;
+    }
+
+    /** A task that waits behind a slow handler must not keep them. It makes no object, so it works on a full heap. */
+    private void dropSinks() {
+        for (int i = 0; i < readers.size(); i++) {
+            readers.get(i).sink = null;
+        }
     }
 
     private void begin() {
@@ -107,12 +134,8 @@ final class Pass {
         return host.registry.here(type.type()).bits();
     }
 
-    private List<Long> idsIn(Partition partition) {
-        return Objects.requireNonNull(ids).stream().filter(id -> partition.equals(host.partitions.of(id))).toList();
-    }
-
     private Sink sink() {
-        return plan.kind() == Plan.Kind.GROUPS ? new GroupSink(filters, plan) : new TopSink(filters, plan);
+        return Sink.of(filters, plan, attempt.account());
     }
 
     /** The owner sends it, so that it follows the messages of all threads, and no caller waits for room. */
@@ -125,15 +148,28 @@ final class Pass {
         }
     }
 
+    /** Never throws, as that would panic the system. */
     private void fail(Throwable reason) {
-        host.callbacks.run(() -> release(null, reason, OutputGate.NO_COMMIT));
+        dropSinks();
+        try {
+            host.callbacks.run(() -> release(null, reason, OutputGate.NO_COMMIT));
+        } catch (OutOfMemoryError _) {
+            // Others have filled the heap. The timeout ends the pass.
+        }
     }
 
     /** Not on a worker: sorting may take long, and so may the continuations. */
     private void finish() {
-        UserCode.Outcome<Partial> merged = UserCode.call(
-                () -> new Partial(readers.stream().mapToLong(reader -> reader.matches).sum(),
-                        sink().merge(readers.stream().flatMap(reader -> reader.sink.tuples())), next.encoded()));
+        List<Sink> sinks = readers.stream().map(reader -> reader.sink).filter(Objects::nonNull).toList();
+        if (sinks.size() < readers.size()) {
+            return; // it has failed
+        }
+        UserCode.Outcome<Partial> merged = UserCode.call(() -> {
+            Sink all = sink();
+            sinks.forEach(all::absorb);
+            attempt.lease.free((long) readers.size() * READER_BYTES);
+            return new Partial(readers.stream().mapToLong(reader -> reader.matches).sum(), all, next.encoded());
+        });
         release(merged.value(), merged.failure(), commit.get());
     }
 
@@ -150,7 +186,11 @@ final class Pass {
         @Override
         public void run() {
             if (marked.incrementAndGet() == partitions.size()) {
-                readers.forEach(Reader::takePartition);
+                try {
+                    readers.forEach(Reader::takePartition);
+                } catch (OutOfMemoryError e) {
+                    fail(e);
+                }
             }
         }
 
@@ -169,8 +209,9 @@ final class Pass {
     private final class Reader {
 
         private final int number;
-        private final Filter filter = filters.of(plan.scope().where());
-        private final Sink sink = sink();
+        private final Filter filter;
+        /** Volatile: any thread sets it to null when the pass ends. */
+        private volatile @Nullable Sink sink;
         private final Batch batch = new Batch();
         private final int[] rows = new int[Batch.ROWS];
         private @Nullable RowSource source;
@@ -179,7 +220,12 @@ final class Pass {
         private long waitingSince;
 
         Reader(int number) {
+            attempt.lease.take(READER_BYTES);
             this.number = number;
+            this.filter = filters.of(plan.scope().where());
+            Sink own = sink();
+            this.sink = own;
+            batch.heap = own.heap;
         }
 
         void takePartition() {
@@ -203,10 +249,11 @@ final class Pass {
                 if (source == null) {
                     source = open(partition);
                 }
-                if (result.isDone()) {
+                if (sink == null || result.isDone()) {
                     source.close();
                     return;
                 }
+                attempt.lease.requireOpen();
                 requireNonePaused(partition);
                 if (slice(source, partition.mailbox())) {
                     host.courtesy.afterSlice(partition.turn().runner());
@@ -215,18 +262,28 @@ final class Pass {
                     leave(partition, source);
                 }
             } catch (Throwable thrown) { // any of them: a query must not panic the system
+                dropSinks();
                 if (source != null) {
                     source.close();
                 }
-                partition.turn().completions().afterTurn(() -> fail(thrown));
+                failAfterTurn(partition, thrown);
+            }
+        }
+
+        private void failAfterTurn(Partition partition, Throwable reason) {
+            try {
+                partition.turn().completions().afterTurn(() -> fail(reason));
+            } catch (OutOfMemoryError _) {
+                // Others have filled the heap. The timeout ends the pass.
             }
         }
 
         private RowSource open(Partition partition) {
             if (plan.kind() == Plan.Kind.WALK) {
-                return new RowSource.Walk(partition.store(), from.slot());
+                return new RowSource.Walk(partition.store(), from.slot(), host.budget.pageBytes());
             }
-            return ids != null ? new RowSource.Listed(partition.store(), idsIn(partition))
+            return ids != null
+                    ? new RowSource.Listed(partition.store(), Objects.requireNonNull(idsByPartition.get(partition)))
                     : new RowSource.Sweep(partition.store(), newestFirst());
         }
 
@@ -252,15 +309,20 @@ final class Pass {
             long share = Math.min((now - waitingSince) / SHARE / host.load(), LONGEST_SLICE_NANOS);
             long batchNanos = host.courtesy.batchNanos();
             long used = 0;
+            Sink found = sink;
+            if (found == null) {
+                return true;
+            }
             while (used <= share || (used < SLICE_NANOS && !host.courtesy.isAwaited(mailbox))) {
-                int count = unread.next(batch, rows, batchRows);
+                boolean pageIsFull = plan.kind() == Plan.Kind.WALK && found.heap.used() >= host.budget.pageBytes();
+                int count = pageIsFull ? RowSource.END : unread.next(batch, rows, batchRows);
                 if (count == RowSource.END) {
                     return false;
                 }
                 int matching = filter.select(batch, rows, count);
                 matches += matching;
                 unread.matched(batch, rows, matching);
-                sink.accept(batch, rows, matching);
+                found.accept(batch, rows, matching);
                 long took = host.time.nanoTime() - now;
                 now += took;
                 used += Math.max(took, BATCH_NANOS);
@@ -278,7 +340,11 @@ final class Pass {
             partition.turn().completions().afterTurn(() -> {
                 commit.accumulateAndGet(partition.turn().mark().commit(), Math::max);
                 if (finished.incrementAndGet() == partitions.size()) {
-                    host.callbacks.run(Pass.this::finish);
+                    try {
+                        host.callbacks.run(Pass.this::finish);
+                    } catch (OutOfMemoryError e) {
+                        fail(e);
+                    }
                 }
             });
             takePartition();

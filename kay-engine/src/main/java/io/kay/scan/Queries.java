@@ -2,20 +2,19 @@ package io.kay.scan;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.AnswerPage;
 import io.kay.InspectionException;
 import io.kay.KayException;
 import io.kay.link.DomainCalls;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.QuerySource;
 import io.kay.route.RegisteredType;
+import io.kay.scan.HeapBudget.Lease;
 
 /** The queries of one domain: those that begin here, and the plans that other domains send. Any thread. */
 public final class Queries {
@@ -44,21 +43,38 @@ public final class Queries {
         return types.computeIfAbsent(type.name(), _ -> new TypeQueries(host, calls, type));
     }
 
-    private CompletableFuture<byte[]> answer(byte[] request) {
-        return run(ValueBytes.read(request)).thenApply(QueryProtocol::response).exceptionally(wrapped -> {
-            Throwable failure = Objects.requireNonNullElse(wrapped.getCause(), wrapped);
-            if (!(failure instanceof KayException || failure instanceof InvalidQueryException)) {
-                LOG.error("A query of another domain failed", failure);
-            }
-            return QueryProtocol.response(failure);
-        });
+    /** It never waits for heap, as the asker may hold that of its own machine meanwhile. The asker tries again. */
+    CompletableFuture<byte[]> answer(byte[] bytes) {
+        List<?> request = ValueBytes.read(bytes);
+        QueryProtocol.Terms terms = QueryProtocol.terms(request);
+        Lease ofAsker = host.budget.find(terms.lease());
+        Attempt attempt = new Attempt(ofAsker == null ? host.budget.open() : ofAsker, terms.serial());
+        HeapAccount buffers = attempt.account();
+        return CompletableFuture.completedFuture(request)
+                .thenCompose(_ -> run(request, attempt, new ValueBytes(terms.responseBytes(), buffers)))
+                .handle((response, wrapped) -> {
+                    buffers.clear();
+                    if (ofAsker == null) {
+                        attempt.end();
+                    }
+                    return wrapped == null ? response : refusal(QueryRun.unwrapped(wrapped));
+                });
     }
 
-    private CompletableFuture<Partial> run(List<?> request) {
+    private static byte[] refusal(Throwable failure) {
+        if (!(failure instanceof KayException || failure instanceof InvalidQueryException
+                || failure instanceof Shortage)) {
+            LOG.error("A query of another domain failed", failure);
+        }
+        return QueryProtocol.response(failure);
+    }
+
+    private CompletableFuture<byte[]> run(List<?> request, Attempt attempt, ValueBytes out) {
         for (RegisteredType<?> type : host.registry.types()) {
             if (type.name().equals(QueryProtocol.type(request))) {
                 try {
-                    return queries(type).runHere(QueryProtocol.plan(queries(type).schema(), request));
+                    return queries(type).runHere(attempt, QueryProtocol.plan(queries(type).schema(), request))
+                            .thenApply(part -> QueryProtocol.response(part, out));
                 } catch (InvalidQueryException e) {
                     return CompletableFuture.failedFuture(new InspectionException("it has another version of "
                             + type.name() + ". " + e.getMessage() + ". Try again when all machines are updated"));
@@ -66,6 +82,6 @@ public final class Queries {
             }
         }
         // A domain without the type has no instances of it.
-        return CompletableFuture.completedFuture(new Partial(0, List.of(), AnswerPage.END));
+        return CompletableFuture.completedFuture(QueryProtocol.nothingFound());
     }
 }

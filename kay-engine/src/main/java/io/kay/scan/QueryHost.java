@@ -6,7 +6,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.kay.InspectionException;
 import io.kay.door.Ingress;
@@ -15,6 +20,7 @@ import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.Panics;
+import io.kay.query.InvalidQueryException;
 import io.kay.reply.Results;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -23,6 +29,8 @@ import io.kay.turn.Partitions;
 
 /** What queries use of their domain. It ends those that take too long, or outlive the system. Any thread. */
 public final class QueryHost {
+
+    private static final Logger LOG = LoggerFactory.getLogger(QueryHost.class);
 
     final Registry registry;
     final Partitions partitions;
@@ -33,11 +41,14 @@ public final class QueryHost {
     final Timers timers;
     final TimeSource time;
     final Courtesy courtesy;
+    final HeapBudget budget;
     private final LifeCycle lifeCycle;
+    private final AtomicBoolean hasRefused = new AtomicBoolean();
     private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+    private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
 
     public QueryHost(Partitions partitions, Ingress ingress, Panics panics, Results results, Callbacks callbacks,
-            Timers timers, LifeCycle lifeCycle, TimeSource time, Courtesy courtesy) {
+            Timers timers, LifeCycle lifeCycle, TimeSource time, Courtesy courtesy, HeapBudget budget) {
         this.registry = ingress.routing().registry();
         this.partitions = partitions;
         this.ingress = ingress;
@@ -48,27 +59,48 @@ public final class QueryHost {
         this.lifeCycle = lifeCycle;
         this.time = time;
         this.courtesy = courtesy;
+        this.budget = budget;
     }
 
     /** A result that fails after a time, and then says what it waited for. */
-    @SuppressWarnings("UndefinedEquals") // a future equals only itself
     <T> CompletableFuture<T> result(RegisteredType<?> type, Duration timeout, Supplier<String> missing) {
         CompletableFuture<T> result = results.of("a query of " + type.name(), type.mailboxes());
         if (open.isEmpty()) {
             courtesy.forgetEarlierAsks();
         }
-        open.add(result);
-        Future<?> timer = timers.cancellable(timeout, () -> callbacks.fail(result, new InspectionException(
+        return limited(result, open, type, timeout, timeout, missing);
+    }
+
+    /** A wait that fails once the query has waited for its timeout in all. */
+    CompletableFuture<Boolean> waitForHeap(RegisteredType<?> type, Duration timeout, Duration waited, String reason) {
+        Duration left = timeout.minus(waited);
+        return limited(new CompletableFuture<>(), waiting, type, timeout, left.isNegative() ? Duration.ZERO : left,
+                () -> reason);
+    }
+
+    @SuppressWarnings("UndefinedEquals") // a future equals only itself
+    private <T> CompletableFuture<T> limited(CompletableFuture<T> result, Set<CompletableFuture<?>> known,
+            RegisteredType<?> type, Duration timeout, Duration left, Supplier<String> missing) {
+        known.add(result);
+        Future<?> timer = timers.cancellable(left, () -> callbacks.fail(result, new InspectionException(
                 "The query of " + type.name() + " did not end within " + timeout
                         + "; try again, or allow it more time. " + missing.get())));
         UserCode.whenDone(result, (_, _) -> {
-            open.remove(result);
+            known.remove(result);
             timer.cancel(false);
         });
         if (lifeCycle.phase().compareTo(LifeCycle.Phase.STOPPING) >= 0) { // new queries must not hold up the stop
             result.completeExceptionally(lifeCycle.stopped());
         }
         return result;
+    }
+
+    /** The first one is logged, as a web client gets status 400 without the message, and the application no exception. */
+    InvalidQueryException refusal(String message) {
+        if (!hasRefused.getAndSet(true)) {
+            UserCode.log(() -> LOG.warn("{}. Further queries that are too large are not logged", message));
+        }
+        return new InvalidQueryException(message, null);
     }
 
     /** Whether the instances may still lack what the journal has. */
@@ -83,6 +115,7 @@ public final class QueryHost {
 
     /** Abandons all queries, after the system has stopped. */
     public void abandonAll(Throwable reason, List<Runnable> abandonments) {
-        open.forEach(result -> abandonments.add(() -> result.completeExceptionally(reason)));
+        Stream.concat(waiting.stream(), open.stream())
+                .forEach(result -> abandonments.add(() -> result.completeExceptionally(reason)));
     }
 }

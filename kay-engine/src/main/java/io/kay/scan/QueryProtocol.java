@@ -1,18 +1,22 @@
 package io.kay.scan;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystemStoppedException;
+import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.link.DomainCallException;
+import io.kay.link.DomainCalls;
 import io.kay.panic.PanicSummary;
 import io.kay.query.Condition;
 import io.kay.query.Condition.AllOf;
@@ -29,17 +33,35 @@ import io.kay.query.QuerySource.Scope;
 @SuppressWarnings("unchecked") // each reader stands beside its writer
 final class QueryProtocol {
 
-    /** A change of the bytes needs a new name. */
+    /** A change of the bytes needs a new name, except for more values at the end of a request, which are ignored. */
     static final String SERVICE = "query/1";
+
+    private static final int TERMS_INDEX = 10;
+
+    /**
+     * How much heap the other domain may take.
+     *
+     * @param lease the number of the query's lease, which counts if both domains are in one process
+     * @param serial as in {@link Attempt}
+     * @param responseBytes the most that the asker has room for
+     */
+    record Terms(long lease, boolean serial, int responseBytes) {}
 
     private QueryProtocol() {}
 
-    static byte[] request(QuerySchema schema, Plan plan) {
+    static byte[] request(QuerySchema schema, Plan plan, Terms terms) {
         Scope scope = plan.scope();
         return ValueBytes.of(List.of(schema.type(), plan.signature(schema), plan.kind().name(), tree(scope.where()),
                 scope.inspecting(), scope.timeout(),
                 plan.keys().stream().map(key -> List.of(key.field(), key.descending())).toList(), plan.fields(),
-                plan.after(), plan.limit()));
+                plan.after(), plan.limit(), terms.lease, terms.serial, terms.responseBytes));
+    }
+
+    /** Machines of an earlier version send none. */
+    static Terms terms(List<?> request) {
+        return request.size() == TERMS_INDEX ? new Terms(0, false, DomainCalls.MAX_BYTES)
+                : new Terms((Long) request.get(TERMS_INDEX), (Boolean) request.get(TERMS_INDEX + 1),
+                        (Integer) request.get(TERMS_INDEX + 2));
     }
 
     static String type(List<?> request) {
@@ -83,8 +105,19 @@ final class QueryProtocol {
         };
     }
 
-    static byte[] response(Partial found) {
-        return ValueBytes.of(List.of("found", found.total(), found.tuples(), found.next()));
+    /** Empties the sink as it goes. */
+    static byte[] response(Partial part, ValueBytes out) {
+        out.beginList(4);
+        out.write("found");
+        out.write(part.total());
+        out.beginList(part.found().size());
+        part.found().drain(out::write);
+        out.write(part.next());
+        return out.toArray();
+    }
+
+    static byte[] nothingFound() {
+        return ValueBytes.of(List.of("found", 0L, List.of(), AnswerPage.END));
     }
 
     static byte[] response(Throwable failure) {
@@ -92,21 +125,34 @@ final class QueryProtocol {
             case ActorSystemStoppedException _ -> List.of("stopped");
             case PanickedException panicked -> List.of("panicked", PanicSummary.of(panicked.panic()));
             case InvalidQueryException wrong -> Arrays.asList("invalid", wrong.getMessage(), wrong.field());
+            case Shortage shortage -> Arrays.asList(shortage.isPassing() ? "busy" : "large", shortage.getMessage());
             case KayException known -> Arrays.asList("failed", known.getMessage());
             default -> List.of("failed", failure.getClass().getName() + "; see the log of its machine");
         });
     }
 
-    /** What a domain has found; throws its failure. */
-    static Partial partial(int domain, byte[] bytes) {
-        List<?> response = ValueBytes.read(bytes);
+    /** What a domain has found; throws its failure. The sink counts each tuple before the next is read. */
+    static Partial partial(int domain, byte[] bytes, Sink sink) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        var _ = ValueBytes.enterList(in);
+        if (!"found".equals(ValueBytes.read(in))) {
+            throw failure(domain, ValueBytes.read(bytes));
+        }
+        long total = (Long) Objects.requireNonNull(ValueBytes.read(in));
+        for (int left = ValueBytes.enterList(in); left > 0; left--) {
+            sink.add((List<@Nullable Object>) Objects.requireNonNull(ValueBytes.read(in)));
+        }
+        return new Partial(total, sink, (Long) Objects.requireNonNull(ValueBytes.read(in)));
+    }
+
+    private static RuntimeException failure(int domain, List<?> response) {
         return switch ((String) response.getFirst()) {
-            case "found" -> new Partial((Long) response.get(1), (List<List<@Nullable Object>>) response.get(2),
-                    (Long) response.get(3));
-            case "stopped" -> throw DomainCallException.notRunning(domain);
-            case "panicked" -> throw PanicSummary.read(domain, (byte[]) response.get(1));
-            case "invalid" -> throw new InvalidQueryException((String) response.get(1), (String) response.get(2));
-            default -> throw new InspectionException("Domain " + domain + " cannot run the query: " + response.get(1));
+            case "busy" -> Shortage.busy(response.get(1) + ", on the machine of domain " + domain);
+            case "large" -> Shortage.tooLarge("in domain " + domain + ", " + response.get(1));
+            case "stopped" -> DomainCallException.notRunning(domain);
+            case "panicked" -> PanicSummary.read(domain, (byte[]) response.get(1));
+            case "invalid" -> new InvalidQueryException((String) response.get(1), (String) response.get(2));
+            default -> new InspectionException("Domain " + domain + " cannot run the query: " + response.get(1));
         };
     }
 }

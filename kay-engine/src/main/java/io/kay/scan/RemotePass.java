@@ -23,21 +23,26 @@ final class RemotePass {
     private final int domain;
     private final byte[] request;
     private final Duration timeout;
+    private final Attempt attempt;
+    private final Sink sink;
     private final CompletableFuture<Partial> result;
     /** Volatile: written by a link's thread, read by the clock's. */
     private volatile String lastFailure = "";
 
     RemotePass(QueryHost host, DomainCalls calls, RegisteredType<?> type, int domain, byte[] request,
-            Duration timeout) {
+            Duration timeout, Attempt attempt, Sink sink) {
         this.host = host;
         this.calls = calls;
         this.domain = domain;
         this.request = request;
         this.timeout = timeout;
+        this.attempt = attempt;
+        this.sink = sink;
         this.result = host.result(type, timeout, () -> "Domain " + domain + " has not answered" + lastFailure);
     }
 
     CompletableFuture<Partial> start() {
+        attempt.include(result);
         call();
         return result;
     }
@@ -52,9 +57,19 @@ final class RemotePass {
         }
     }
 
+    private Partial read(byte[] response) {
+        HeapAccount bytes = attempt.account();
+        bytes.take(HeapSize.array(response.length));
+        try {
+            return QueryProtocol.partial(domain, response, sink);
+        } finally {
+            bytes.clear();
+        }
+    }
+
     private void answered(byte @Nullable [] response, @Nullable Throwable failure) {
         UserCode.Outcome<Partial> outcome = response != null
-                ? UserCode.call(() -> QueryProtocol.partial(domain, response))
+                ? UserCode.call(() -> read(response))
                 : new UserCode.Outcome<>(null, failure instanceof CompletionException ? failure.getCause() : failure);
         if (!(outcome.failure() instanceof DomainCallException unanswered)) {
             UserCode.complete(result, outcome);

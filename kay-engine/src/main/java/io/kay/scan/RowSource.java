@@ -97,14 +97,16 @@ abstract class RowSource {
         /** A page ends between two batches, so they are small. */
         private static final int STEP = 32;
 
+        private final long pageBytes;
         private int slot;
         private int matches;
         private long bytes;
         private final List<StateField> growing;
         private boolean atEnd;
 
-        Walk(InstanceStore store, int slot) {
+        Walk(InstanceStore store, int slot, long mostBytes) {
             super(store);
+            this.pageBytes = Math.min(PAGE_BYTES, mostBytes);
             this.slot = slot;
             this.growing = store.layout()
                     .fields()
@@ -116,12 +118,12 @@ abstract class RowSource {
         @Override
         int next(Batch batch, int[] rows, int most) {
             atEnd = slot >= store.slotLimit();
-            if (atEnd || matches >= PAGE_ROWS || bytes >= PAGE_BYTES) {
+            if (atEnd || matches >= PAGE_ROWS || bytes >= pageBytes) {
                 return END;
             }
             int end = Math.min(store.slotLimit(), slot + Math.min(most, STEP));
             int count = 0;
-            for (; slot < end; slot++) {
+            for (long read = 0; slot < end && read < pageBytes; slot++) {
                 int row = store.rowOfSlot(slot);
                 if (row == InstanceStore.NONE) {
                     continue;
@@ -133,6 +135,7 @@ abstract class RowSource {
                 } else {
                     break;
                 }
+                read += bytes(batch, rows[count - 1]);
             }
             return count;
         }
@@ -140,12 +143,17 @@ abstract class RowSource {
         @Override
         void matched(Batch batch, int[] rows, int count) {
             matches += count;
-            bytes += (long) count * store.layout().stride();
-            for (StateField field : growing) {
-                for (int i = 0; i < count; i++) {
-                    bytes += (long) batch.tails.count(batch.chunk, rows[i], field) * field.elementBytes();
-                }
+            for (int i = 0; i < count; i++) {
+                bytes += bytes(batch, rows[i]);
             }
+        }
+
+        private long bytes(Batch batch, int row) {
+            long stored = store.layout().stride();
+            for (int i = 0; i < growing.size(); i++) {
+                stored += (long) batch.tails.count(batch.chunk, row, growing.get(i)) * growing.get(i).elementBytes();
+            }
+            return stored;
         }
 
         SlotCursor after(int partition, int partitions) {

@@ -1,19 +1,41 @@
 package io.kay.scan;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-/** Takes the matches that one worker finds. One thread at a time. */
+/** Takes the matches that one worker finds, or merges what others have found. One thread at a time. */
 abstract class Sink {
+
+    /** Counts what it holds. So each method that adds something may throw a {@link Shortage}. */
+    final HeapAccount heap;
+
+    /** Takes the tuples that leave a sink. */
+    interface Target {
+
+        void add(List<@Nullable Object> tuple);
+    }
+
+    Sink(HeapAccount heap) {
+        this.heap = heap;
+    }
+
+    static Sink of(Filters filters, Plan plan, HeapAccount heap) {
+        return plan.kind() == Plan.Kind.GROUPS ? new GroupSink(filters, plan, heap) : new TopSink(filters, plan, heap);
+    }
 
     /** Takes some rows, and may change their array. */
     abstract void accept(Batch batch, int[] rows, int count);
 
-    /** What it has taken, in any order. */
-    abstract Stream<List<@Nullable Object>> tuples();
+    /** Takes a tuple from a sink like this one. */
+    abstract void add(List<@Nullable Object> tuple);
 
-    /** Combines and sorts the tuples of sinks like this one, or results of this method. */
-    abstract List<List<@Nullable Object>> merge(Stream<List<@Nullable Object>> tuples);
+    /** Takes all that a sink like this one has, without a copy of the whole. That one is not used again. */
+    abstract void absorb(Sink other);
+
+    /** The number of tuples that {@link #drain} will give. */
+    abstract int size();
+
+    /** Gives all tuples away, and forgets each at once. */
+    abstract void drain(Target target);
 }

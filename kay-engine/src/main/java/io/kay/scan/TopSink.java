@@ -3,7 +3,6 @@ package io.kay.scan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +21,14 @@ final class TopSink extends Sink {
     private final Filter afterLastPage;
     /** The last in the order is at its head. */
     private final PriorityQueue<List<@Nullable Object>> best;
+    /** What other sinks have found. */
+    private final ArrayList<List<@Nullable Object>> merged = new ArrayList<>();
     private Filter beforeLast = Filter.allOf(List.of());
     /** Rows that have passed that filter since it was compiled. */
     private int passed;
 
-    TopSink(Filters filters, Plan plan) {
+    TopSink(Filters filters, Plan plan, HeapAccount heap) {
+        super(heap);
         this.filters = filters;
         this.order = SortKeys.of(filters.schema(), plan.keys()).thenById();
         this.selected = plan.fields().stream().map(filters.schema()::path).toList();
@@ -56,19 +58,66 @@ final class TopSink extends Sink {
             if (order.compare(tuple, best.element()) > 0) {
                 return;
             }
-            best.remove();
+            heap.free(HeapSize.of(best.remove()));
         }
-        selected.forEach(field -> tuple.add(batch.value(field, row)));
+        heap.take(HeapSize.of(tuple));
+        for (FieldPath field : selected) {
+            Object value = batch.value(field, row);
+            heap.take(HeapSize.of(value));
+            tuple.add(value);
+        }
         best.add(tuple);
     }
 
     @Override
-    Stream<List<@Nullable Object>> tuples() {
-        return best.stream();
+    void add(List<@Nullable Object> tuple) {
+        heap.take(HeapSize.of(tuple));
+        merged.add(tuple);
     }
 
     @Override
-    List<List<@Nullable Object>> merge(Stream<List<@Nullable Object>> tuples) {
-        return tuples.sorted(order).limit(limit).toList();
+    void absorb(Sink other) {
+        TopSink top = (TopSink) other;
+        top.stopReading();
+        merged.addAll(top.merged);
+        top.forget();
+        heap.takeOver(top.heap);
+        if (merged.size() > limit) {
+            sort();
+        }
+    }
+
+    private void stopReading() {
+        merged.addAll(best);
+        best.clear();
+    }
+
+    private void forget() {
+        merged.clear();
+        merged.trimToSize();
+    }
+
+    private void sort() {
+        merged.sort(order);
+        while (merged.size() > limit) {
+            heap.free(HeapSize.of(merged.removeLast()));
+        }
+    }
+
+    @Override
+    int size() {
+        return Math.min(limit, best.size() + merged.size());
+    }
+
+    /** In their order. */
+    @Override
+    void drain(Target target) {
+        stopReading();
+        sort();
+        for (int i = 0; i < merged.size(); i++) {
+            target.add(merged.set(i, List.of()));
+        }
+        forget();
+        heap.clear();
     }
 }

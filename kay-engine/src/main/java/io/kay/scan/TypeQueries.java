@@ -2,17 +2,14 @@ package io.kay.scan;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AnswerPage;
 import io.kay.Id;
-import io.kay.guard.UserCode;
 import io.kay.link.DomainCalls;
 import io.kay.query.Group;
 import io.kay.query.Ordering;
@@ -42,6 +39,10 @@ final class TypeQueries implements QuerySource {
         return filters.schema();
     }
 
+    QueryHost host() {
+        return host;
+    }
+
     @Override
     public List<Integer> domains(int which) {
         Registry registry = host.registry;
@@ -58,68 +59,58 @@ final class TypeQueries implements QuerySource {
     @Override
     public CompletableFuture<Page> top(Scope scope, List<String> fields, List<Ordering<?>> order,
             List<@Nullable Object> after, int limit) {
-        Plan plan = new Plan(Plan.Kind.TOP, scope, order, fields, after, limit);
-        return run(plan).thenApply(parts -> {
-            List<List<@Nullable Object>> first = new TopSink(filters, plan).merge(tuples(parts));
-            return new Page(rows(plan, first), parts.stream().mapToLong(Partial::total).sum(),
-                    first.isEmpty() || first.size() < limit ? List.of() : first.getLast().subList(0, order.size() + 1));
-        });
+        return range(scope, fields, order, after, 0, limit, true);
+    }
+
+    @Override
+    public CompletableFuture<Page> range(Scope scope, List<String> fields, List<Ordering<?>> order,
+            List<@Nullable Object> after, long skip, long limit, boolean whole) {
+        OrderedRead read = new OrderedRead(this::run, host.budget,
+                new OrderedRead.Range(scope, fields, order, after, skip, limit, whole));
+        return start(scope, read, whole ? "select fewer fields or rows, or read them by a cursor, Stream or Flux"
+                : "select fewer fields, or leave out the order");
     }
 
     @Override
     public CompletableFuture<Page> walk(Scope scope, List<String> fields, List<@Nullable Object> after) {
         Plan plan = new Plan(Plan.Kind.WALK, scope, List.of(), fields, after, Integer.MAX_VALUE);
-        return run(plan).thenApply(List::getFirst)
-                .thenApply(part -> new Page(rows(plan, part.tuples()), part.total(),
-                        part.next() == AnswerPage.END ? List.of() : List.of(part.next())));
+        return start(scope, attempt -> run(attempt, plan).thenApply(part -> {
+            List<Row<?>> rows = new ArrayList<>(part.found().size());
+            part.found().drain(tuple -> rows.add(OrderedRead.row(fields, 0, tuple)));
+            return new Page(rows, part.total(), part.next() == AnswerPage.END ? List.of() : List.of(part.next()));
+        }), "select fewer fields");
     }
 
     @Override
     public CompletableFuture<List<Group>> groups(Scope scope, List<String> by, List<String> of) {
         Plan plan = new Plan(Plan.Kind.GROUPS, scope,
                 by.stream().<Ordering<?>>map(field -> new Ordering<>(field, false)).toList(), of, List.of(), 0);
-        return run(plan).thenApply(parts -> new GroupSink(filters, plan).groups(tuples(parts)));
+        return start(scope, attempt -> run(attempt, plan).thenApply(all -> ((GroupSink) all.found()).groups()),
+                "add a condition, or group by a field with fewer or shorter values");
     }
 
-    private static Stream<List<@Nullable Object>> tuples(List<Partial> parts) {
-        return parts.stream().flatMap(part -> part.tuples().stream());
+    private <T> CompletableFuture<T> start(Scope scope, QueryRun.Work<T> work, String advice) {
+        return new QueryRun<>(host, type, scope.timeout(), work, advice).start();
     }
 
-    private static List<Row<?>> rows(Plan plan, List<List<@Nullable Object>> tuples) {
-        int id = plan.keys().size();
-        List<Row<?>> rows = new ArrayList<>(tuples.size());
-        for (List<@Nullable Object> tuple : tuples) {
-            rows.add(new Row<>((Id<?>) Objects.requireNonNull(tuple.get(id)), plan.fields(),
-                    tuple.subList(id + 1, tuple.size())));
-        }
-        return rows;
+    CompletableFuture<Partial> runHere(Attempt attempt, Plan plan) {
+        return new Pass(host, type, filters, plan, attempt).start();
     }
 
-    CompletableFuture<Partial> runHere(Plan plan) {
-        return new Pass(host, type, filters, plan).start();
-    }
-
-    /** The parts of all domains, or the first failure. */
-    private CompletableFuture<List<Partial>> run(Plan plan) {
+    private CompletableFuture<Partial> run(Attempt attempt, Plan plan) {
         Optional<List<Long>> ids = plan.ids(schema());
-        List<CompletableFuture<Partial>> parts = domains(plan.scope().domain()).stream()
+        List<Integer> domains = domains(plan.scope().domain()).stream()
                 .filter(domain -> ids.isEmpty() || ids.get().stream().anyMatch(id -> Id.domain(id) == domain))
-                .map(domain -> domain == host.registry.domain() ? runHere(plan)
-                        : new RemotePass(host, calls, type, domain, QueryProtocol.request(schema(), plan),
-                                plan.scope().timeout()).start())
                 .toList();
-        if (parts.isEmpty()) {
-            return CompletableFuture.completedFuture(List.of());
-        }
-        CompletableFuture<List<Partial>> all = parts.getFirst().newIncompleteFuture();
-        parts.forEach(part -> UserCode.whenDone(part, (_, failure) -> {
-            if (failure != null) {
-                all.completeExceptionally(failure);
-                parts.forEach(other -> other.completeExceptionally(failure));
-            } else if (parts.stream().allMatch(other -> other.state() == Future.State.SUCCESS)) {
-                all.complete(parts.stream().map(CompletableFuture::resultNow).toList());
-            }
-        }));
-        return all;
+        // A response is on the heap before it can be counted, so those that come at once must be small together.
+        long responseBytes = host.budget.forOneQuery() / 3 / (attempt.serial ? 1 : Math.max(1, domains.size()));
+        QueryProtocol.Terms terms = new QueryProtocol.Terms(attempt.lease.number, attempt.serial,
+                (int) Math.min(responseBytes, DomainCalls.MAX_BYTES));
+        byte[] request = domains.stream().allMatch(domain -> domain == host.registry.domain()) ? new byte[0]
+                : QueryProtocol.request(schema(), plan, terms);
+        return new Gathering(domains, domain -> domain == host.registry.domain() ? runHere(attempt, plan)
+                : new RemotePass(host, calls, type, domain, request, plan.scope().timeout(), attempt,
+                        Sink.of(filters, plan, attempt.account())).start(),
+                attempt.serial, Sink.of(filters, plan, attempt.account())).start();
     }
 }

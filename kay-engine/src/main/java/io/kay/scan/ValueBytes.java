@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.link.DomainCalls;
-import io.kay.query.InvalidQueryException;
 import io.kay.state.ValueCodec;
 
 /** The bytes of values in plans and results: a letter for the class, then the content. */
@@ -28,19 +27,50 @@ final class ValueBytes {
 
     private ByteBuffer out = ByteBuffer.allocate(256);
 
-    private ValueBytes() {}
+    private final int most;
+    private final @Nullable HeapAccount heap;
+
+    /** Writes up to a number of bytes, and counts its buffers if it has an account. */
+    ValueBytes(int most, @Nullable HeapAccount heap) {
+        this.most = most;
+        this.heap = heap;
+    }
 
     static byte[] of(List<?> values) {
-        ValueBytes bytes = new ValueBytes();
+        ValueBytes bytes = new ValueBytes(DomainCalls.MAX_BYTES, null);
         bytes.write(values);
-        return Arrays.copyOf(bytes.out.array(), bytes.out.position());
+        return bytes.toArray();
+    }
+
+    byte[] toArray() {
+        count(out.position());
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    private void count(int bytes) {
+        if (heap != null) {
+            heap.take(bytes);
+        }
+    }
+
+    /** Its elements are written next. */
+    void beginList(int size) {
+        begin('[').putInt(size);
+    }
+
+    /** Reads the beginning of a list, and returns the number of elements that follow. */
+    static int enterList(ByteBuffer in) {
+        if (in.get() != '[') {
+            throw new IllegalArgumentException("A list is missing at byte " + in.position());
+        }
+        return size(in);
     }
 
     static List<?> read(byte[] bytes) {
         return (List<?>) Objects.requireNonNull(read(ByteBuffer.wrap(bytes)));
     }
 
-    private void write(@Nullable Object value) {
+    void write(@Nullable Object value) {
         switch (value) {
             case null -> begin('0');
             case Boolean flag -> begin(flag ? 't' : 'f');
@@ -60,7 +90,7 @@ final class ValueBytes {
             case String text -> write('s', ValueCodec.TEXT.encode(text));
             case BigDecimal number -> write('n', number.unscaledValue().toByteArray()).putInt(number.scale());
             case List<?> list -> {
-                begin('[').putInt(list.size());
+                beginList(list.size());
                 list.forEach(this::write);
             }
             case Map<?, ?> map -> {
@@ -87,16 +117,17 @@ final class ValueBytes {
     /** Makes room for some bytes and for any value of fixed size. */
     private void reserve(int bytes) {
         int needed = out.position() + bytes + 1 + 2 * Long.BYTES;
-        if (needed > DomainCalls.MAX_BYTES) {
-            throw new InvalidQueryException("The part of one domain has more than " + DomainCalls.MAX_BYTES
-                    + " bytes; select fewer fields or rows, or use a cursor without an order", null);
+        if (needed > most) {
+            throw Shortage.tooLarge("it would send more than " + most + " bytes from one domain to another");
         }
         if (needed > out.capacity()) {
-            out = ByteBuffer.allocate(Math.min(2 * needed, DomainCalls.MAX_BYTES)).put(out.flip());
+            int capacity = Math.min(2 * needed, most);
+            count(capacity - out.capacity());
+            out = ByteBuffer.allocate(capacity).put(out.flip());
         }
     }
 
-    private static @Nullable Object read(ByteBuffer in) {
+    static @Nullable Object read(ByteBuffer in) {
         byte tag = in.get();
         return switch (tag) {
             case '0' -> null;

@@ -1,0 +1,42 @@
+package io.kay.scan;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.kay.guard.UserCode;
+import io.kay.scan.HeapBudget.Lease;
+
+/** One try of a query, with the heap that it has and its passes that are under way. Any thread. */
+final class Attempt {
+
+    final Lease lease;
+    /** Whether one worker and one domain read at a time. Each has a result of its own, so that takes the least heap. */
+    final boolean serial;
+    private final Set<CompletableFuture<?>> passes = ConcurrentHashMap.newKeySet();
+
+    Attempt(Lease lease, boolean serial) {
+        this.lease = lease;
+        this.serial = serial;
+    }
+
+    HeapAccount account() {
+        return new HeapAccount(lease);
+    }
+
+    /** Has a pass, or a wait, end with this attempt. */
+    @SuppressWarnings("UndefinedEquals") // a future equals only itself
+    void include(CompletableFuture<?> pass) {
+        passes.add(pass);
+        UserCode.whenDone(pass, (_, _) -> passes.remove(pass));
+        if (lease.isClosed()) {
+            end();
+        }
+    }
+
+    /** Gives its heap back. The lease is closed first, so that {@link #include} misses no end. */
+    void end() {
+        lease.close();
+        passes.forEach(pass -> pass.completeExceptionally(Shortage.busy("The query has ended")));
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of what queries take of heap and time. */
+@NullMarked
+package io.kay.scan;
+
+import org.jspecify.annotations.NullMarked;

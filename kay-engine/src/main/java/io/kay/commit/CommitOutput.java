@@ -1,9 +1,12 @@
 package io.kay.commit;
 
 import java.io.OutputStream;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes of a commit, on the heap, so that a full {@code kay.memory-limit} does not stop it. Numbers are big-endian,
@@ -19,7 +22,12 @@ public final class CommitOutput extends OutputStream {
 
     private static final int FIRST_BYTES = 4096;
 
+    private static final int MOST_OF_BASE_ON_HEAP = 1 << 20;
+
     private final int limit;
+    private final int heapLimit;
+    /** Has the bytes if they have outgrown the heap's share. */
+    private @Nullable Arena arena;
     private ByteBuffer bytes = ByteBuffer.allocate(FIRST_BYTES);
     /** Where the content of the open section begins, 0 if none is open. */
     private int content;
@@ -35,7 +43,17 @@ public final class CommitOutput extends OutputStream {
     }
 
     public CommitOutput(int limit) {
+        this(limit, limit);
+    }
+
+    private CommitOutput(int limit, int heapLimit) {
         this.limit = limit;
+        this.heapLimit = heapLimit;
+    }
+
+    /** An output for a snapshot. Nothing can take its place, so it moves off the heap if it is large. Close it. */
+    public static CommitOutput ofSnapshot() {
+        return new CommitOutput(Integer.MAX_VALUE - 64, MOST_OF_BASE_ON_HEAP);
     }
 
     /** Begins a section, and ends the one before. A section without content is left out. */
@@ -68,7 +86,20 @@ public final class CommitOutput extends OutputStream {
         if (needed > limit) {
             throw new TooLargeException(limit);
         }
-        bytes = ByteBuffer.allocate(Math.clamp(2L * bytes.capacity(), (int) needed, limit)).put(bytes.flip());
+        int capacity = Math.clamp(2L * bytes.capacity(), (int) needed, limit);
+        if (capacity <= heapLimit) {
+            bytes = ByteBuffer.allocate(capacity).put(bytes.flip());
+        } else {
+            moveOffHeap(capacity);
+        }
+    }
+
+    @SuppressWarnings("MustBeClosedChecker") // closed with this
+    private void moveOffHeap(int capacity) {
+        try (Arena _ = arena) {
+            arena = Arena.ofConfined();
+            bytes = arena.allocate(capacity).asByteBuffer().put(bytes.flip());
+        }
     }
 
     @Override
@@ -88,7 +119,11 @@ public final class CommitOutput extends OutputStream {
 
     public void write(MemorySegment source, long from, long length) {
         int at = room(length).position();
-        MemorySegment.copy(source, ValueLayout.JAVA_BYTE, from, bytes.array(), at, (int) length);
+        if (bytes.hasArray()) {
+            MemorySegment.copy(source, ValueLayout.JAVA_BYTE, from, bytes.array(), at, (int) length);
+        } else {
+            MemorySegment.copy(source, from, MemorySegment.ofBuffer(bytes), 0, length);
+        }
         bytes.position(at + (int) length);
     }
 
@@ -115,5 +150,13 @@ public final class CommitOutput extends OutputStream {
     public void clear() {
         bytes.clear();
         content = 0;
+    }
+
+    @Override
+    public void close() {
+        if (arena != null) {
+            arena.close();
+            arena = null;
+        }
     }
 }

@@ -1,33 +1,22 @@
 package io.kay.commit;
 
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeMap;
 
-/** The base of a snapshot and the commits after it, by section. Valid while the system is built. One thread. */
-public final class StoredCommits {
+import org.jspecify.annotations.Nullable;
+
+/** The base of a snapshot and the commits after it, by section. Valid until it is closed. One thread. */
+public final class StoredCommits implements AutoCloseable {
 
     private final List<ByteBuffer> buffers = new ArrayList<>();
-    /** By kind and key. */
-    private final TreeMap<Long, Places> index = new TreeMap<>();
-
-    /** For each section, the number of its buffer and its offset there. A log may have millions. */
-    private static final class Places {
-
-        long[] all = new long[4];
-        int count;
-
-        void add(long place) {
-            if (count == all.length) {
-                all = Arrays.copyOf(all, 2 * count);
-            }
-            all[count++] = place;
-        }
-    }
+    /** By kind and key: for each section, the number of its buffer and its offset there. A log may have millions. */
+    private final TreeMap<Long, LongDeque> index = new TreeMap<>();
+    private @Nullable Arena arena;
 
     /** Appends what {@link CommitOutput#finish} gave, without copying it. */
     public void add(ByteBuffer commit) {
@@ -42,9 +31,10 @@ public final class StoredCommits {
         }
         int at = from;
         while (at < to) {
-            Places places = index.computeIfAbsent(pair(buffer.get(at), buffer.getInt(at + 1)), _ -> new Places());
+            LongDeque places = index.computeIfAbsent(pair(buffer.get(at), buffer.getInt(at + 1)),
+                    _ -> new LongDeque(this::allocate));
             at += CommitOutput.SECTION_HEADER;
-            places.add(pair(buffers.size() - 1, at));
+            places.addLast(pair(buffers.size() - 1, at));
             at += buffer.getInt(at - Integer.BYTES);
         }
     }
@@ -69,19 +59,41 @@ public final class StoredCommits {
 
     /** The contents of all sections of this kind and key, oldest first. Each access gives a new view. */
     public List<ByteBuffer> sections(Section kind, int key) {
-        Places places = index.get(pair(kind.code(), key));
+        LongDeque places = index.get(pair(kind.code(), key));
         return places == null ? List.of() : new AbstractList<>() {
             @Override
             public ByteBuffer get(int i) {
-                long place = places.all[Objects.checkIndex(i, places.count)];
+                long place = places.get(i);
                 ByteBuffer buffer = buffers.get((int) (place >>> Integer.SIZE));
                 return buffer.slice((int) place, buffer.getInt((int) place - Integer.BYTES));
             }
 
             @Override
             public int size() {
-                return places.count;
+                return Math.toIntExact(places.size());
             }
         };
+    }
+
+    /** The queues that the sections of this kind and key leave. */
+    public StoredQueues queues(Section kind, int key) {
+        return new StoredQueues(this).apply(kind, key);
+    }
+
+    /** Memory outside the heap, until this is closed. */
+    @SuppressWarnings("MustBeClosedChecker") // closed with this
+    public MemorySegment allocate(long bytes) {
+        if (arena == null) {
+            arena = Arena.ofShared();
+        }
+        return arena.allocate(bytes, Long.BYTES);
+    }
+
+    @Override
+    public void close() {
+        if (arena != null) {
+            arena.close();
+            arena = null;
+        }
     }
 }

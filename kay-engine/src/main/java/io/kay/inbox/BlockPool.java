@@ -59,7 +59,12 @@ public final class BlockPool {
 
     /** Like {@link #acquire}, but returns a small block if that is large enough. */
     public Block acquireFitting(int bytes) {
-        return bytes <= smallBytes ? acquireSmall() : acquire(bytes);
+        return fitsSmall(bytes) ? acquireSmall() : acquire(bytes);
+    }
+
+    /** Whether a small block has room for a number of bytes. */
+    public boolean fitsSmall(int bytes) {
+        return bytes <= smallBytes;
     }
 
     /** An on-heap block, for a message that must not be lost even though off-heap memory is exhausted. */

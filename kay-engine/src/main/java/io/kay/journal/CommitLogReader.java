@@ -188,6 +188,7 @@ public final class CommitLogReader implements AutoCloseable {
 
     @Override
     public void close() {
+        commits.close();
         if (arena != null) {
             arena.close();
             arena = null;

@@ -1,13 +1,11 @@
 package io.kay.persistence;
 
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -43,6 +41,7 @@ import io.kay.route.TypeNames;
 import io.kay.snapshot.LayoutMigration;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
+import io.kay.snapshot.StoredSection;
 import io.kay.store.ChunkLoader;
 import io.kay.store.ChunkStorage;
 import io.kay.store.CommittedIds;
@@ -235,8 +234,7 @@ public final class ImageReader {
         } else {
             partitions.of(type).forEach(this::queues);
         }
-        byte[] ids = snapshot.section("ids-" + old.number()).orElseThrow();
-        type.reservations().restore(old.freshSlot(), batches(longs(ids)));
+        section("ids-" + old.number(), in -> type.reservations().restore(old.freshSlot(), batches(in)));
         unborn.forEach(id -> remove(partitions.of(type).get(Id.slot(id) & (old.partitions() - 1)), id));
         unborn.clear();
     }
@@ -245,14 +243,14 @@ public final class ImageReader {
         return partition.type().number() + "-" + partition.mailbox().index();
     }
 
-    private byte[] lane(String prefix, Partition partition) {
-        return snapshot.section(prefix + name(partition)).orElse(new byte[0]);
+    private StoredSection lane(String prefix, Partition partition) {
+        return snapshot.openSection(prefix + name(partition));
     }
 
     private void queues(Partition partition) {
         section("sweeps-" + name(partition), in -> passes(in, partition));
-        lanes.read(lane("user-", partition), partition, false);
-        lanes.read(lane("essential-", partition), partition, true);
+        section("user-" + name(partition), in -> lanes.read(in, partition, false));
+        section("essential-" + name(partition), in -> lanes.read(in, partition, true));
     }
 
     private void committedQueues(Manifest.Type old, RegisteredType<?> type, OpenPanicsReader open) {
@@ -263,7 +261,10 @@ public final class ImageReader {
         for (Manifest.Store store : stores(old)) {
             Partition partition = partitions.of(type).get(store.partition());
             QueuesReader queues = new QueuesReader(partition, commits, ids);
-            queues.messages(lane("user-", partition), lane("essential-", partition), lanes);
+            try (StoredSection user = lane("user-", partition);
+                    StoredSection essential = lane("essential-", partition)) {
+                queues.messages(user, essential, lanes);
+            }
             if (queues.passes(messages)) {
                 busy.add(partition);
             }
@@ -335,18 +336,17 @@ public final class ImageReader {
         return longs;
     }
 
-    private static List<long[]> batches(long[] ids) {
+    private static List<long[]> batches(DataInputStream in) throws IOException {
         List<long[]> batches = new ArrayList<>();
-        for (int at = 0; at < ids.length; at += BATCH) {
-            batches.add(Arrays.copyOfRange(ids, at, Math.min(ids.length, at + BATCH)));
+        while (in.available() > 0) {
+            batches.add(longs(in.readNBytes(BATCH * Long.BYTES)));
         }
         return batches;
     }
 
     private void section(String name, Content content) {
-        byte[] bytes = snapshot.section(name).orElse(new byte[0]);
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
-            content.read(in);
+        try (StoredSection section = snapshot.openSection(name)) {
+            content.read(section.stream());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -392,7 +392,7 @@ public final class ImageReader {
         }
         long lost = 0;
         for (int key : keys) {
-            StoredQueues replies = new StoredQueues().apply(commits.sections(Section.REPLIES, key));
+            StoredQueues replies = commits.queues(Section.REPLIES, key);
             for (long number : replies.numbers()) {
                 byte[] reply = replies.bytes(number);
                 if (CommittedReplies.isMessage(reply)) {

@@ -1,10 +1,7 @@
 package io.kay.persistence;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +11,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
-import io.kay.SnapshotException;
 import io.kay.guard.UserCode;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.RetainedBlock;
@@ -43,6 +39,7 @@ public final class ImageWriter {
     private final Sections sections;
     private final EngineImage image;
     private final SnapshotWriter writer;
+    private final BlockCopier copier = new BlockCopier();
     private long messages;
     private long lostReplies;
 
@@ -63,11 +60,6 @@ public final class ImageWriter {
         this.writer = writer;
     }
 
-    /** Writes one section. */
-    private interface Content {
-        void write(DataOutputStream out) throws IOException;
-    }
-
     /** Unread messages written so far. */
     long messages() {
         return messages;
@@ -84,14 +76,14 @@ public final class ImageWriter {
             lane("user-" + name, partition.ofUsers());
             lane("essential-" + name, partition.ofEssential());
             if (!partition.passes().isEmpty()) {
-                section("sweeps-" + name, out -> passes(out, partition.passes()));
+                writer.section("sweeps-" + name, out -> passes(out, partition.passes()));
             }
         }
         sections.journal().write(writer);
         sections.ids().write(writer);
-        section("replies", out -> replies(out, isLast));
-        section(Manifest.CLOCK, out -> sections.journal().times().writeClock(out, image.uptime()));
-        section("panics", this::panics);
+        writer.section("replies", out -> replies(out, isLast));
+        writer.section(Manifest.CLOCK, out -> sections.journal().times().writeClock(out, image.uptime()));
+        writer.section("panics", this::panics);
         PanicChanges.writeRestored(image.panics(), writer);
         image.ids().forEach(this::ids);
         if (image.domain() != null) {
@@ -99,10 +91,10 @@ public final class ImageWriter {
         }
         ForwardingSection forwarding = sections.forwarding();
         if (forwarding != null) {
-            section(Manifest.FORWARDING, out -> forwarding.write(image, out));
+            writer.section(Manifest.FORWARDING, out -> forwarding.write(image, out));
         }
         if (lostReplies > 0) {
-            section(LOST_REPLIES, out -> out.writeLong(lostReplies));
+            writer.section(LOST_REPLIES, out -> out.writeLong(lostReplies));
         }
     }
 
@@ -110,59 +102,39 @@ public final class ImageWriter {
         return image.mailbox().type().number() + "-" + image.mailbox().index();
     }
 
-    private void section(String name, Content content) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try {
-            content.write(new DataOutputStream(bytes));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        writer.section(name, bytes.toByteArray(), bytes.size());
-    }
-
     /** Messages as encoded, without those that mean nothing to another process. */
     private void lane(String name, List<RetainedBlock> held) {
-        long bytes = held.stream().mapToLong(range -> range.to() - range.from()).sum();
-        if (bytes == 0) {
-            return;
+        if (held.stream().anyMatch(range -> range.to() > range.from())) {
+            writer.section(name, out -> lane(out, held));
         }
-        bytes += (long) held.size() * (Envelope.size(Envelope.MOMENT) + Moment.BYTES);
-        if (bytes > Integer.MAX_VALUE - 16) {
-            throw new SnapshotException("Too many unread messages in one partition: " + bytes + " bytes in "
-                    + name + "; a snapshot can hold 2 GiB for each");
-        }
-        byte[] all = new byte[(int) bytes];
+    }
+
+    private void lane(DataOutputStream out, List<RetainedBlock> held) throws IOException {
         Moment moment = null;
-        int end = 0;
         for (RetainedBlock range : held) {
             Block block = range.block();
             if (!Objects.equals(moment, block.moment())) {
                 moment = block.moment();
-                end += moment(EncodedMessage.open(all), end, moment);
+                out.write(entry(moment));
             }
-            for (int at = range.from(); at < range.to();) {
-                int length = Envelope.length(block, at);
-                boolean fromUser = Envelope.isFromUser(Envelope.kind(block, at));
+            for (int at = range.from(); at < range.to(); at += Envelope.length(block, at)) {
                 if (Envelope.isStored(Envelope.kind(block, at))) {
-                    block.copyTo(at, all, end, length);
-                    end += length;
-                    messages += fromUser ? 1 : 0;
+                    copier.copy(block, at, Envelope.length(block, at), out);
+                    messages += Envelope.isFromUser(Envelope.kind(block, at)) ? 1 : 0;
                 }
-                at += length;
             }
         }
-        writer.section(name, all, end);
     }
 
-    /** Returns the length of the entry. */
-    private static int moment(Block lane, int at, @Nullable Moment moment) {
-        int length = Envelope.size(Envelope.MOMENT);
+    private static byte[] entry(@Nullable Moment moment) {
+        int envelope = Envelope.size(Envelope.MOMENT);
+        byte[] bytes = new byte[envelope + (moment == null ? 0 : Moment.BYTES)];
+        Block entry = EncodedMessage.open(bytes);
         if (moment != null) {
-            moment.write(lane, at + length);
-            length += Moment.BYTES;
+            moment.write(entry, envelope);
         }
-        Envelope.write(lane, at, length, (short) 0, Envelope.MOMENT, 0, 0, 0);
-        return length;
+        Envelope.write(entry, 0, bytes.length, (short) 0, Envelope.MOMENT, 0, 0, 0);
+        return bytes;
     }
 
     private void passes(DataOutputStream out, List<BroadcastPassImage> passes) throws IOException {
@@ -173,7 +145,7 @@ public final class ImageWriter {
             long[] ids = pass.ids();
             out.writeInt(ids == null ? -1 : ids.length);
             if (ids != null) {
-                out.write(bytes(List.of(ids)));
+                write(out, ids);
             }
             letter(out, Envelope.MESSAGE, 0, pass.message());
             messages++;
@@ -248,18 +220,18 @@ public final class ImageWriter {
     }
 
     private void ids(int type, EngineImage.Ids ids) {
-        byte[] bytes = bytes(ids.batches());
-        writer.section("ids-" + type, bytes, bytes.length);
+        writer.section("ids-" + type, out -> {
+            for (long[] batch : ids.batches()) {
+                write(out, batch);
+            }
+        });
     }
 
-    private static byte[] bytes(List<long[]> batches) {
-        int count = batches.stream().mapToInt(batch -> batch.length).sum();
-        ByteBuffer bytes = ByteBuffer.allocate(Math.multiplyExact(count, Long.BYTES)).order(ByteOrder.nativeOrder());
-        batches.forEach(batch -> {
-            bytes.asLongBuffer().put(batch);
-            bytes.position(bytes.position() + batch.length * Long.BYTES);
-        });
-        return bytes.array();
+    /** In the native byte order. */
+    private static void write(DataOutputStream out, long[] ids) throws IOException {
+        for (long id : ids) {
+            out.writeLong(ByteOrder.nativeOrder() == ByteOrder.BIG_ENDIAN ? id : Long.reverseBytes(id));
+        }
     }
 
     /** The snapshot's description of itself. */

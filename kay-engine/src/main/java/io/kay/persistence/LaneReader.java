@@ -1,5 +1,6 @@
 package io.kay.persistence;
 
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,6 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.Moment;
 import io.kay.route.BirthPair;
-import io.kay.route.EncodedMessage;
 import io.kay.timer.Tick;
 import io.kay.turn.Partition;
 
@@ -46,16 +46,16 @@ final class LaneReader {
     /**
      * Enqueues the messages of one lane.
      *
-     * @param letters the messages as encoded, one after the other
+     * @param letters the messages as encoded, one after the other, in a stream that knows how many bytes are left
      * @param essential which of the partition's lanes
      * @throws SnapshotException if the partition can no longer handle one of them
      */
-    void read(byte[] letters, Partition partition, boolean essential) {
+    void read(InputStream letters, Partition partition, boolean essential) {
         read(letters, partition, (essential ? partition.mailbox().essential() : partition.mailbox().user())::offer);
     }
 
-    /** As {@link #read(byte[], Partition, boolean)}, for messages that wait until an instance resumes. */
-    void defer(byte[] letters, Partition partition, long id) {
+    /** As {@link #read(InputStream, Partition, boolean)}, for messages that wait until an instance resumes. */
+    void defer(InputStream letters, Partition partition, long id) {
         List<Block> deferred = new ArrayList<>();
         read(letters, partition, deferred::add);
         if (partition.turn().paused().reason(id) == null) {
@@ -65,16 +65,16 @@ final class LaneReader {
         }
     }
 
-    private void read(byte[] letters, Partition partition, Consumer<Block> queue) {
-        Block from = EncodedMessage.open(letters);
-        from.load(0, letters.length);
+    private void read(InputStream letters, Partition partition, Consumer<Block> queue) {
         moment = null;
         BlockFiller filler = new BlockFiller(blocks, block -> {
             queue.accept(timed(block));
             busy.add(partition);
         });
         String place = "an inbox of " + partition.type().name();
-        for (int at = 0; at < letters.length; at += Envelope.length(from, at)) {
+        for (LetterCursor cursor = new LetterCursor(letters); cursor.next();) {
+            Block from = cursor.block();
+            int at = cursor.offset();
             if (Envelope.kind(from, at) == Envelope.MOMENT) {
                 filler.done();
                 int payload = Envelope.size(Envelope.MOMENT);
@@ -88,28 +88,35 @@ final class LaneReader {
                 continue;
             }
             StoredMessages.Letter letter = messages.readFor(partition.type(), from, at, place);
-            StoredMessages.Letter follower = null;
             if (BirthPair.isAt(from, at)) {
-                at += Envelope.length(from, at);
-                follower = messages.readFor(partition.type(), from, at, place);
-            }
-            if (letter != null && follower != null) {
-                filler.room(
-                        Math.min(BirthPair.bytes(letter.message(), follower.message()), BlockPool.MAX_MESSAGE_BYTES));
-            }
-            if (letter != null) {
+                StoredMessages.Letter follower =
+                        messages.readFor(partition.type(), from, at + Envelope.length(from, at), place);
+                copyPair(letter, follower, filler);
+                cursor.skipFollower();
+            } else if (letter != null) {
                 copy(letter.block(), letter.offset(), letter.type(), filler);
-            }
-            if (follower != null) {
-                copy(follower.block(), follower.offset(), follower.type(), filler);
             }
         }
         filler.done();
     }
 
-    /** A moment may have a single message, which must not take a full block. */
+    private void copyPair(StoredMessages.@Nullable Letter birth, StoredMessages.@Nullable Letter follower,
+            BlockFiller filler) {
+        if (birth != null && follower != null) {
+            filler.room(Math.min(BirthPair.bytes(birth.message(), follower.message()), BlockPool.MAX_MESSAGE_BYTES));
+        }
+        if (birth != null) {
+            copy(birth.block(), birth.offset(), birth.type(), filler);
+        }
+        if (follower != null) {
+            copy(follower.block(), follower.offset(), follower.type(), filler);
+        }
+    }
+
+    /** A moment or a recipient that awaits its birth may have a single message, which must not take a full block. */
     private Block timed(Block filled) {
-        if (moment == null) {
+        if (!blocks.fitsSmall(filled.end())) {
+            filled.moment(moment);
             return filled;
         }
         Block fitting = blocks.acquireFitting(filled.end());

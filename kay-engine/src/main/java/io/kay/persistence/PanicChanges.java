@@ -1,6 +1,5 @@
 package io.kay.persistence;
 
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +58,7 @@ public final class PanicChanges implements CommitPart {
             return known;
         }
         StoredPanic stored = StoredPanic.of(EngineImage.PanicImage.of(open));
-        byte[] bytes = stored.state();
+        int stateBytes = stored.stateBytes();
         if (out != null) {
             Edits edits = edits(open, out);
             long number = open.panic().number();
@@ -68,9 +67,9 @@ public final class PanicChanges implements CommitPart {
             } else {
                 edits.drop(number, known.stateBytes);
             }
-            edits.prepend(number, bytes.length).write(bytes);
+            stored.writeState(edits.prepend(number, stateBytes));
         }
-        return new Committed(state, progress, bytes.length);
+        return new Committed(state, progress, stateBytes);
     }
 
     private static Edits edits(PanicCase panic, CommitOutput out) {
@@ -92,28 +91,32 @@ public final class PanicChanges implements CommitPart {
     private static void writeWhole(EngineImage.PanicImage image, CommitOutput out) {
         StoredPanic stored = StoredPanic.of(image);
         Edits edits = edits(image.panic(), out);
-        edits.append(stored.panic().number(), stored.state());
+        stored.writeState(edits.append(stored.panic().number(), stored.stateBytes()));
         edits.append(stored.panic().number(), stored.evidence());
     }
 
     static void writeRestored(List<EngineImage.PanicImage> open, SnapshotWriter writer) {
-        CommitOutput out = new CommitOutput(Integer.MAX_VALUE);
-        open.stream().filter(image -> image.panic().isRestored()).forEach(image -> writeWhole(image, out));
-        if (!out.isEmpty()) {
-            ByteBuffer sections = out.finish();
-            byte[] bytes = new byte[sections.remaining()];
-            sections.get(bytes);
-            writer.section(RESTORED, bytes, bytes.length);
+        try (CommitOutput out = CommitOutput.ofSnapshot()) {
+            open.stream().filter(image -> image.panic().isRestored()).forEach(image -> writeWhole(image, out));
+            if (!out.isEmpty()) {
+                writer.section(RESTORED, out.finish());
+            }
         }
     }
 
     /** The panics of an actor type that stay open, oldest first. */
     static List<StoredPanic> read(Manifest.Type type, SnapshotReader snapshot, StoredCommits commits) {
-        StoredCommits source = commits.isPresent() ? commits : new StoredCommits();
-        if (!commits.isPresent()) {
-            snapshot.section(RESTORED).map(ByteBuffer::wrap).ifPresent(source::add);
+        if (commits.isPresent()) {
+            return read(type, commits);
         }
-        StoredQueues stored = new StoredQueues().apply(source.sections(Section.PANICS, type.number()));
-        return stored.numbers().stream().map(number -> StoredPanic.read(number, stored.bytes(number), type)).toList();
+        try (StoredCommits restored = new StoredCommits()) {
+            restored.add(SnapshotCommit.load(snapshot, RESTORED, restored));
+            return read(type, restored);
+        }
+    }
+
+    private static List<StoredPanic> read(Manifest.Type type, StoredCommits commits) {
+        StoredQueues stored = commits.queues(Section.PANICS, type.number());
+        return stored.numbers().stream().map(number -> StoredPanic.read(number, stored.open(number), type)).toList();
     }
 }

@@ -59,7 +59,7 @@ final class PanicsReader {
             int number = in.readInt();
             int partition = in.readInt();
             StateBefore.Image before = RollbackFormat.read(in, type.layout());
-            byte[] letter = in.readNBytes(in.readInt());
+            byte[] letter = RollbackFormat.bytes(in, in.readInt());
             if (number == type.number() && letter.length == Long.BYTES) {
                 restoreAlarm(partition, before, ByteBuffer.wrap(letter).getLong());
             } else if (number == type.number()) {

@@ -1,19 +1,19 @@
 package io.kay.persistence;
 
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.function.LongConsumer;
 
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
 import io.kay.commit.StoredQueues;
 import io.kay.inbox.InboxReader;
-import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
+import io.kay.snapshot.StoredSection;
 import io.kay.store.CommittedIds;
 import io.kay.turn.BroadcastPassImage;
 import io.kay.turn.CommittedPasses;
@@ -26,9 +26,9 @@ final class QueuesReader {
     private final StoredCommits commits;
     private final CommittedIds ids;
     private final int key;
-    private final StoredQueues deferred = new StoredQueues();
-    private final StoredQueues waiting = new StoredQueues();
-    private final StoredQueues inboxes = new StoredQueues();
+    private final StoredQueues deferred;
+    private final StoredQueues waiting;
+    private final StoredQueues inboxes;
 
     /** A reader that tells the ids of its type about unread births. */
     QueuesReader(Partition partition, StoredCommits commits, CommittedIds ids) {
@@ -36,64 +36,113 @@ final class QueuesReader {
         this.commits = commits;
         this.ids = ids;
         this.key = Section.key(partition.type().number(), partition.mailbox().index());
+        this.deferred = new StoredQueues(commits);
+        this.waiting = new StoredQueues(commits);
+        this.inboxes = new StoredQueues(commits);
     }
 
     /** Enqueues what the commits make of the two lanes of the snapshot. */
-    void messages(byte[] user, byte[] essential, LaneReader lanes) {
+    void messages(StoredSection user, StoredSection essential, LaneReader lanes) {
         ByteBuffer extents = commits.sections(Section.EXTENTS, key).getFirst();
-        divide(user, extents, false);
-        divide(essential, extents, true);
-        for (long id : deferred.apply(commits.sections(Section.DEFERRED, key)).numbers()) {
+        divide(new Lane(user), extents, false);
+        divide(new Lane(essential), extents, true);
+        for (long id : deferred.apply(Section.DEFERRED, key).numbers()) {
             lanes.defer(unread(deferred, id), partition, id);
         }
-        for (long queue : waiting.apply(commits.sections(Section.WAITING, key)).numbers()) {
+        for (long queue : waiting.apply(Section.WAITING, key).numbers()) {
             lanes.read(unread(waiting, queue), partition, queue % 2 == InboxReader.queue(true));
         }
-        for (long queue : inboxes.apply(commits.sections(Section.MESSAGES, key)).numbers()) {
+        for (long queue : inboxes.apply(Section.MESSAGES, key).numbers()) {
             lanes.read(unread(inboxes, queue), partition, queue == InboxReader.queue(true));
         }
     }
 
-    private void divide(byte[] letters, ByteBuffer extents, boolean essential) {
-        births(letters).forEach(ids::unbornInSnapshot);
-        ByteBuffer lane = withoutMoments(letters);
+    private void divide(Lane lane, ByteBuffer extents, boolean essential) {
         for (StoredQueues queues : List.of(deferred, waiting)) {
             for (int left = extents.getInt(); left > 0; left--) {
-                queues.append(extents.getLong(), lane, Math.toIntExact(extents.getLong()));
+                lane.move(queues, extents.getLong(), extents.getLong());
             }
         }
-        lane.position(Math.toIntExact(lane.position() + extents.getLong()));
-        inboxes.append(InboxReader.queue(essential), lane, Math.toIntExact(extents.getLong()));
+        lane.skip(extents.getLong());
+        lane.move(inboxes, InboxReader.queue(essential), extents.getLong());
+        lane.skipRest();
     }
 
-    /** The replay of a journal may have left some, but commits repeat no handler. */
-    private static ByteBuffer withoutMoments(byte[] letters) {
-        Block block = EncodedMessage.open(letters);
-        ByteBuffer kept = ByteBuffer.allocate(letters.length);
-        for (int at = 0; at < letters.length; at += Envelope.length(block, at)) {
-            if (Envelope.kind(block, at) != Envelope.MOMENT) {
-                kept.put(letters, at, Envelope.length(block, at));
+    /**
+     * A lane of the snapshot, read from its beginning. Sizes leave out moments: the replay of a journal may have left
+     * some, but commits repeat no handler.
+     */
+    private final class Lane implements StoredQueues.Source {
+
+        private final StoredSection section;
+        private final LetterCursor letters;
+        private long place;
+
+        Lane(StoredSection section) {
+            this.section = section;
+            this.letters = new LetterCursor(section.stream());
+        }
+
+        @Override
+        public void read(long from, byte[] target, int to, int length) {
+            section.read(from, ByteBuffer.wrap(target, to, length));
+        }
+
+        /** Adds the next messages to a queue. */
+        void move(StoredQueues queues, long queue, long bytes) {
+            long start = place;
+            for (long left = bytes; left > 0;) {
+                long before = place;
+                int length = next();
+                if (length == 0) {
+                    queues.append(queue, this, start, before - start);
+                    start = place;
+                }
+                left -= length;
+            }
+            queues.append(queue, this, start, place - start);
+        }
+
+        void skip(long bytes) {
+            for (long left = bytes; left > 0;) {
+                left -= next();
             }
         }
-        return kept.flip();
+
+        void skipRest() {
+            while (place < section.size()) {
+                var _ = next();
+            }
+        }
+
+        /** Passes an entry. Returns its length, or 0 if it is a moment. */
+        private int next() {
+            if (!letters.next()) {
+                throw StoredQueues.mismatch("names more messages than the snapshot has");
+            }
+            noteBirth(letters, ids::unbornInSnapshot);
+            int length = Envelope.length(letters.block(), letters.offset());
+            place += length;
+            return Envelope.kind(letters.block(), letters.offset()) == Envelope.MOMENT ? 0 : length;
+        }
     }
 
-    private byte[] unread(StoredQueues queues, long queue) {
-        byte[] letters = queues.bytes(queue);
-        births(letters).forEach(ids::unborn);
-        return letters;
+    private InputStream unread(StoredQueues queues, long queue) {
+        for (LetterCursor letters = new LetterCursor(queues.open(queue)); letters.next();) {
+            noteBirth(letters, ids::unborn);
+        }
+        return queues.open(queue);
     }
 
-    private static LongStream births(byte[] letters) {
-        Block block = EncodedMessage.open(letters);
-        return IntStream.iterate(0, at -> at < letters.length, at -> at + Envelope.length(block, at))
-                .filter(at -> Envelope.isSpawn(Envelope.kind(block, at)))
-                .mapToLong(at -> Envelope.recipient(block, at));
+    private static void noteBirth(LetterCursor letter, LongConsumer births) {
+        if (Envelope.isSpawn(Envelope.kind(letter.block(), letter.offset()))) {
+            births.accept(Envelope.recipient(letter.block(), letter.offset()));
+        }
     }
 
     /** Returns whether there were any. */
     boolean passes(StoredMessages messages) {
-        StoredQueues stored = new StoredQueues().apply(commits.sections(Section.PASSES, key));
+        StoredQueues stored = commits.queues(Section.PASSES, key);
         List<BroadcastPassImage> passes = new ArrayList<>();
         for (long number : stored.numbers()) {
             ByteBuffer in = ByteBuffer.wrap(stored.bytes(number));

@@ -55,8 +55,9 @@ final class RollbackFormat {
         out.writeInt(CHANGED);
         out.writeInt(content.used());
         out.writeInt(content.savedFrom());
-        out.writeInt(content.saved().length);
-        out.write(content.saved());
+        int saved = content.used() - content.savedFrom();
+        out.writeInt(saved);
+        out.write(content.saved(), content.saved().length - saved, saved);
         out.writeInt(content.log().length);
         out.write(content.log());
     }
@@ -66,8 +67,15 @@ final class RollbackFormat {
         return switch (length) {
             case UNCHANGED -> null;
             case CHANGED -> new StateBefore.Content(in.readInt(), in.readInt(),
-                    in.readNBytes(in.readInt()), in.readNBytes(in.readInt()));
-            default -> StateBefore.Content.whole(in.readNBytes(length));
+                    bytes(in, in.readInt()), bytes(in, in.readInt()));
+            default -> StateBefore.Content.whole(bytes(in, length));
         };
+    }
+
+    /** Unlike {@code readNBytes}, this needs their memory only once. */
+    static byte[] bytes(DataInputStream in, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        in.readFully(bytes);
+        return bytes;
     }
 }

@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.commit.CommitOutput;
 import io.kay.commit.CommitPart;
+import io.kay.commit.StoredCommits;
 import io.kay.journal.CommitLog;
 import io.kay.journal.CommitLogReader;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.snapshot.SnapshotWriter;
+import io.kay.snapshot.StoredSection;
 
 /**
  * The commit at the cut of one snapshot, and the section by which the snapshot leads to the commits after it. Only the
@@ -25,7 +27,7 @@ final class SnapshotCommit {
 
     private static final String SECTION = "commits";
     private static final int START_BYTES = 2 * Long.BYTES + 1;
-    private static final int MAX_BYTES = Integer.MAX_VALUE - 64;
+    private static final int MOST_ON_HEAP = 1 << 20;
 
     final List<CommitPart.Base> bases = new ArrayList<>();
     final CommitLog.Start start;
@@ -41,32 +43,44 @@ final class SnapshotCommit {
         this.start = start;
     }
 
-    @SuppressWarnings("ByteBufferBackingArray") // an output begins where its array does
     void write(SnapshotWriter writer) {
-        CommitOutput out = new CommitOutput(MAX_BYTES);
-        out.writeLong(start.run());
-        out.writeLong(start.file());
-        out.write(start.exists() ? 1 : 0);
-        bases.forEach(base -> base.write(out));
-        ByteBuffer bytes = out.finish();
-        writer.section(SECTION, bytes.array(), bytes.limit());
+        try (CommitOutput out = CommitOutput.ofSnapshot()) {
+            out.writeLong(start.run());
+            out.writeLong(start.file());
+            out.write(start.exists() ? 1 : 0);
+            bases.forEach(base -> base.write(out));
+            writer.section(SECTION, out.finish());
+        }
     }
 
     /** Reads the base of a snapshot, if it has one, and the log after it. */
     static void read(@Nullable SnapshotReader snapshot, CommitLogReader log) {
-        byte[] section = snapshot == null ? null : snapshot.section(SECTION).orElse(null);
-        if (section == null) {
-            log.read(null);
-        } else {
-            ByteBuffer in = ByteBuffer.wrap(section);
-            log.commits().add(in, START_BYTES, section.length);
+        ByteBuffer in = snapshot == null ? ByteBuffer.allocate(0) : load(snapshot, SECTION, log.commits());
+        if (in.hasRemaining()) {
+            log.commits().add(in, START_BYTES, in.limit());
             log.read(start(in));
+        } else {
+            log.read(null);
+        }
+    }
+
+    /** The bytes of a section, none if there is no such section. Valid until the commits are closed. */
+    static ByteBuffer load(SnapshotReader snapshot, String name, StoredCommits commits) {
+        try (StoredSection section = snapshot.openSection(name)) {
+            ByteBuffer bytes = section.size() <= MOST_ON_HEAP ? ByteBuffer.allocate((int) section.size())
+                    : commits.allocate(section.size()).asByteBuffer();
+            section.read(0, bytes);
+            return bytes.flip();
         }
     }
 
     /** Where the log continues after a snapshot that was taken with commits. */
     static CommitLog.Start start(SnapshotReader snapshot) {
-        return start(ByteBuffer.wrap(snapshot.section(SECTION).orElseThrow()));
+        try (StoredSection section = snapshot.openSection(SECTION)) {
+            ByteBuffer in = ByteBuffer.allocate(START_BYTES);
+            section.read(0, in);
+            return start(in.flip());
+        }
     }
 
     private static CommitLog.Start start(ByteBuffer in) {

@@ -3,11 +3,12 @@ package io.kay.persistence;
 import static io.kay.persistence.ShownValues.readText;
 import static io.kay.persistence.ShownValues.writeText;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Objects;
@@ -48,15 +49,20 @@ record StoredPanic(Panic panic, PanicEvidence.Kind kind, byte[] letter, StateBef
                 message == null ? new byte[0] : message.letter(kind, evidence.instance().bits()), image.before());
     }
 
-    /** The first part of its bytes. */
-    byte[] state() {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    /** The size of the first part of its bytes. */
+    int stateBytes() {
+        DataOutputStream counter = new DataOutputStream(OutputStream.nullOutputStream());
+        writeState(counter);
+        return counter.size();
+    }
+
+    /** Writes that part, which may be as large as the instance. */
+    void writeState(OutputStream out) {
         try {
-            RollbackFormat.write(new DataOutputStream(bytes), before);
+            RollbackFormat.write(new DataOutputStream(out), before);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
     }
 
     /** The second part of its bytes. */
@@ -99,13 +105,14 @@ record StoredPanic(Panic panic, PanicEvidence.Kind kind, byte[] letter, StateBef
     }
 
     /** Reads a panic of an actor type, which is given as it was then. */
-    static StoredPanic read(long number, byte[] bytes, Manifest.Type type) {
-        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+    static StoredPanic read(long number, InputStream bytes, Manifest.Type type) {
+        try (DataInputStream in = new DataInputStream(bytes)) {
             StateBefore.Image before = RollbackFormat.read(in, type.layout());
             Panic panic = new Panic(number, Instant.parse(readText(in)), PanicScope.valueOf(readText(in)), type.name(),
                     new Id<>(in.readLong()), readText(in), fields(in), fields(in), cause(in), in.readInt(),
                     in.readLong(), readText(in));
-            return new StoredPanic(panic, PanicEvidence.Kind.valueOf(readText(in)), in.readAllBytes(), before);
+            return new StoredPanic(panic, PanicEvidence.Kind.valueOf(readText(in)), 
+                    RollbackFormat.bytes(in, in.available()), before);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ import io.kay.link.StreamsImage.Sending;
 import io.kay.link.StreamsImage.Unconfirmed;
 import io.kay.route.EncodedMessage;
 import io.kay.snapshot.SnapshotReader;
+import io.kay.snapshot.StoredSection;
 
 /** Restores the streams between a domain and others: the counterpart of {@link StreamsWriter}. One thread. */
 public final class StreamsReader {
@@ -36,6 +38,7 @@ public final class StreamsReader {
     /** By class of the question, what answers looked like. */
     private final Map<String, String> answersBefore = new HashMap<>();
     private final StoredFrames stored;
+    private final List<StoredSection> opened = new ArrayList<>();
     private final List<Integer> others = new ArrayList<>();
     private final Map<StreamId, StoredStream> sending = new LinkedHashMap<>();
     /** By stream and run of the sender. */
@@ -46,7 +49,8 @@ public final class StreamsReader {
         private long sent;
     }
 
-    private record StoredFrame(long run, long number, int messages, ByteBuffer bytes) {}
+    /** Its bytes stay where they are stored until it is converted: all frames together may exceed the heap. */
+    private record StoredFrame(long run, long number, int messages, int length, Consumer<ByteBuffer> copy) {}
 
     private StreamsReader(DomainGate gate, SnapshotReader snapshot, StoredMessages messages) {
         this.gate = gate;
@@ -71,9 +75,14 @@ public final class StreamsReader {
             return new DomainStreams(gate, run);
         }
         StreamsReader reader = new StreamsReader(gate, newest, messages);
-        long before = reader.read(ByteBuffer.wrap(section), Runs.incarnation(run));
-        commits.sections(Section.STREAMS, 0).forEach(reader::apply);
-        DomainStreams streams = new DomainStreams(gate, run, reader.image(before));
+        DomainStreams streams;
+        try {
+            long before = reader.read(ByteBuffer.wrap(section), Runs.incarnation(run));
+            commits.sections(Section.STREAMS, 0).forEach(reader::apply);
+            streams = new DomainStreams(gate, run, reader.image(before));
+        } finally {
+            reader.opened.forEach(StoredSection::close);
+        }
         if (commits.isPresent()) {
             streams.expectGaps();
         }
@@ -142,10 +151,15 @@ public final class StreamsReader {
         StoredStream stream = sending.computeIfAbsent(id, _ -> new StoredStream());
         stream.sent = in.getLong();
         int frames = in.getInt();
-        ByteBuffer messages =
-                ByteBuffer.wrap(frames == 0 ? new byte[0] : snapshot.section(StreamsWriter.name(id)).orElseThrow());
+        StoredSection messages = snapshot.openSection(StreamsWriter.name(id));
+        opened.add(messages);
+        long end = 0;
         for (int i = 0; i < frames; i++) {
-            stream.frames.add(frame(in, messages));
+            long start = end;
+            StoredFrame frame =
+                    new StoredFrame(run(in), in.getLong(), in.getInt(), in.getInt(), to -> messages.read(start, to));
+            stream.frames.add(frame);
+            end += frame.length;
         }
     }
 
@@ -156,7 +170,7 @@ public final class StreamsReader {
         stream.sent = in.getLong();
         int unconfirmed = in.getInt();
         for (int left = in.getInt(); left > 0; left--) {
-            StoredFrame frame = frame(in, in);
+            StoredFrame frame = frame(in);
             if (frame.number >= known) {
                 stream.frames.add(frame);
             }
@@ -166,8 +180,12 @@ public final class StreamsReader {
         }
     }
 
-    private StoredFrame frame(ByteBuffer in, ByteBuffer messages) {
-        return new StoredFrame(run(in), in.getLong(), in.getInt(), take(messages, in.getInt()));
+    private StoredFrame frame(ByteBuffer in) {
+        long run = run(in);
+        long number = in.getLong();
+        int messages = in.getInt();
+        ByteBuffer bytes = take(in, in.getInt());
+        return new StoredFrame(run, number, messages, bytes.remaining(), to -> to.put(bytes));
     }
 
     /** Only the frames that are left at the end are converted, so a confirmed one prevents no upgrade. */
@@ -180,8 +198,8 @@ public final class StreamsReader {
     }
 
     private Unconfirmed convert(StoredFrame frame, StreamId stream) {
-        byte[] bytes = new byte[frame.bytes.remaining()];
-        frame.bytes.get(bytes);
+        byte[] bytes = new byte[frame.length];
+        frame.copy.accept(ByteBuffer.wrap(bytes));
         return new Unconfirmed(frame.run, frame.number,
                 stored.read(EncodedMessage.open(bytes), 0, frame.messages, bytes.length, stream.to()));
     }

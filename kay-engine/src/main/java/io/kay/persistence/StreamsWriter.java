@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.kay.SnapshotException;
 import io.kay.link.Channel;
 import io.kay.link.StreamId;
 import io.kay.link.StreamsImage;
@@ -123,20 +122,13 @@ final class StreamsWriter {
     }
 
     private static void messages(Sending stream, SnapshotWriter writer) {
-        long bytes = stream.unconfirmed().stream().mapToLong(frame -> frame.block().end()).sum();
-        if (bytes == 0) {
-            return;
+        if (stream.unconfirmed().stream().anyMatch(frame -> frame.block().end() > 0)) {
+            BlockCopier copier = new BlockCopier();
+            writer.section(name(stream.stream()), out -> {
+                for (Unconfirmed frame : stream.unconfirmed()) {
+                    copier.copy(frame.block(), 0, frame.block().end(), out);
+                }
+            });
         }
-        if (bytes > Integer.MAX_VALUE - 16) {
-            throw new SnapshotException("Too many messages wait for domain " + stream.stream().to() + ": " + bytes
-                    + " bytes; a snapshot can hold 2 GiB for each domain");
-        }
-        byte[] all = new byte[(int) bytes];
-        int end = 0;
-        for (Unconfirmed frame : stream.unconfirmed()) {
-            frame.block().copyTo(0, all, end, frame.block().end());
-            end += frame.block().end();
-        }
-        writer.section(name(stream.stream()), all, end);
     }
 }

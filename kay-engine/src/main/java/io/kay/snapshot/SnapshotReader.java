@@ -235,7 +235,42 @@ public final class SnapshotReader {
     }
 
     /**
-     * {@return the bytes of a section; empty if there is no section of this name}
+     * Verifies a section that may be large, and opens it.
+     *
+     * @param name name of the section
+     * @return without bytes if there is no section of this name; the caller closes it
+     * @throws SnapshotException if it is damaged
+     */
+    public StoredSection openSection(String name) {
+        for (Manifest.Section section : manifest.sections()) {
+            if (section.name().equals(name)) {
+                try {
+                    try (FileChannel file = open(SnapshotWriter.COMMON)) {
+                        requireChecksum(section, Checksum.of(file, section.offset(), section.length()));
+                    }
+                    return new StoredSection(open(SnapshotWriter.COMMON), section.offset(), section.length(),
+                            this::unreadable);
+                } catch (IOException e) {
+                    throw unreadable(e);
+                }
+            }
+        }
+        return StoredSection.EMPTY;
+    }
+
+    private SnapshotException unreadable(IOException e) {
+        return damaged(path, SnapshotWriter.COMMON, FileProblems.of(e), e);
+    }
+
+    private void requireChecksum(Manifest.Section section, int found) {
+        if (found != section.crc()) {
+            throw damaged(path, SnapshotWriter.COMMON,
+                    "the checksum of section " + section.name() + " differs from the manifest", null);
+        }
+    }
+
+    /**
+     * {@return the bytes of a small section; empty if there is no section of this name}
      *
      * @param name name of the section
      */
@@ -246,12 +281,9 @@ public final class SnapshotReader {
                 try (FileChannel file = open(SnapshotWriter.COMMON)) {
                     Disk.read(file, ByteBuffer.wrap(bytes), section.offset());
                 } catch (IOException e) {
-                    throw damaged(path, SnapshotWriter.COMMON, FileProblems.of(e), e);
+                    throw unreadable(e);
                 }
-                if (Checksum.of(bytes, bytes.length) != section.crc()) {
-                    throw damaged(path, SnapshotWriter.COMMON, "the checksum of section " + name
-                            + " differs from the manifest", null);
-                }
+                requireChecksum(section, Checksum.of(bytes, bytes.length));
                 return Optional.of(bytes);
             }
         }

@@ -1,6 +1,9 @@
 package io.kay.snapshot;
 
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -188,13 +193,70 @@ public final class SnapshotWriter {
      * @param length number of bytes of it
      */
     public void section(String section, byte[] bytes, int length) {
-        sections.add(new Manifest.Section(section, commonEnd, length, Checksum.of(bytes, length)));
+        section(section, ByteBuffer.wrap(bytes, 0, length));
+    }
+
+    /**
+     * Writes the remaining bytes of a buffer as a named section.
+     *
+     * @param section name of the section
+     * @param bytes its content
+     */
+    public void section(String section, ByteBuffer bytes) {
+        int length = bytes.remaining();
+        sections.add(new Manifest.Section(section, commonEnd, length, Checksum.of(bytes.duplicate())));
         try {
-            write(common, ByteBuffer.wrap(bytes, 0, length));
+            write(common, bytes);
         } catch (IOException e) {
             throw failed(e);
         }
         commonEnd += length;
+    }
+
+    /** Writes one section. */
+    @FunctionalInterface
+    public interface Content {
+
+        /**
+         * Writes all of it.
+         *
+         * @param out leads to the file
+         * @throws IOException if the file cannot be written
+         */
+        void write(DataOutputStream out) throws IOException;
+    }
+
+    /**
+     * Writes a named section of any size, a piece at a time.
+     *
+     * @param section name of the section
+     * @param content writes its bytes
+     */
+    public void section(String section, Content content) {
+        long start = commonEnd;
+        CheckedOutputStream checked = new CheckedOutputStream(new CommonOutput(), new CRC32C());
+        try {
+            DataOutputStream out = new DataOutputStream(new BufferedOutputStream(checked, Disk.PIECE));
+            content.write(out);
+            out.flush();
+        } catch (IOException e) {
+            throw failed(e);
+        }
+        sections.add(new Manifest.Section(section, start, commonEnd - start, (int) checked.getChecksum().getValue()));
+    }
+
+    private final class CommonOutput extends OutputStream {
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            SnapshotWriter.this.write(common, ByteBuffer.wrap(bytes, from, length));
+            commonEnd += length;
+        }
     }
 
     /** {@return the sections written so far} */

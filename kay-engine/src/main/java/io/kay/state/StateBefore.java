@@ -127,9 +127,7 @@ public final class StateBefore {
         }
 
         private static Content content(TailUndo.Image undo) {
-            byte[] saved = new byte[undo.savedBytes()];
-            undo.copySaved(MemorySegment.ofArray(saved), 0, undo.savedFrom(), saved.length);
-            return new Content(undo.used(), undo.savedFrom(), saved, Arrays.copyOf(undo.log(), undo.logEnd()));
+            return new Content(undo.used(), undo.savedFrom(), undo.saved(), Arrays.copyOf(undo.log(), undo.logEnd()));
         }
 
         /** What is known of a growing value, by the order of the fields. */
@@ -159,7 +157,7 @@ public final class StateBefore {
      *
      * @param used size of the whole value in bytes
      * @param savedFrom where the saved bytes begin
-     * @param saved bytes from there to the end
+     * @param saved ends with the bytes from there to the end; not a copy
      * @param log old bytes of single elements before that, each followed by their offset and length
      */
     @SuppressWarnings("ArrayRecordComponent") // passed on, never compared

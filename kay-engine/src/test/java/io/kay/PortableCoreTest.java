@@ -54,7 +54,7 @@ class PortableCoreTest {
             "io.kay.SnapshotSettings",
             "io.kay.dispatch.ActorTypeDefinitions",
             "io.kay.dispatch.MissingDefinitionException", "io.kay.state.KeyFormat", "io.kay.state.RequestTable",
-            "io.kay.state.StateTransition");
+            "io.kay.state.InstanceBytes", "io.kay.state.ValuePieces");
 
     /** A deprecated method for code that builds a system. Nothing in the core calls it, so no page compiles it. */
     private static final String BRIDGE_OUT = "Method <io.kay.dispatch.ActorTypeDefinition.of(java.lang.Class)>";

@@ -212,7 +212,9 @@ public final class ImageReader {
     private void type(Manifest.Type old, RegisteredType<?> type) {
         LayoutMigration migration = new LayoutMigration(type.name(), old.layout(), type.definition().layout());
         KeyMigration key = keyMigration(type, migration);
-        OpenPanicsReader open = new OpenPanicsReader(PanicChanges.read(old, snapshot, commits), migration);
+        OpenPanicsReader open = new OpenPanicsReader(PanicChanges.read(old, snapshot, commits),
+                new InstanceConversion(type.name(), migration, old.layout(), type.definition().layout()),
+                commits::allocate);
         try {
             instances(old, type, migration, key.isChanged(), open);
         } catch (SnapshotException e) {
@@ -317,7 +319,8 @@ public final class ImageReader {
             }
             panics(old, type, before, open);
             for (Partition partition : partitions.of(type)) {
-                partition.store().takeOver(before.get(partition.mailbox().index()), migration::convert);
+                InstanceStore from = before.get(partition.mailbox().index());
+                partition.store().takeOver(from, row -> open.conversion().convert(from, partition.store(), row));
                 partition.turn().alarms().converted(partitions.timers().ticks().resumed() / 1000);
             }
         }

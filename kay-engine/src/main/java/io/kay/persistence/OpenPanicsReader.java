@@ -1,8 +1,10 @@
 package io.kay.persistence;
 
+import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
@@ -12,10 +14,8 @@ import io.kay.SnapshotException;
 import io.kay.inbox.BlockPool;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
-import io.kay.snapshot.LayoutMigration;
-import io.kay.state.RowImage;
+import io.kay.state.InstanceBytes;
 import io.kay.state.StateBefore;
-import io.kay.state.StateTransition;
 import io.kay.store.InstanceStore;
 import io.kay.turn.Partition;
 
@@ -26,13 +26,21 @@ import io.kay.turn.Partition;
 final class OpenPanicsReader {
 
     private final List<StoredPanic> panics;
-    private final LayoutMigration migration;
-    /** By number of the panic, in the current layout. */
-    private final Map<Long, StateTransition> rollbacks = new HashMap<>();
+    private final InstanceConversion conversion;
+    private final LongFunction<MemorySegment> memory;
+    /** By number of the panic. */
+    private final Map<Long, InstanceConversion.Rollback> rollbacks = new HashMap<>();
 
-    OpenPanicsReader(List<StoredPanic> panics, LayoutMigration migration) {
+    /** A reader that gets memory outside the heap, which lasts until the panics are open, from a function. */
+    OpenPanicsReader(List<StoredPanic> panics, InstanceConversion conversion, LongFunction<MemorySegment> memory) {
         this.panics = panics;
-        this.migration = migration;
+        this.conversion = conversion;
+        this.memory = memory;
+    }
+
+    /** That of the actor type's instances. */
+    InstanceConversion conversion() {
+        return conversion;
     }
 
     /** Refuses a new key if a retry might change its field under the index. */
@@ -49,22 +57,12 @@ final class OpenPanicsReader {
     void readState(List<InstanceStore> stores) {
         for (StoredPanic stored : panics) {
             InstanceStore store = stores.get(stored.panic().partition());
-            long id = stored.panic().id().bits();
-            int row = store.find(id);
+            int row = store.find(stored.panic().id().bits());
             StateBefore.Image before = stored.before();
-            if (before != null && row != InstanceStore.NONE) {
-                RowImage after = RowImage.of(store.layout(), store.chunk(row), store.offset(row), store.tails());
-                // A birth starts afresh, and its blank state might have no conversion.
-                RowImage earlier = stored.kind() == PanicEvidence.Kind.BIRTH ? after
-                        : StateTransition.of(store.layout(), before, after).before();
-                rollbacks.put(stored.panic().number(),
-                        new StateTransition(converted(id, earlier), converted(id, after)));
+            if (before != null && row != InstanceStore.NONE && stored.kind() != PanicEvidence.Kind.BIRTH) {
+                rollbacks.put(stored.panic().number(), conversion.rollback(store, row, before, memory));
             }
         }
-    }
-
-    private RowImage converted(long id, RowImage stored) {
-        return migration.isIdentity() ? stored : migration.convert(id, stored);
     }
 
     /** The ids of births that may be retried. */
@@ -90,15 +88,20 @@ final class OpenPanicsReader {
                     was.before(), was.after(), was.cause(), was.partition(), was.turn(), was.worker());
             partition.panics()
                     .restore(panic, new PanicEvidence(was.cause(), was.id(), message, encoded, stored.kind(),
-                            state(was, partition.store()), null, null));
+                            state(stored, partition.store()), null, null));
             report.add(panic.type() + ": panic " + panic.number() + " stays open");
         }
     }
 
-    private @Nullable StateBefore state(Panic panic, InstanceStore store) {
-        StateTransition rollback = rollbacks.get(panic.number());
-        int row = store.find(panic.id().bits());
-        return rollback == null ? null
-                : rollback.keep(store.layout(), store.chunk(row), store.offset(row), store.tails());
+    private @Nullable StateBefore state(StoredPanic stored, InstanceStore store) {
+        int row = store.find(stored.panic().id().bits());
+        if (stored.before() == null || row == InstanceStore.NONE) {
+            return null;
+        }
+        InstanceConversion.Rollback rollback = rollbacks.get(stored.panic().number());
+        // A birth has none: it starts afresh, and its blank state might have no conversion.
+        return rollback == null ? store.tails().keep(store.chunk(row), store.offset(row))
+                : InstanceBytes.keep(rollback.row(), rollback.values(), store.chunk(row), store.offset(row),
+                        store.tails());
     }
 }

@@ -20,12 +20,6 @@ public final class RowImage {
         this.contents = contents;
     }
 
-    /** The current state. */
-    public static RowImage of(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
-        return new RowImage(layout, layout.copy(chunk, row),
-                layout.withTails().map(field -> tails.content(chunk, row, field)).toList());
-    }
-
     /** The state of an instance that has not been born yet. */
     public static RowImage blank(StateLayout layout) {
         return new RowImage(layout, new byte[layout.stride()], layout.withTails().map(_ -> new byte[0]).toList());

@@ -130,6 +130,11 @@ public final class StateBefore {
             return new Content(undo.used(), undo.savedFrom(), undo.saved(), Arrays.copyOf(undo.log(), undo.logEnd()));
         }
 
+        /** Whether a growing value, by the order of the fields, may differ from the later one. */
+        public boolean hasChanged(int index) {
+            return contents.get(index) != null;
+        }
+
         /** What is known of a growing value, by the order of the fields. */
         TailUndo.@Nullable Image undo(int index) {
             return contents.get(index);

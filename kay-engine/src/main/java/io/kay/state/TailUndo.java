@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TailUndo {
 
-    private static final int ENTRY_HEADER = 2 * Integer.BYTES;
+    static final int ENTRY_HEADER = 2 * Integer.BYTES;
     private static final int FEW = 64;
     /** Memory up to this size is kept for the next handler call. */
     private static final int KEPT = 64 << 10;
@@ -100,11 +100,13 @@ final class TailUndo {
         }
     }
 
-    /** Saves the whole earlier value at once. */
-    void saveAll(byte[] content) {
-        begin(content.length);
-        saved = content;
-        savedFrom = 0;
+    /** Takes over what an earlier process knew. */
+    void load(Image known) {
+        begin(known.used());
+        savedFrom = known.savedFrom();
+        saved = known.saved();
+        log = known.log();
+        logEnd = known.logEnd();
     }
 
     /** A packed decimal, or the zero word of one that was never set, is about to be replaced. */

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,6 @@ import io.kay.guard.UserCode;
 import io.kay.state.Columns;
 import io.kay.state.KeyFormat;
 import io.kay.state.RowAccess;
-import io.kay.state.RowImage;
 import io.kay.state.Rows;
 import io.kay.state.StateLayout;
 import io.kay.state.StateReader;
@@ -469,9 +467,9 @@ public final class InstanceStore implements Rows {
      * Takes over the instances of a store with another layout; each keeps its row and id. Only while this store is
      * empty.
      *
-     * @param conversion converts the old state to the new one
+     * @param conversion fills a blank row of this store from the same row of the other
      */
-    public void takeOver(InstanceStore before, BiFunction<Long, RowImage, RowImage> conversion) {
+    public void takeOver(InstanceStore before, IntConsumer conversion) {
         cleared = before.cleared; // a conversion may copy unused bytes with the values
         for (int slot = 0; slot < before.slots.size(); slot++) {
             int entry = before.slots.get(slot);
@@ -487,8 +485,7 @@ public final class InstanceStore implements Rows {
             long id = before.id(row);
             chunk.set(RowAccess.LONG, offset + StateLayout.ID_OFFSET, id);
             count = row + 1;
-            RowImage image = RowImage.of(before.layout, before.chunk(row), before.offset(row), before.tails);
-            conversion.apply(id, image).restore(chunk, offset, tails);
+            conversion.accept(row);
             alarms.include(row);
         }
         if (keys != null) {

@@ -129,7 +129,7 @@ public final class Committer {
         this.log = claim == null ? new CommitLog(directory, found.journal().nextNumber())
                 : new RemoteLog(claim, Math.max(found.journal().nextNumber(), found.log().unusedFile()));
         this.budget = new LogBudget(directory, journal::stateBytes);
-        this.mode = found.journal().isEmpty() ? Mode.BUILT : Mode.REPLAYING;
+        this.mode = found.needsReplay() ? Mode.REPLAYING : Mode.BUILT;
         if (claim != null) { // not on the store's thread, for which the holder of the lock may wait
             var _ = claim.lost().thenAcceptAsync(this::deposed, Thread::startVirtualThread);
         }

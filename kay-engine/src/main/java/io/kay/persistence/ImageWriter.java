@@ -98,6 +98,13 @@ public final class ImageWriter {
         }
     }
 
+    /** Whether a snapshot has anything unread. Its count of messages leaves out ticks, and alarms that threw. */
+    static boolean hasUnread(Manifest snapshot) {
+        return snapshot.messages() > 0 || snapshot.sections()
+                .stream()
+                .anyMatch(section -> section.length() > 0 && section.name().matches("(user|essential)-.*|panics"));
+    }
+
     static String name(PartitionImage image) {
         return image.mailbox().type().number() + "-" + image.mailbox().index();
     }

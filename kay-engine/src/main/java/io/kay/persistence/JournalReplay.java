@@ -38,7 +38,6 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Stamp;
 import io.kay.snapshot.Manifest;
-import io.kay.snapshot.SnapshotReader;
 import io.kay.timer.TimerCommand;
 
 /**
@@ -110,7 +109,7 @@ public final class JournalReplay implements AutoCloseable {
         this.events = events;
         this.ingress = ingress;
         this.contents = found.journal();
-        this.recovering = !contents.isEmpty() || (!ingress.gate().isOn() && mayHaveHandledUnread(found));
+        this.recovering = found.needsReplay();
         this.forwarding = forwarding;
         this.savedSuccessors = forwarding == null ? null : forwarding.successors().recorded();
         for (JournalTables tables : contents.tables()) {
@@ -125,13 +124,6 @@ public final class JournalReplay implements AutoCloseable {
                 resume(streams, forwarding);
             }
         }
-    }
-
-    /** Handling what a snapshot has unread leaves no record, although its answers may have left. */
-    private static boolean mayHaveHandledUnread(Persistence found) {
-        SnapshotReader newest = found.newest();
-        return newest != null && found.start().expected() && newest.manifest().messages() > 0
-                && !StreamsReader.isLast(newest);
     }
 
     private void requireMachine(JournalTables tables) {

@@ -84,10 +84,21 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
         return log.commits();
     }
 
+    /** Whether the start must repeat work that the last run may have done, before it takes anything new. */
+    boolean needsReplay() {
+        return !journal.isEmpty() || mayHaveHandledUnread();
+    }
+
+    /** With a journal, handling what a snapshot has unread leaves no record, although its answers may have left. */
+    private boolean mayHaveHandledUnread() {
+        return newest != null && start.expected() && ImageWriter.hasUnread(newest.manifest())
+                && !StreamsReader.isLast(newest);
+    }
+
     /** For a system with commits: none can precede a journal's replay, so that journal serves until the start. */
     public Persistence continuingJournal() {
         JournalSettings brief = JournalSettings.of(JournalSync.ALWAYS).fileBytes(1 << 20);
-        return journal.isEmpty() ? this : new Persistence(settings, directory, newest, brief, start, journal, ids, log);
+        return needsReplay() ? new Persistence(settings, directory, newest, brief, start, journal, ids, log) : this;
     }
 
     /** Tells the operator if there is no state, as a volume that is not mounted looks like a first start. */

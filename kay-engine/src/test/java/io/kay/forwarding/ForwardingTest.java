@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
 import io.kay.JournalSettings;
@@ -79,6 +81,30 @@ class ForwardingTest {
 
                 cluster.restart(0, 2); // the journal is empty
                 NAMES.forEach(name -> cluster.get(0).send(Ledgers.key(name), new Ledger.Urge(2)));
+
+                assertAllHave(cluster, 1L, 2L);
+            }
+        }
+        assertThat(unread).isPositive();
+    }
+
+    /** The start's own snapshot must not hide those messages from the start after it. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void norDoesAnythingOvertakeThemAtASwitchToCommits(int crashes) {
+        long unread = 0;
+        for (long seed = 0; seed < 20; seed++) {
+            try (Ledgers cluster = new Ledgers(seed, directory.resolve("seed-" + seed))) {
+                growOneByOne(cluster, 1);
+                enterAll(cluster, 0, 1);
+                unread += cluster.get(0).snapshot().join().messages();
+                assertAllHave(cluster, 1L);
+
+                for (int crash = 0; crash < crashes; crash++) {
+                    cluster.crash(0);
+                    cluster.resume(cluster.withoutJournal(0, 2 + crash).commits(true).build());
+                }
+                cluster.send(0, engine -> NAMES.forEach(name -> engine.send(Ledgers.key(name), new Ledger.Urge(2))));
 
                 assertAllHave(cluster, 1L, 2L);
             }

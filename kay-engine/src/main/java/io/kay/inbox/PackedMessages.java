@@ -89,6 +89,15 @@ public final class PackedMessages {
         return messages;
     }
 
+    /** Shows the messages in order until the visitor stops. */
+    public void walk(MessageVisitor visitor) {
+        for (Block block : blocks) {
+            if (!InboxReader.walk(block, visitor)) {
+                return;
+            }
+        }
+    }
+
     /** Retains the blocks for a snapshot. Under a cut. */
     public void retain(List<RetainedBlock> retained) {
         blocks.forEach(block -> retained.add(RetainedBlock.of(block)));

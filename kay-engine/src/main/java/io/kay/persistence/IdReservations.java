@@ -2,8 +2,8 @@ package io.kay.persistence;
 
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
@@ -104,9 +104,9 @@ public final class IdReservations implements AtCut {
         writer.section(SECTION, section.array(), section.capacity());
     }
 
-    /** Excludes the ids of instances that the journal spawns again. */
-    void exclude(Map<RegisteredType<?>, Set<Long>> born) {
-        born.forEach((type, ids) -> type.reservations().exclude(ids));
+    /** Excludes the slots of instances that the journal spawns again. */
+    void exclude(Map<RegisteredType<?>, BitSet> born) {
+        born.forEach((type, slots) -> type.reservations().exclude(slots));
     }
 
     @Override

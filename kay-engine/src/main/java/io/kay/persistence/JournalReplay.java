@@ -1,7 +1,7 @@
 package io.kay.persistence;
 
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +66,8 @@ public final class JournalReplay implements AutoCloseable {
     private final @Nullable Set<Integer> savedSuccessors;
 
     private final IdentityHashMap<JournalTables, StoredMessages> files = new IdentityHashMap<>();
-    /** The ids of instances to be spawned again, until the replay begins. */
-    private final Map<RegisteredType<?>, Set<Long>> born = new HashMap<>();
+    /** The slots of instances to be spawned again. A set of their ids would take far more heap than the run did. */
+    private final Map<RegisteredType<?>, BitSet> born = new HashMap<>();
     private long messages;
     /** Bytes of the messages sent in this stage. */
     private long inStage;
@@ -119,6 +119,7 @@ public final class JournalReplay implements AutoCloseable {
         if (recovering) {
             forEach((tables, _, moment, block, offset) -> foresee(tables, moment, block, offset));
             ids.exclude(born);
+            born.clear();
             ingress.hold();
             if (streams != null && forwarding != null) {
                 resume(streams, forwarding);
@@ -145,8 +146,23 @@ public final class JournalReplay implements AutoCloseable {
 
     /** Called when the actors exist, before the first turn. */
     public void prepare() {
-        events.begin(born.values());
-        born.clear();
+        if (events.needsSecondLook()) {
+            forEach((tables, _, moment, block, offset) -> lookAgain(tables, moment, block, offset));
+        }
+        events.begin();
+    }
+
+    /** The record of a panic comes after the messages that matter to it. */
+    private void lookAgain(JournalTables tables, Moment moment, Block block, int offset) {
+        byte kind = Envelope.kind(block, offset);
+        if (Envelope.isSpawn(kind)) {
+            events.foreseeBirth(Envelope.recipient(block, offset));
+        } else if (Envelope.isFromUser(kind) && events.countsMessagesOf(moment)) {
+            StoredMessages.Letter letter = read(tables, block, offset);
+            if (letter != null) {
+                events.foreseeMessage(moment, letter.type(), letter.block(), letter.offset());
+            }
+        }
     }
 
     /**
@@ -308,7 +324,7 @@ public final class JournalReplay implements AutoCloseable {
                     + " again and stop it, then upgrade");
         }
         if (mailbox != null && Envelope.isSpawn(kind)) { // also if it is discarded: its id was given out
-            born.computeIfAbsent(mailbox.type(), _ -> new HashSet<>()).add(id);
+            born.computeIfAbsent(mailbox.type(), _ -> new BitSet()).set(Id.slot(id));
         }
     }
 

@@ -10,11 +10,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.UserCode;
+import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
+import io.kay.message.Moment;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
 import io.kay.route.Routing;
+import io.kay.state.InstanceBytes;
 import io.kay.state.ListWords;
 import io.kay.state.StateBefore;
 import io.kay.state.StateField;
@@ -43,6 +47,27 @@ final class Checksums {
         return sum == null ? 0 : sum;
     }
 
+    /** The same for the message whose envelope is at an offset. */
+    static int of(Block block, int offset) {
+        int from = offset + Envelope.size(Envelope.kind(block, offset));
+        int end = offset + Envelope.length(block, offset);
+        byte[] payload = new byte[(hasKey(block, offset) ? (int) KeySuffix.start(block.bytes(), end) : end) - from];
+        block.copyTo(from, payload, 0, payload.length);
+        return of(payload, 0, payload.length);
+    }
+
+    /** Whether a key behind its payload names the recipient of a message. */
+    static boolean hasKey(Block block, int offset) {
+        return KeySuffix.isNamedBy(Envelope.recipient(block, offset)) && KeySuffix.isAt(block.bytes(),
+                offset + Envelope.size(Envelope.kind(block, offset)), offset + Envelope.length(block, offset));
+    }
+
+    /** Of the handler call that asked for a reply, in place of a message. Never zero, which stands for any. */
+    static int of(Event.Replied reply) {
+        Moment cause = reply.call().cause();
+        return 2 * Objects.hash(cause.now(), cause.uptime(), reply.ordinal()) + 1;
+    }
+
     /**
      * Of the plain values of an instance and the sizes of its growing ones. It leaves out what a replay may choose
      * otherwise, and what a new build may add: the order of the fields, and those that are zero.
@@ -58,7 +83,7 @@ final class Checksums {
             if (field.hasTail()) {
                 StateBefore.Content changed = tails == null ? null : tails.next();
                 value = changed != null ? changed.used()
-                        : store.tails().content(store.chunk(row), store.offset(row), field).length;
+                        : (int) InstanceBytes.value(store.chunk(row), store.offset(row), field, store.tails()).byteSize();
             } else if (field.isBoundedList()) {
                 value = ListWords.content(MemorySegment.ofArray(bytes), field).length;
             } else {

@@ -2,6 +2,8 @@ package io.kay.replay;
 
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.ResumeAction;
 
 /** What a journal records besides messages. */
@@ -28,10 +30,30 @@ sealed interface Event {
      * A handler call that threw.
      *
      * @param first whether no other call like it came before. If one may have, the checksums tell them apart
-     * @param message checksum of the message
+     * @param message checksum of the message; for the function of a reply, of the call that asked; zero if unknown
      * @param state checksum of the state before the call
      * @param schemas hashes of the message class and the fields that the checksums cover
      * @param left the fields that it had changed
+     * @param position null if it is unknown, or of no use
      */
-    record Failure(Call call, boolean first, int message, int state, List<Integer> schemas, List<FieldValue> left) {}
+    record Failure(Call call, boolean first, int message, int state, List<Integer> schemas, List<FieldValue> left,
+            @Nullable Position position) {
+
+        /** One that has no state. */
+        static Failure without(Call call, int message) {
+            return new Failure(call, true, message, 0, List.of(), List.of(), null);
+        }
+
+        Failure leaving(List<FieldValue> values) {
+            return new Failure(call, first, message, state, schemas, values, position);
+        }
+    }
+
+    /**
+     * Where a call was among those of its partition that had its cause.
+     *
+     * @param calls how many there were up to and with this one
+     * @param partitions how many its actor type had
+     */
+    record Position(int calls, int partitions) {}
 }

@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.Moment;
 import io.kay.replay.Event.Failure;
+import io.kay.replay.Event.Position;
 import io.kay.replay.Event.Replied;
 import io.kay.replay.Event.Resolved;
 import io.kay.replay.Event.Ticked;
@@ -24,6 +26,7 @@ import io.kay.route.EncodedMessage;
 /**
  * An {@link Event} as a record of the journal: an envelope of kind {@link Envelope#EVENT}, a byte for its class, then its
  * components in their order, as {@link DataOutputStream} writes them. Lists and arrays begin with their length.
+ * The position of a failure is stored as the value of a hidden field, which a reader that does not know it passes over.
  */
 final class EventCodec {
 
@@ -31,6 +34,7 @@ final class EventCodec {
     private static final int TICKED = 1;
     private static final int REPLIED = 2;
     private static final int RESOLVED = 3;
+    private static final String POSITION = "#position";
 
     private EventCodec() {}
 
@@ -80,8 +84,14 @@ final class EventCodec {
         for (int schema : failure.schemas()) {
             out.writeInt(schema);
         }
-        out.writeInt(failure.left().size());
-        for (FieldValue value : failure.left()) {
+        List<FieldValue> values = new ArrayList<>(failure.left());
+        Position position = failure.position();
+        if (position != null) {
+            values.add(new FieldValue(POSITION, 0,
+                    ByteBuffer.allocate(2 * Integer.BYTES).putInt(position.calls()).putInt(position.partitions()).array()));
+        }
+        out.writeInt(values.size());
+        for (FieldValue value : values) {
             out.writeUTF(value.name());
             out.writeInt(value.shape());
             out.writeInt(value.bytes().length);
@@ -105,16 +115,28 @@ final class EventCodec {
             return switch (in.readByte()) {
                 case TICKED -> new Ticked(in.readInt(), in.readInt(), in.readInt(), in.readBoolean(), in.readBoolean());
                 case REPLIED -> new Replied(call(in, renamed), in.readInt(), in.readBoolean());
-                case RESOLVED -> new Resolved(
-                        new Failure(call(in, renamed), in.readBoolean(), in.readInt(), in.readInt(), ints(in),
-                                values(in)),
-                        ResumeAction.valueOf(in.readUTF()));
+                case RESOLVED -> new Resolved(failure(in, renamed), ResumeAction.valueOf(in.readUTF()));
                 default -> throw new IOException("its class " + body[0] + " is unknown");
             };
         } catch (IOException e) {
             throw new JournalException("A record of the journal cannot be read: " + e
                     + ". Start the version of kay that wrote it", e);
         }
+    }
+
+    private static Failure failure(DataInputStream in, Map<String, String> renamed) throws IOException {
+        Call call = call(in, renamed);
+        boolean first = in.readBoolean();
+        int message = in.readInt();
+        int state = in.readInt();
+        List<Integer> schemas = ints(in);
+        List<FieldValue> values = values(in);
+        Position position = null;
+        if (!values.isEmpty() && values.getLast().name().equals(POSITION)) {
+            ByteBuffer bytes = ByteBuffer.wrap(values.removeLast().bytes());
+            position = new Position(bytes.getInt(), bytes.getInt());
+        }
+        return new Failure(call, first, message, state, schemas, values, position);
     }
 
     private static Call call(DataInputStream in, Map<String, String> renamed) throws IOException {

@@ -1,7 +1,6 @@
 package io.kay.replay;
 
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +40,7 @@ public final class Events {
     private final Map<String, String> renamed = new HashMap<>();
     private final EventLog log;
     private final Replies replies;
+    private final EqualMessages equal = new EqualMessages();
     private final Resolutions resolutions;
     /** Those that the replay has yet to reach. */
     private final Queue<Event.Resolved> resolved = new ArrayDeque<>();
@@ -59,7 +59,7 @@ public final class Events {
         this.cut = cut;
         this.log = new EventLog(ingress, ticks);
         this.replies = new Replies(log);
-        this.resolutions = new Resolutions(ingress.routing(), panics, resolver, log, cut);
+        this.resolutions = new Resolutions(ingress.routing(), panics, resolver, log, equal, cut);
         for (MessageType type : partitions.registry().messages().all()) {
             String name = type.codec().type().getName();
             renamed.put(name, name);
@@ -83,8 +83,9 @@ public final class Events {
     public void connect() {
         ticks.recordBy(log);
         for (Partition partition : partitions.all()) {
-            partition.replies().logBy(replies.of(partition));
-            partition.panics().logBy(resolutions.of(partition));
+            Replies.OfPartition itsReplies = replies.of(partition);
+            partition.replies().logBy(itsReplies);
+            partition.panics().logBy(resolutions.of(partition, itsReplies));
         }
     }
 
@@ -103,13 +104,29 @@ public final class Events {
         }
     }
 
-    /**
-     * Called when the actors exist, before the first turn.
-     *
-     * @param born the ids that the journal spawns again
-     */
-    public void begin(Collection<Set<Long>> born) {
-        resolutions.intercept(born);
+    /** Whether the records of panics need to be shown the journal's births and messages. */
+    public boolean needsSecondLook() {
+        return resolutions.hasLostIds() || !equal.isEmpty();
+    }
+
+    /** Notes that the journal spawns an instance again under its id. */
+    public void foreseeBirth(long id) {
+        resolutions.foreseeBirth(id);
+    }
+
+    /** Whether the messages of a moment are to be {@linkplain #foreseeMessage shown}. */
+    public boolean countsMessagesOf(Moment moment) {
+        return equal.watches(moment);
+    }
+
+    /** Notes a message of the journal, with the payload that this build reads. */
+    public void foreseeMessage(Moment moment, MessageType type, Block block, int offset) {
+        equal.foresee(moment, type.codec().type().getName(), block, offset);
+    }
+
+    /** Called when the actors exist, before the first turn. */
+    public void begin() {
+        resolutions.intercept();
     }
 
     /**

@@ -42,23 +42,39 @@ final class Replies {
         this.log = log;
     }
 
-    ReplyLog<PendingReply<?>> of(Partition partition) {
-        return new ReplyLog<>() {
-            private @Nullable Call last;
-            private int ordinal;
+    OfPartition of(Partition partition) {
+        return new OfPartition(partition);
+    }
 
-            @Override
-            public Awaited expect(PendingReply<?> reply) {
-                Call call = Call.of(partition.turn(), reply.asker(), reply.subject());
-                ordinal = call.equals(last) ? ordinal + 1 : 0;
-                last = call;
-                Pending pending = new Pending(partition, reply, new Replied(call, ordinal, !reply.isOffloaded()));
-                if (replaying) {
-                    add(pending);
-                }
-                return pending;
+    /** The replies of one partition. Owner only. */
+    final class OfPartition implements ReplyLog<PendingReply<?>> {
+
+        private final Partition partition;
+        private @Nullable Call last;
+        private int ordinal;
+        private @Nullable Replied completing;
+
+        private OfPartition(Partition partition) {
+            this.partition = partition;
+        }
+
+        @Override
+        public Awaited expect(PendingReply<?> reply) {
+            Call call = Call.of(partition.turn(), reply.asker(), reply.subject());
+            ordinal = call.equals(last) ? ordinal + 1 : 0;
+            last = call;
+            Pending pending = new Pending(this, reply, new Replied(call, ordinal, !reply.isOffloaded()));
+            if (replaying) {
+                add(pending);
             }
-        };
+            return pending;
+        }
+
+        /** The reply whose function is running, null if none is. */
+        @Nullable
+        Replied completing() {
+            return completing;
+        }
     }
 
     /** Notes a record that the replay will reach. */
@@ -138,6 +154,7 @@ final class Replies {
 
     /** One reply. The owner of its partition only, unless a method says otherwise. */
     final class Pending implements ReplyLog.Awaited {
+        private final OfPartition owner;
         private final Partition partition;
         private final PendingReply<?> reply;
         /** Its record, if it gets one. */
@@ -153,8 +170,9 @@ final class Replies {
         /** Volatile: written by the owner, awaited by the thread that replays. */
         private volatile boolean arrived;
 
-        private Pending(Partition partition, PendingReply<?> reply, Replied event) {
-            this.partition = partition;
+        private Pending(OfPartition owner, PendingReply<?> reply, Replied event) {
+            this.owner = owner;
+            this.partition = owner.partition;
             this.reply = reply;
             this.event = event;
         }
@@ -230,7 +248,9 @@ final class Replies {
                 completed = true;
                 Outbox outbox = partition.turn().runner().outbox();
                 outbox.moment(moment);
+                owner.completing = event;
                 partition.replies().complete(reply, value, failure);
+                owner.completing = null;
                 outbox.moment(partition.turn().cause().moment());
             }
         }

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.SnapshotException;
 import io.kay.message.MessageCodec;
@@ -22,6 +23,8 @@ import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
 import io.kay.panic.ReplayedPanic;
 import io.kay.replay.Event.Failure;
+import io.kay.replay.Event.Position;
+import io.kay.replay.Event.Replied;
 import io.kay.replay.Event.Resolved;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Routing;
@@ -43,6 +46,7 @@ final class Resolutions {
     private final Panics panics;
     private final PanicResolver resolver;
     private final EventLog log;
+    private final EqualMessages equal;
     private final List<OfPartition> partitions = new ArrayList<>();
     /** The recorded failures that the replay has yet to meet, by {@link Call#anyInstance}. Under this object's lock. */
     private final Map<Call, List<Failure>> expected = new LinkedHashMap<>();
@@ -61,16 +65,17 @@ final class Resolutions {
 
     private record Due(ResumeAction action, Moment moment) {}
 
-    Resolutions(Routing routing, Panics panics, PanicResolver resolver, EventLog log, Moment cut) {
+    Resolutions(Routing routing, Panics panics, PanicResolver resolver, EventLog log, EqualMessages equal, Moment cut) {
         this.routing = routing;
         this.panics = panics;
         this.resolver = resolver;
         this.log = log;
+        this.equal = equal;
         this.cut = cut;
     }
 
-    PanicLog of(Partition partition) {
-        partitions.add(new OfPartition(partition));
+    PanicLog of(Partition partition, Replies.OfPartition replies) {
+        partitions.add(new OfPartition(partition, replies));
         return partitions.getLast();
     }
 
@@ -93,6 +98,10 @@ final class Resolutions {
         }
         if ((!failure.first() || lostIds.contains(id)) && event.action() != ResumeAction.RETRY_MESSAGE) {
             ofType(failure.call()).forEach(each -> requireRecognisable(failure, each.turn));
+        }
+        Position position = failure.position();
+        if (position != null && position.partitions() == ofType(failure.call()).size()) {
+            equal.watch(failure);
         }
         expected.computeIfAbsent(failure.call().anyInstance(), _ -> new ArrayList<>()).add(failure);
     }
@@ -122,9 +131,16 @@ final class Resolutions {
         return partitions.stream().filter(each -> each.turn.type().number() == call.type()).toList();
     }
 
+    boolean hasLostIds() {
+        return !lostIds.isEmpty();
+    }
+
+    void foreseeBirth(long id) {
+        lostIds.remove(id);
+    }
+
     /** Puts the replay before the handlers of the types that had panics. Before the first turn. */
-    void intercept(Collection<Set<Long>> born) {
-        lostIds.removeIf(id -> born.stream().anyMatch(ofType -> ofType.contains(id)));
+    void intercept() {
         for (OfPartition each : partitions) {
             if (each.intercepts) {
                 each.turn.dispatchBy(new ReplayDispatcher(each.turn, each));
@@ -178,15 +194,28 @@ final class Resolutions {
     private final class OfPartition implements PanicLog, ReplayDispatcher.Interceptor {
         private final Partition partition;
         private final TurnState turn;
+        private final Replies.OfPartition replies;
         /** Weak, as a resolution may fail after its record, and is then tried again. */
         private final Map<PanicCase, Failure> failures = new WeakHashMap<>();
         private boolean intercepts;
         /** The failure that is being thrown again. */
         private @Nullable Failure repeated;
+        /** The cause and the partition's count of calls at the last call, and the calls since that count changed. */
+        private @Nullable Moment countedCause;
+        private long counted;
+        private int uncounted;
+        /**
+         * The records whose messages were deferred behind a panic that only the replay has, each with the number of
+         * equal messages that wait. A deferred message loses its cause, so nothing else leads to its record.
+         */
+        private final Map<Failure, Integer> deferred = new LinkedHashMap<>();
+        /** The instances whose next call is a retry, which comes before the deferred messages. */
+        private final Set<Long> retried = new HashSet<>();
 
-        private OfPartition(Partition partition) {
+        private OfPartition(Partition partition, Replies.OfPartition replies) {
             this.partition = partition;
             this.turn = partition.turn();
+            this.replies = replies;
         }
 
         @Override
@@ -202,7 +231,7 @@ final class Resolutions {
         /** A panic that stayed open over a restart does so in the replay too. No call is like it. */
         private Failure restored(PanicCase open) {
             Call call = Call.of(turn, open.panic().id().bits(), "panic " + open.panic().number());
-            return new Failure(call, true, 0, 0, List.of(), List.of());
+            return Failure.without(call, 0);
         }
 
         private Failure failure(PanicEvidence evidence) {
@@ -213,26 +242,30 @@ final class Resolutions {
             int row = store.find(evidence.instance().bits());
             StateBefore state = evidence.state();
             if (state == null || row == InstanceStore.NONE) {
-                return new Failure(call, true, 0, 0, List.of(), List.of());
+                Replied reply = replies.completing();
+                return Failure.without(call, reply == null ? 0 : Checksums.of(reply));
             }
             StateBefore.Image before = state.image();
             boolean first = evidence.kind() != PanicEvidence.Kind.MESSAGE || turn.cause().isFirstCall();
+            long calls = turn.cause().callsSoFar();
             return new Failure(call, first, message == null ? 0 : Checksums.of(routing, evidence.message()),
                     Checksums.of(store, row, before),
                     message == null ? List.of() : Checksums.schemas(store.layout(), message.type().codec()),
-                    FieldValue.changes(store, row, before));
+                    FieldValue.changes(store, row, before),
+                    first || calls < 0 || calls > Integer.MAX_VALUE ? null
+                            : new Position((int) calls, turn.type().mailboxes().size()));
         }
 
         @Override
         public long resolving(PanicCase panic, ResumeAction action) {
+            noteRetry(panic, action);
             if (!log.isOn() || panic.evidence().cause() instanceof ReplayedPanic) {
                 return 0;
             }
             Failure known = panic.isRestored() ? restored(panic)
                     : failures.computeIfAbsent(panic, open -> failure(open.evidence())); // if memory was short
-            EventLog.Appended appended = log.append(new Resolved(new Failure(known.call(), known.first(),
-                    known.message(), known.state(), known.schemas(),
-                    action == ResumeAction.SKIP_MESSAGE ? known.left() : List.of()), action));
+            EventLog.Appended appended =
+                    log.append(new Resolved(action == ResumeAction.SKIP_MESSAGE ? known : known.leaving(List.of()), action));
             if (replaying) { // the rest of the replay must not see the present time
                 return appended.ticket();
             }
@@ -249,19 +282,79 @@ final class Resolutions {
             log.await(ticket);
         }
 
+        private void noteRetry(PanicCase panic, ResumeAction action) {
+            if (action == ResumeAction.RETRY_MESSAGE && !deferred.isEmpty()) {
+                retried.add(panic.panic().id().bits());
+            }
+        }
+
         @Override
         public void beforeCall(long id, String subject, @Nullable Object message) {
             Call call = Call.of(turn, id, subject);
             InstanceStore store = turn.store();
             int row = store.find(id);
+            long position = countCall();
+            List<Failure> meant = new ArrayList<>(0); // all are looked at, as each counts the calls that are like it
             for (Failure failure : candidates(call, turn.cause().isRestored())) {
-                boolean same = failure.call().instance() == call.instance();
-                if (((same && failure.first()) || (mayBe(failure.call(), call) && isLike(failure, row, message)))
-                        && take(failure)) {
+                if (mayBe(failure.call(), call) && !isBefore(failure, call, id, message, position)
+                        && isRecognised(failure, call, row, message)) {
+                    meant.add(failure);
+                }
+            }
+            if (!deferred.isEmpty() && !retried.remove(id) && message != null) {
+                findDeferred(call, row, message, meant);
+            }
+            for (Failure failure : meant) {
+                if (take(failure)) {
+                    deferred.remove(failure);
                     failure.left().forEach(value -> value.install(store, row));
                     repeated = failure;
                     thrown.add(failure);
                     throw new ReplayedPanic(!replaying && due.containsKey(failure));
+                }
+            }
+        }
+
+        /** The position of the call that begins, as the run counts it; 0 if unknown. A batch is counted at its end. */
+        private long countCall() {
+            long calls = turn.cause().callsSoFar();
+            if (calls != counted || !turn.cause().moment().equals(countedCause)) {
+                countedCause = turn.cause().moment();
+                counted = calls;
+                uncounted = 0;
+            }
+            return calls < 0 ? 0 : calls + ++uncounted;
+        }
+
+        /** Races can move the position of a call. So it only chooses among equal messages, of which one must follow. */
+        private boolean isBefore(Failure failure, Call call, long id, @Nullable Object message, long position) {
+            Position recorded = failure.position();
+            return recorded != null && message != null && failure.message() == Checksums.of(routing, message)
+                    && equal.meet(failure, id, call) && position > 0 && position < recorded.calls();
+        }
+
+        private boolean isRecognised(Failure failure, Call call, int row, @Nullable Object message) {
+            if (!failure.first() || failure.call().instance() != call.instance()) {
+                return isLike(failure, row, message);
+            }
+            if (!turn.cause().isRestored() || message == null || failure.schemas().isEmpty()) {
+                return true;
+            }
+            // Work without a cause is compared with the records of all causes, and is not the first of each.
+            MessageCodec<?> codec = routing.registry().messages().of(message).codec();
+            return !Checksums.schemas(turn.store().layout(), codec).containsAll(failure.schemas())
+                    || (codec.kind() == MessageCodec.Kind.SPAWNING ? failure.message() == Checksums.of(routing, message)
+                            : isLike(failure, row, message));
+        }
+
+        private void findDeferred(Call call, int row, Object message, List<Failure> meant) {
+            for (Failure failure : List.copyOf(deferred.keySet())) {
+                if (mayBe(failure.call(), call) && failure.call().subject().equals(call.subject())
+                        && failure.message() == Checksums.of(routing, message)) {
+                    deferred.computeIfPresent(failure, (_, left) -> left == 1 ? null : left - 1);
+                    if (isLike(failure, row, message)) {
+                        meant.add(failure);
+                    }
                 }
             }
         }
@@ -289,13 +382,40 @@ final class Resolutions {
                         take(recorded);
                     }
                     turn.cause().enter(resolution.moment(), turn.runner());
+                    noteRetry(open, resolution.action());
                     resolver.replay(open, resolution.action());
                     return;
                 }
             }
+            noteDeferred(recorded);
             if (resolution.action() == ResumeAction.KILL_INSTANCE && !partition.isPaused()) {
                 kill(recorded.call().instance());
             }
+        }
+
+        private void noteDeferred(Failure recorded) {
+            for (PanicCase open : panics.open()) {
+                Failure failure = failures.get(open);
+                if (failure != null && open.panic().scope() == PanicScope.INSTANCE && !thrown.contains(recorded)
+                        && mayBe(recorded.call(), failure.call())) {
+                    int waiting = waiting(recorded, open);
+                    if (waiting > 0) {
+                        deferred.put(recorded, waiting);
+                    }
+                }
+            }
+        }
+
+        /** How many messages wait behind a panic that may be the one of a recorded failure. */
+        private int waiting(Failure recorded, PanicCase open) {
+            int[] count = {0};
+            partition.queued().forEachTo(open.panic().id().bits(), recorded.call().subject(), (block, offset) -> {
+                if ((block.moment() == null || recorded.call().cause().equals(block.moment()))
+                        && Checksums.of(block, offset) == recorded.message()) {
+                    count[0]++;
+                }
+            });
+            return count[0];
         }
 
         /** A call that was not recognised, or a function of a reply, may have thrown again by itself. */
@@ -306,14 +426,27 @@ final class Resolutions {
                 return false;
             }
             return open.evidence().cause() instanceof ReplayedPanic ? failure.equals(recorded)
-                    : !thrown.contains(recorded) && mayHaveSameMessage(recorded, failure)
-                            && mayBe(recorded.call(), failure.call());
+                    : !thrown.contains(recorded) && isSameCall(recorded, failure, open);
         }
 
-        /** A message that the run has handled must not be skipped for another, just because it throws now. */
-        private static boolean mayHaveSameMessage(Failure recorded, Failure replayed) {
-            return recorded.call().subject().equals(replayed.call().subject())
-                    && (recorded.message() == replayed.message() || recorded.schemas().isEmpty());
+        /**
+         * A call that the run has handled must not be skipped for a later one, just because it throws now. In doubt its
+         * panic stays open, which loses nothing. A race may have changed its state, or given it a later cause.
+         */
+        private boolean isSameCall(Failure recorded, Failure replayed, PanicCase open) {
+            if (!recorded.call().subject().equals(replayed.call().subject()) || !mayBe(recorded.call(), replayed.call())
+                    || (recorded.call().instance() != replayed.call().instance()
+                            && recorded.state() != replayed.state())) {
+                return false;
+            }
+            if (open.isRestored()) {
+                return true;
+            }
+            if (open.evidence().kind() == PanicEvidence.Kind.REPLY) { // its cause is whatever the partition saw last
+                return recorded.message() == 0 || recorded.message() == replayed.message();
+            }
+            return !recorded.call().cause().isAfter(replayed.call().cause()) && (recorded.schemas().isEmpty()
+                    || (recorded.message() == replayed.message() && waiting(recorded, open) == 0));
         }
 
         /** The panic was on something that no replay repeats, such as a question to many. */

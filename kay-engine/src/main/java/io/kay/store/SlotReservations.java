@@ -1,13 +1,12 @@
 package io.kay.store;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -214,10 +213,8 @@ public final class SlotReservations {
      * Removes the slots of instances that will be born again under ids given out since the snapshot. Call after
      * {@link #goOn}.
      */
-    public void exclude(Set<Long> born) {
-        Set<Integer> slots = born.stream().map(Id::slot).collect(Collectors.toSet());
-        int end = slots.stream().mapToInt(slot -> slot).max().orElse(-1) + 1;
-        revise(end, id -> slots.contains(Id.slot(id)) ? RETIRED : id);
+    public void exclude(BitSet slots) {
+        revise(slots.length(), id -> slots.get(Id.slot(id)) ? RETIRED : id);
     }
 
     /** Replaces each free id below a slot, fresh ones included, and each recycled one. {@link #RETIRED} removes it. */

@@ -130,6 +130,11 @@ public final class Cause {
         return restored;
     }
 
+    /** The calls with the current cause that were counted here; -1 if that is not known. */
+    public long callsSoFar() {
+        return callsBefore < 0 ? -1 : calls() - callsBefore;
+    }
+
     /** Whether the handler whose panic was just counted is known to be the first here with its cause. */
     public boolean isFirstCall() {
         return callsBefore >= 0 && callsBefore + 1 == calls();

@@ -11,6 +11,7 @@ import io.kay.Id;
 import io.kay.commit.Edits;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
+import io.kay.inbox.MessageVisitor;
 import io.kay.inbox.PackedMessages;
 import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
@@ -136,6 +137,14 @@ public final class DeferredMessages {
     public void restore(long recipient, List<Block> blocks) {
         blocks.forEach(block -> user.inbox.bypassed(block.messages(), block.end()));
         addFirst(recipient, blocks);
+    }
+
+    /** Shows the messages deferred for a recipient until the visitor stops. */
+    void walk(long recipient, MessageVisitor visitor) {
+        PackedMessages waiting = byId.get(recipient);
+        if (waiting != null) {
+            waiting.walk(visitor);
+        }
     }
 
     /** Number of messages deferred for this recipient. */

@@ -1,11 +1,15 @@
 package io.kay.turn;
 
+import java.util.function.ObjIntConsumer;
+
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
 import io.kay.inbox.InboxReader;
 import io.kay.inbox.MessageVisitor;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
+import io.kay.message.Envelope;
 import io.kay.message.MessageTypes;
 
 /** The messages queued for a partition, as its owner sees them between two turns. Valid only during that call. */
@@ -35,6 +39,27 @@ public final class QueuedMessages {
      */
     public OfLane lane(boolean ofEssential) {
         return new OfLane(turn, waitlist, time, turn.reader(ofEssential));
+    }
+
+    /**
+     * Visits the user messages of one class that wait for an instance, also deferred ones and broadcasts.
+     *
+     * @param id the instance
+     * @param className that of the messages
+     * @param visitor receives the block and the offset of each message
+     */
+    public void forEachTo(long id, String className, ObjIntConsumer<Block> visitor) {
+        NamedRecipients named = new NamedRecipients(turn.store());
+        MessageVisitor matching = (block, offset) -> {
+            if (Envelope.isFromUser(Envelope.kind(block, offset))
+                    && messages.of(Envelope.tag(block, offset)).codec().type().getName().equals(className)
+                    && (Id.slot(Envelope.recipient(block, offset)) == Id.ALL_SLOTS || named.id(block, offset) == id)) {
+                visitor.accept(block, offset);
+            }
+            return true;
+        };
+        turn.deferred().walk(id, matching);
+        turn.user().walk(matching);
     }
 
     /** The messages queued in one of a partition's two inboxes. */

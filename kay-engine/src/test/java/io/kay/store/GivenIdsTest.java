@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -106,7 +107,7 @@ class GivenIdsTest {
                     disk);
             alive = new ArrayList<>(from.alive);
             if (journaling) {
-                reservations.exclude(new HashSet<>(journal));
+                reservations.exclude(journal.stream().mapToInt(Id::slot).collect(BitSet::new, BitSet::set, BitSet::or));
                 alive.addAll(journal);
             }
             inside = new SlotRange(reservations);

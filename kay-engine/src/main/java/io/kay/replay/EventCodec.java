@@ -107,6 +107,10 @@ final class EventCodec {
         out.writeLong(call.cause().uptime());
     }
 
+    static boolean isResolved(Block record) {
+        return record.getByte(BODY) == RESOLVED;
+    }
+
     /** Reads an event, and gives the present names to message classes that had others. */
     static Event read(Block record, Map<String, String> renamed) {
         byte[] body = new byte[Envelope.length(record, 0) - BODY];
@@ -158,7 +162,9 @@ final class EventCodec {
     private static List<FieldValue> values(DataInputStream in) throws IOException {
         List<FieldValue> values = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
-            values.add(new FieldValue(in.readUTF(), in.readInt(), in.readNBytes(in.readInt())));
+            FieldValue value = new FieldValue(in.readUTF(), in.readInt(), new byte[in.readInt()]);
+            in.readFully(value.bytes()); // readNBytes would need the memory of a large list twice
+            values.add(value);
         }
         return values;
     }

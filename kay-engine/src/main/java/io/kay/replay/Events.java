@@ -137,7 +137,7 @@ public final class Events {
     public void replay(Block record, Moment moment, boolean follows, Pace pace) {
         Moment first = follows ? firstTick : null;
         firstTick = null;
-        switch (EventCodec.read(record, renamed)) {
+        switch (EventCodec.isResolved(record) ? resolved.remove() : EventCodec.read(record, renamed)) {
             case Event.Ticked tick when tick.busy() -> tick(tick, moment); // they may not rest without it
             case Event.Ticked tick -> {
                 if (first == null || moment.uptime() - first.uptime() > TOGETHER_NANOS || ticked.contains(tick)) {
@@ -157,7 +157,7 @@ public final class Events {
                     pending.replay(moment);
                 }
             }
-            case Event.Resolved _ -> resolve(resolved.remove(), moment, pace);
+            case Event.Resolved resolution -> resolve(resolution, moment, pace);
         }
     }
 

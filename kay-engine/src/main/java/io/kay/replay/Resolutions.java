@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -220,7 +221,7 @@ final class Resolutions {
 
         @Override
         public void panicked(PanicCase panic) {
-            failures.put(panic, repeated == null ? failure(panic.evidence()) : repeated);
+            failures.put(panic, repeated == null ? failure(panic.evidence(), true) : repeated);
             Failure recorded = repeated;
             repeated = null;
             if (recorded != null && due.containsKey(recorded)) {
@@ -234,7 +235,8 @@ final class Resolutions {
             return Failure.without(call, 0);
         }
 
-        private Failure failure(PanicEvidence evidence) {
+        /** What the handler has left may be a whole list, for which the heap need not have room. */
+        private Failure failure(PanicEvidence evidence, boolean withLeft) {
             InstanceStore store = turn.store();
             EncodedMessage message = evidence.encoded();
             Call call = Call.of(turn, evidence.instance().bits(),
@@ -251,7 +253,7 @@ final class Resolutions {
             return new Failure(call, first, message == null ? 0 : Checksums.of(routing, evidence.message()),
                     Checksums.of(store, row, before),
                     message == null ? List.of() : Checksums.schemas(store.layout(), message.type().codec()),
-                    FieldValue.changes(store, row, before),
+                    withLeft ? FieldValue.changes(store, row, before) : List.of(),
                     first || calls < 0 || calls > Integer.MAX_VALUE ? null
                             : new Position((int) calls, turn.type().mailboxes().size()));
         }
@@ -263,7 +265,8 @@ final class Resolutions {
                 return 0;
             }
             Failure known = panic.isRestored() ? restored(panic)
-                    : failures.computeIfAbsent(panic, open -> failure(open.evidence())); // if memory was short
+                    : Objects.requireNonNullElseGet(failures.get(panic), // null if memory was short
+                            () -> failure(panic.evidence(), action == ResumeAction.SKIP_MESSAGE));
             EventLog.Appended appended =
                     log.append(new Resolved(action == ResumeAction.SKIP_MESSAGE ? known : known.leaving(List.of()), action));
             if (replaying) { // the rest of the replay must not see the present time

@@ -47,8 +47,10 @@ final class Archives {
 
         record Jam() implements Message<Archive> {}
 
-        /** Sets timers, and asks questions that nobody answers. Each holds the same letter. */
+        /** Sets timers, and asks questions that nobody answers. They share one reminder on the heap. */
         record Await(int letters) implements Message<Archive> {}
+
+        record Reminder(String text) implements Message<Archive> {}
 
         record Silence() implements Question<Archive, Long> {}
 
@@ -66,7 +68,12 @@ final class Archives {
 
         @Receive
         void letter(Letter letter) {
-            letters(letters() + (letter.number() == letters() || letter.number() < 0 ? 1 : 0));
+            letters(letters() + (letter.number() == letters() ? 1 : 0));
+        }
+
+        @Receive
+        void reminder(Reminder reminder) {
+            letters(letters() + 1);
         }
 
         @Receive
@@ -76,7 +83,7 @@ final class Archives {
 
         @Receive
         void await(Await await, World world) {
-            Letter letter = new Letter(-1, "", new byte[10_000]);
+            Reminder letter = new Reminder("x".repeat(10_000));
             for (int i = 0; i < await.letters(); i++) {
                 world.sendAfter(Duration.ofDays(1), id(), letter);
                 world.ask(id(), new Silence(), Duration.ofDays(1)).orElseSend(id(), letter);

@@ -114,7 +114,8 @@ final class InstanceConversion {
         List<byte[]> contents = new ArrayList<>(oldTails.size());
         for (int i = 0; i < oldTails.size(); i++) {
             MemorySegment value = stored.values().get(i);
-            contents.add(isLarge(stored, i) ? new ValuePieces(oldTails.get(i), value).next() : value.toArray(JAVA_BYTE));
+            contents.add(
+                    isLarge(stored, i) ? new ValuePieces(oldTails.get(i), value).next() : value.toArray(JAVA_BYTE));
         }
         return RowImage.of(stored.layout(), stored.row(), contents);
     }

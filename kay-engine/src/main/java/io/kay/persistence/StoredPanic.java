@@ -111,7 +111,7 @@ record StoredPanic(Panic panic, PanicEvidence.Kind kind, byte[] letter, StateBef
             Panic panic = new Panic(number, Instant.parse(readText(in)), PanicScope.valueOf(readText(in)), type.name(),
                     new Id<>(in.readLong()), readText(in), fields(in), fields(in), cause(in), in.readInt(),
                     in.readLong(), readText(in));
-            return new StoredPanic(panic, PanicEvidence.Kind.valueOf(readText(in)), 
+            return new StoredPanic(panic, PanicEvidence.Kind.valueOf(readText(in)),
                     RollbackFormat.bytes(in, in.available()), before);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -83,7 +83,8 @@ final class Checksums {
             if (field.hasTail()) {
                 StateBefore.Content changed = tails == null ? null : tails.next();
                 value = changed != null ? changed.used()
-                        : (int) InstanceBytes.value(store.chunk(row), store.offset(row), field, store.tails()).byteSize();
+                        : (int) InstanceBytes.value(store.chunk(row), store.offset(row), field, store.tails())
+                                .byteSize();
             } else if (field.isBoundedList()) {
                 value = ListWords.content(MemorySegment.ofArray(bytes), field).length;
             } else {

@@ -88,7 +88,10 @@ final class EventCodec {
         Position position = failure.position();
         if (position != null) {
             values.add(new FieldValue(POSITION, 0,
-                    ByteBuffer.allocate(2 * Integer.BYTES).putInt(position.calls()).putInt(position.partitions()).array()));
+                    ByteBuffer.allocate(2 * Integer.BYTES)
+                            .putInt(position.calls())
+                            .putInt(position.partitions())
+                            .array()));
         }
         out.writeInt(values.size());
         for (FieldValue value : values) {

@@ -268,7 +268,8 @@ final class Resolutions {
                     : Objects.requireNonNullElseGet(failures.get(panic), // null if memory was short
                             () -> failure(panic.evidence(), action == ResumeAction.SKIP_MESSAGE));
             EventLog.Appended appended =
-                    log.append(new Resolved(action == ResumeAction.SKIP_MESSAGE ? known : known.leaving(List.of()), action));
+                    log.append(new Resolved(action == ResumeAction.SKIP_MESSAGE ? known : known.leaving(List.of()),
+                            action));
             if (replaying) { // the rest of the replay must not see the present time
                 return appended.ticket();
             }

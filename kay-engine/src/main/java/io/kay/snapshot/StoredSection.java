@@ -26,7 +26,8 @@ public final class StoredSection implements AutoCloseable {
     private final long size;
     private final Function<IOException, SnapshotException> damaged;
 
-    StoredSection(@Nullable FileChannel file, long offset, long size, Function<IOException, SnapshotException> damaged) {
+    StoredSection(@Nullable FileChannel file, long offset, long size,
+            Function<IOException, SnapshotException> damaged) {
         this.file = file;
         this.offset = offset;
         this.size = size;

@@ -255,8 +255,9 @@ final class Archives {
             for (int i = 0; i < size; i++) {
                 if (numbers().get(i) != (i == 1 ? 2 : i) || untouched().get(i) != i
                         || !entries().get(i).equals(new WideEntry(-i, i == 2 ? 3 : i))
-                        || (i % SPARSE == 0 && !(new WideEntry(-i, i).equals(named().getOrDefault(name(i), new WideEntry(1, 1)))
-                                && names().get(i / SPARSE).equals(name(i))))) {
+                        || (i % SPARSE == 0
+                                && !(new WideEntry(-i, i).equals(named().getOrDefault(name(i), new WideEntry(1, 1)))
+                                        && names().get(i / SPARSE).equals(name(i))))) {
                     return "element " + i;
                 }
             }

@@ -80,7 +80,8 @@ class SmallHeapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"SNAPSHOTS, STOP, SYSTEM", "SNAPSHOTS, KILL, INSTANCE", "JOURNAL, STOP, SYSTEM", "JOURNAL, KILL, SYSTEM",
+    @CsvSource({"SNAPSHOTS, STOP, SYSTEM", "SNAPSHOTS, KILL, INSTANCE", "JOURNAL, STOP, SYSTEM",
+            "JOURNAL, KILL, SYSTEM",
             "COMMITS, STOP, INSTANCE", "COMMITS, KILL, SYSTEM"})
     void aFullDefaultInboxRestartsWithHalfItsSizeAsHeap(Way way, End end, PanicScope scope) throws Exception {
         var _ = run(128, Step.FILL_INBOX, way, end, scope);
@@ -146,8 +147,10 @@ class SmallHeapTest {
             throws IOException, InterruptedException {
         Path errors = directory.resolve("errors.txt");
         Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(),
-                "-Xmx" + heapMegabytes + "m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), getClass().getName(), directory.resolve("state").toString(),
+                "-Xmx" + heapMegabytes + "m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError",
+                "-XX:TieredStopAtLevel=1",
+                "-cp", System.getProperty("java.class.path"), getClass().getName(),
+                directory.resolve("state").toString(),
                 step.name(), way.name(), end.name(), scope.name()).redirectError(errors.toFile()).start();
         try (BufferedReader out = child.inputReader()) {
             List<String> lines = new ArrayList<>();

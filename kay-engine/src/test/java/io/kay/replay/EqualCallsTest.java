@@ -172,7 +172,8 @@ class EqualCallsTest {
 
         assertThat(system.panics()).isEmpty();
         assertThat(balance(0)).isEqualTo(10);
-        assertThat(system.find(TILL).join().isPresent()).isEqualTo(alive).isEqualTo(action == ResumeAction.SKIP_MESSAGE);
+        assertThat(system.find(TILL).join().isPresent()).isEqualTo(alive)
+                .isEqualTo(action == ResumeAction.SKIP_MESSAGE);
         if (alive) {
             assertThat(balance(1)).isEqualTo(10);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +51,7 @@ class EqualCallsTest {
         system = simulation.drive(new ActorSystemBuilder())
                 .actorType(Till.class)
                 .partitions(1)
+                .turnMessages(4)
                 .panicScope(scope)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
                 .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES))
@@ -183,18 +185,20 @@ class EqualCallsTest {
     @Test
     void aDeferredMessageOfTheSnapshotIsNotSkippedForAnotherOne() {
         scope = PanicScope.INSTANCE;
-        open(1, 3);
-        sendAtOnce(List.of(new Deposit(1), new Deposit(20)));
-        system.send(TILL, new Deposit(300));
-        var resumed = system.resume(_ -> true, ResumeAction.SKIP_MESSAGE);
-        system.snapshot().join();
-        resumed.join();
+        int deferred = 200;
+        open(1, deferred + 2);
+        sendAtOnce(List.of(new Deposit(1)));
+        sendAtOnce(Collections.nCopies(deferred, new Deposit(20)));
+        system.resume(_ -> true, ResumeAction.SKIP_MESSAGE).join();
+        var _ = simulation.moveToTimer(simulation.time() + Duration.ofMillis(5).toNanos());
+        system.send(TILL, new Deposit(3));
+        assertThat(system.snapshot().join().messages()).isGreaterThan(1);
         settle();
         resume(ResumeAction.SKIP_MESSAGE);
-        assertThat(balance(1)).isEqualTo(20);
+        assertThat(balance(1)).isEqualTo(20 * deferred);
 
         crash();
 
-        assertThat(balance(1)).isEqualTo(20);
+        assertThat(balance(1)).isEqualTo(20 * deferred);
     }
 }

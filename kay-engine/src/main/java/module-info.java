@@ -18,6 +18,7 @@ module io.kay.engine {
     exports io.kay.query;
     exports io.kay.reactive;
     exports io.kay.run;
+    exports io.kay.upgrade;
 
     // For generated code
     exports io.kay.dispatch;

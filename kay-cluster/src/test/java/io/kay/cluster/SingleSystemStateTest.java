@@ -92,6 +92,16 @@ class SingleSystemStateTest {
     }
 
     @Test
+    void theCopiesFromBeforeUpgradesMoveToTheDomainThatWillDeleteThem() throws IOException {
+        books.runAlone(Passbooks.builder(root));
+        Files.createDirectories(root.resolve("before-upgrade/2026-03-01T10-00-00-of-1"));
+
+        state(root).convert("a");
+
+        assertThat(root.resolve("domain-0/before-upgrade/2026-03-01T10-00-00-of-1")).isDirectory();
+    }
+
+    @Test
     void theLabelHasRetiredNumbersAndThoseThatOnlyTheJournalKnows() {
         new ActorSystemBuilder().workers(1)
                 .actorType(Ledger.class)

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Gives the former names of a state property, of a component of a record, or of a message class. What was stored under
  * an old name is restored under the new one. Without this annotation, a renamed property or component starts at zero,
- * and stored messages of a renamed class are refused.
+ * or with commits refuses the start. Stored messages of a renamed class are refused.
  *
  * <p>A property has it on its getter. A class is named as in Java: {@code "Expire"}, {@code "Cart.Expire"} or
  * {@code "com.example.Cart.Expire"}.

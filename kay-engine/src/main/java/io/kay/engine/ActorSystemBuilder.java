@@ -35,6 +35,7 @@ import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
 import io.kay.persistence.Persistence;
 import io.kay.persistence.StateLocation;
+import io.kay.persistence.UpgradeSettings;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
 import io.kay.route.ContextPropagator;
@@ -75,6 +76,8 @@ public final class ActorSystemBuilder {
     private @Nullable SnapshotSettings snapshots;
     private @Nullable JournalSettings journal;
     private boolean commits;
+    private Set<String> discardFields = Set.of();
+    private Duration keepBeforeUpgrade = UpgradeSettings.KEEP;
     private @Nullable DomainStore store;
     private @Nullable ClaimedDomain claimed;
     private long inboxLimit = 256L << 20;
@@ -295,6 +298,29 @@ public final class ActorSystemBuilder {
      */
     public ActorSystemBuilder commits(boolean value) {
         commits = value;
+        return this;
+    }
+
+    /**
+     * Names removed fields whose stored values may be dropped; none by default. With {@linkplain #commits commits}, a
+     * start is refused if an actor type or message class drops other values and also adds a field, as a rename does.
+     *
+     * @param value names such as {@code Wallet.balance} or {@code Deposit.note}, as the refusal gives them
+     * @return this
+     */
+    public ActorSystemBuilder discardFields(Set<String> value) {
+        discardFields = Set.copyOf(value);
+        return this;
+    }
+
+    /**
+     * How long the state from before a start that drops stored values is kept; 7 days by default.
+     *
+     * @param value also applies to the copies that exist; zero to keep none
+     * @return this
+     */
+    public ActorSystemBuilder keepBeforeUpgrade(Duration value) {
+        keepBeforeUpgrade = Durations.requireNotNegative("keepBeforeUpgrade", value);
         return this;
     }
 
@@ -549,7 +575,8 @@ public final class ActorSystemBuilder {
         return new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
-                List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun, tracing);
+                List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun, tracing,
+                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun));
     }
 
     private Engine buildWhole(boolean dryRun) {

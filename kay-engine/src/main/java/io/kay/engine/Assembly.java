@@ -56,6 +56,7 @@ import io.kay.persistence.StoredKeys;
 import io.kay.persistence.StoredMessages;
 import io.kay.persistence.StreamChanges;
 import io.kay.persistence.StreamsReader;
+import io.kay.persistence.Upgrade;
 import io.kay.replay.Events;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
@@ -325,7 +326,8 @@ final class Assembly {
         }
         JournalReplay replay = new JournalReplay(ingress, events(persistence, times), ids, streams,
                 gate == null ? null : gate.forwarding(), persistence, messages);
-        report.addAll(messages.report());
+        Upgrade upgrade = new Upgrade(settings.upgrade(), persistence, execution);
+        report.addAll(upgrade.accept(messages));
         if (persistence.log().count() > 0) {
             report.add(persistence.log().count() + " commits after the snapshot were applied");
         }
@@ -333,6 +335,7 @@ final class Assembly {
         boolean complete = false;
         try {
             Snapshots snapshots = snapshots(persistence, journal, ids, forwarding);
+            upgrade.expireBy(snapshots);
             complete = true;
             return new Stored(snapshots, journal, replay, newest, persistence.restored(),
                     reader == null ? List.of() : reader.busy(),

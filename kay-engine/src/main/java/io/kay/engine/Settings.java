@@ -13,6 +13,7 @@ import io.kay.DeadLetter;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.link.DomainIdentity;
+import io.kay.persistence.UpgradeSettings;
 import io.kay.route.GuestType;
 import io.kay.route.Tracing;
 
@@ -25,7 +26,8 @@ record Settings(String name, int domain, @Nullable DomainIdentity identity,
         PanicScope panicScope,
         Map<String, PanicScope> panicScopes, ThreadFactory threads,
         List<Consumer<? super DeadLetter>> deadLetters, List<PanicListener> panicListeners,
-        LongConsumer allocations, long memoryLimit, int maxMessageBytes, boolean commits, @Nullable Tracing tracing) {
+        LongConsumer allocations, long memoryLimit, int maxMessageBytes, boolean commits, @Nullable Tracing tracing,
+        UpgradeSettings upgrade) {
 
     /** A number that a setting may have. */
     static int checked(String setting, int value, int min, int max) {

@@ -34,7 +34,7 @@ public final class SnapshotDirectory implements AutoCloseable {
     /** Name suffix of incomplete files and directories. */
     public static final String HALF = ".part";
     /** An empty file in a snapshot that must stay, however old it is. */
-    static final String PINNED = "pinned";
+    public static final String PINNED = "pinned";
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 

@@ -2,6 +2,7 @@ package io.kay.persistence;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -38,6 +39,7 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.TypeNames;
+import io.kay.snapshot.Backfills;
 import io.kay.snapshot.LayoutMigration;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
@@ -152,7 +154,7 @@ public final class ImageReader {
             RegisteredType<?> now = types.get(type.number());
             boolean used = count(type) > 0;
             if (now != null && used) {
-                LayoutMigration layout = new LayoutMigration(type.name(), type.layout(), now.definition().layout());
+                LayoutMigration layout = migration(type, now);
                 String ofKey = keyMigration(now, layout).refusal(clustered);
                 String refusal = ofKey.isEmpty() ? layout.refusal() : ofKey;
                 if (!refusal.isEmpty()) {
@@ -163,6 +165,11 @@ public final class ImageReader {
         if (!refusals.isEmpty()) {
             throw new SnapshotException(mismatch(String.join("\n", refusals)));
         }
+    }
+
+    private static LayoutMigration migration(Manifest.Type old, RegisteredType<?> now) {
+        return new LayoutMigration(now.name(), old.layout(), now.definition().layout(),
+                Backfills.of(now.definition().type()));
     }
 
     private String mismatch(String reason) {
@@ -185,16 +192,37 @@ public final class ImageReader {
 
     private void gone(Manifest.Type type) {
         long instances = count(type);
+        // A birth was acknowledged too. Beside instances there is no need to count it, and it may only repeat a key.
+        instances = instances > 0 ? instances : stores(type).stream().mapToLong(this::unreadBirths).sum();
         if (instances > 0 && !discarded.contains(type.name())) {
             throw new SnapshotException("Snapshot " + manifest.name() + " contains " + instances + " instances of "
-                    + type.name() + ", which is no longer an actor type. Add it to kay.snapshot.discard-types"
+                    + type.name() + ", which is no longer an actor type. If its class was renamed, annotate it with"
+                    + " @ActorType(name = \"" + type.name() + "\"). Add it to kay.snapshot.discard-types"
                     + " (SnapshotSettings.discardTypes) to discard them, or restore the type");
         }
         if (instances > 0) {
             LOG.warn("{} instances of {} are discarded", instances, type.name());
             report.add(type.name() + ": " + instances + " instances discarded");
+            messages.losses().discarded();
         }
         gone.add(type.number());
+    }
+
+    private long unreadBirths(Manifest.Store store) {
+        String name = store.type() + "-" + store.partition();
+        try (StoredSection user = snapshot.openSection("user-" + name);
+                StoredSection essential = snapshot.openSection("essential-" + name)) {
+            List<InputStream> queues = commits.isPresent()
+                    ? QueuesReader.unread(commits, Section.key(store.type(), store.partition()), user, essential)
+                    : List.of(user.stream(), essential.stream());
+            long births = 0;
+            for (InputStream queue : queues) {
+                for (LetterCursor letters = new LetterCursor(queue); letters.next();) {
+                    births += Envelope.isSpawn(Envelope.kind(letters.block(), letters.offset())) ? 1 : 0;
+                }
+            }
+            return births;
+        }
     }
 
     private List<Manifest.Store> stores(Manifest.Type type) {
@@ -210,7 +238,7 @@ public final class ImageReader {
     }
 
     private void type(Manifest.Type old, RegisteredType<?> type) {
-        LayoutMigration migration = new LayoutMigration(type.name(), old.layout(), type.definition().layout());
+        LayoutMigration migration = migration(old, type);
         KeyMigration key = keyMigration(type, migration);
         OpenPanicsReader open = new OpenPanicsReader(PanicChanges.read(old, snapshot, commits),
                 new InstanceConversion(type.name(), migration, old.layout(), type.definition().layout()),
@@ -303,6 +331,7 @@ public final class ImageReader {
         } else {
             report.add(type.name() + ": " + instances + " instances converted");
             migration.changes().forEach(change -> report.add(type.name() + ": " + change));
+            messages.losses().follow(type.name(), migration.fields());
             migrate(old, type, migration, open);
         }
     }
@@ -320,6 +349,9 @@ public final class ImageReader {
             panics(old, type, before, open);
             for (Partition partition : partitions.of(type)) {
                 InstanceStore from = before.get(partition.mailbox().index());
+                for (int row = 0; migration.drops() && row < from.count(); row++) {
+                    migration.countDropped(InstanceConversion.instance(from, row));
+                }
                 partition.store().takeOver(from, row -> open.conversion().convert(from, partition.store(), row));
                 partition.turn().alarms().converted(partitions.timers().ticks().resumed() / 1000);
             }

@@ -30,6 +30,8 @@ final class MessageReport {
         }
     }
 
+    final Losses losses = new Losses();
+
     private final Set<StoredClass> changed = new LinkedHashSet<>();
     private final Map<Counted, Long> converted = new LinkedHashMap<>();
     private final Map<Counted, Long> discarded = new LinkedHashMap<>();
@@ -40,6 +42,7 @@ final class MessageReport {
     }
 
     void discarded(StoredClass stored, Kind kind) {
+        losses.discarded();
         discarded.merge(new Counted(stored.name(), kind), 1L, Long::sum);
     }
 

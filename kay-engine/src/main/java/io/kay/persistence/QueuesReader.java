@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
@@ -44,8 +45,8 @@ final class QueuesReader {
     /** Enqueues what the commits make of the two lanes of the snapshot. */
     void messages(StoredSection user, StoredSection essential, LaneReader lanes) {
         ByteBuffer extents = commits.sections(Section.EXTENTS, key).getFirst();
-        divide(new Lane(user), extents, false);
-        divide(new Lane(essential), extents, true);
+        divide(new Lane(user, ids::unbornInSnapshot), extents, false, deferred, waiting, inboxes);
+        divide(new Lane(essential, ids::unbornInSnapshot), extents, true, deferred, waiting, inboxes);
         for (long id : deferred.apply(Section.DEFERRED, key).numbers()) {
             lanes.defer(unread(deferred, id), partition, id);
         }
@@ -57,7 +58,23 @@ final class QueuesReader {
         }
     }
 
-    private void divide(Lane lane, ByteBuffer extents, boolean essential) {
+    /** The queues that the commits make of the two lanes of a partition, for one that is not restored. */
+    static List<InputStream> unread(StoredCommits commits, int key, StoredSection user, StoredSection essential) {
+        StoredQueues deferred = new StoredQueues(commits);
+        StoredQueues waiting = new StoredQueues(commits);
+        StoredQueues inboxes = new StoredQueues(commits);
+        ByteBuffer extents = commits.sections(Section.EXTENTS, key).getFirst();
+        divide(new Lane(user, _ -> {}), extents, false, deferred, waiting, inboxes);
+        divide(new Lane(essential, _ -> {}), extents, true, deferred, waiting, inboxes);
+        return Stream
+                .of(deferred.apply(Section.DEFERRED, key), waiting.apply(Section.WAITING, key),
+                        inboxes.apply(Section.MESSAGES, key))
+                .flatMap(queues -> queues.numbers().stream().map(queues::open))
+                .toList();
+    }
+
+    private static void divide(Lane lane, ByteBuffer extents, boolean essential, StoredQueues deferred,
+            StoredQueues waiting, StoredQueues inboxes) {
         for (StoredQueues queues : List.of(deferred, waiting)) {
             for (int left = extents.getInt(); left > 0; left--) {
                 lane.move(queues, extents.getLong(), extents.getLong());
@@ -72,13 +89,15 @@ final class QueuesReader {
      * A lane of the snapshot, read from its beginning. Sizes leave out moments: the replay of a journal may have left
      * some, but commits repeat no handler.
      */
-    private final class Lane implements StoredQueues.Source {
+    private static final class Lane implements StoredQueues.Source {
 
         private final StoredSection section;
         private final LetterCursor letters;
+        private final LongConsumer births;
         private long place;
 
-        Lane(StoredSection section) {
+        Lane(StoredSection section, LongConsumer births) {
+            this.births = births;
             this.section = section;
             this.letters = new LetterCursor(section.stream());
         }
@@ -120,7 +139,7 @@ final class QueuesReader {
             if (!letters.next()) {
                 throw StoredQueues.mismatch("names more messages than the snapshot has");
             }
-            noteBirth(letters, ids::unbornInSnapshot);
+            noteBirth(letters, births);
             int length = Envelope.length(letters.block(), letters.offset());
             place += length;
             return Envelope.kind(letters.block(), letters.offset()) == Envelope.MOMENT ? 0 : length;

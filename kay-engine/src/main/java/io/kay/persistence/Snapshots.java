@@ -71,6 +71,8 @@ public final class Snapshots {
     private long number;
     /** Set while the system is built. */
     private @Nullable Committer committer;
+    /** Set while the system is built, and then used by the thread that takes snapshots. */
+    private @Nullable CopyRetention copies;
     /** Whether the last snapshot is complete. Volatile: written by the thread that takes it, read by {@link #close}. */
     private volatile boolean ended;
     /** Volatile: written by {@link #requireLast}, read by the thread that stops the system. */
@@ -272,6 +274,31 @@ public final class Snapshots {
         }
         if (settings.interval().isPositive()) {
             timers.after(settings.interval(), this::takeRegularly);
+        }
+        if (copies != null) {
+            expireLater(copies);
+        }
+    }
+
+    /** Has copies from before upgrades deleted when their time is over, even if no snapshot is ever taken. */
+    void expire(@Nullable CopyRetention retention) {
+        copies = retention;
+    }
+
+    private void expireLater(CopyRetention retention) {
+        if (!retention.isEmpty()) {
+            timers.after(retention.interval(), () -> expireBeside(retention));
+        }
+    }
+
+    private void expireBeside(CopyRetention retention) {
+        try {
+            thread.execute(() -> {
+                retention.removeExpired();
+                expireLater(retention);
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The system has stopped; its next start looks after the copies", e);
         }
     }
 

@@ -13,6 +13,7 @@ import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.message.QuestionCodec;
+import io.kay.snapshot.Backfills;
 import io.kay.snapshot.SchemaMigration;
 
 /**
@@ -28,10 +29,12 @@ final class StoredClass {
     private final String schema;
     private final List<MessageType> successors;
     private final boolean sameBytes;
+    private final Losses losses;
     private @Nullable SchemaMigration components;
     private @Nullable SchemaMigration answers;
 
-    StoredClass(String name, String schema, MessageTypes current) {
+    StoredClass(String name, String schema, MessageTypes current, Losses losses) {
+        this.losses = losses;
         this.name = name;
         this.schema = schema;
         List<MessageType> same = current.all().stream().filter(type -> name(type).equals(name)).toList();
@@ -92,12 +95,18 @@ final class StoredClass {
         }
         try {
             if (components == null) {
-                components = new SchemaMigration(named(name, schema), named(name(type()), codec.declaredSchema()));
+                components = new SchemaMigration(named(name, schema), named(name(type()), codec.declaredSchema()),
+                        Backfills.of(codec.type()));
+                losses.follow(name(type()), components.fields());
             }
             String id = codec.requestIdName();
             if (id != null && components.startsAsZero(id)) {
                 throw new SnapshotException("the new @RequestId " + id + " would be zero in all of them, so they would"
                         + " count as repetitions; a String would be empty, which is no id");
+            }
+            if (id != null && components.isBackfilled(id)) {
+                throw new SnapshotException("the new @RequestId " + id + " would have its @Backfill in all of them, so"
+                        + " they would count as repetitions");
             }
             return components.convert(stored, MessageType.MAX_BYTES);
         } catch (SnapshotException e) {
@@ -144,7 +153,8 @@ final class StoredClass {
         }
         try {
             if (answers == null) {
-                answers = new SchemaMigration(before, codec.declaredAnswerSchema());
+                answers = new SchemaMigration(before, codec.declaredAnswerSchema(), Backfills.ofAnswer(codec.type()));
+                losses.followAnswers(name(type()), answers.fields());
             }
             MemorySegment converted = answers.convert(stored, MessageType.MAX_BYTES).bytes();
             Throwable thrown = UserCode.attempt(() -> codec.readAnswer(new Block(converted), 0));

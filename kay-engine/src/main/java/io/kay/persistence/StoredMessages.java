@@ -134,6 +134,11 @@ public final class StoredMessages {
         return answers;
     }
 
+    /** What the start drops, in the snapshot and its journal. */
+    Losses losses() {
+        return report.losses;
+    }
+
     StoredKeys keys() {
         return keys;
     }
@@ -151,7 +156,7 @@ public final class StoredMessages {
             if (entry == null) {
                 throw new SnapshotException("The " + file + " contains a message with the unknown tag " + tag);
             }
-            stored = new StoredClass(entry.className(), entry.schema(), keys.registry().messages());
+            stored = new StoredClass(entry.className(), entry.schema(), keys.registry().messages(), report.losses);
             classes[tag] = stored;
         }
         return stored;

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.SnapshotException;
 
 /**
@@ -67,6 +69,11 @@ public interface ClaimedDomain extends AutoCloseable {
      * @param label the text of that file
      */
     void saveLabel(String label);
+
+    /** {@return the copies from before upgrades; null if the store has none, so that they stay in the cache} */
+    default @Nullable StateCopies copies() {
+        return null;
+    }
 
     /** Writes nothing more. A system closes its claim when it stops, or cannot be built. */
     @Override

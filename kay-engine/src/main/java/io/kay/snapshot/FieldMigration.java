@@ -1,6 +1,7 @@
 package io.kay.snapshot;
 
 import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,21 +14,31 @@ import io.kay.SnapshotException;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.StateField;
+import io.kay.state.ValuePieces;
 
-/** Maps each field of the new layout to its old field, in a row or in a list element. Immutable. */
+/** Maps each field of the new layout to its old field, in a row or in a list element. One thread. */
 final class FieldMigration {
 
     private final Map<StateField, StateField> pairs = new LinkedHashMap<>();
+    /** The new fields that do not start as zero: their bytes in the row, or the content of their tail. */
+    private final Map<StateField, byte[]> initial = new LinkedHashMap<>();
+    /** The old fields without a successor that hold values of the user, by their paths. */
+    private final Map<String, StateField> dropped = new LinkedHashMap<>();
+    private final FieldChanges fields;
 
     /**
      * Pairs the fields.
      *
-     * @param where prefix of a field's name in a line
+     * @param holder the list or map whose elements have the fields; null for those of a row
+     * @param fields receives the new fields, and later the dropped values
      * @param changes receives what has changed
      * @param problems receives what cannot be converted
      */
-    FieldMigration(String where, List<StateField> old, List<StateField> now, List<String> changes,
-            List<String> problems) {
+    FieldMigration(@Nullable String holder, List<StateField> old, List<StateField> now, Backfills backfills,
+            FieldChanges fields, List<String> changes, List<String> problems) {
+        this.fields = fields;
+        String where = holder == null ? "" : holder + ": ";
+        String prefix = holder == null ? "" : holder + "." + Backfills.ELEMENT + ".";
         Map<String, StateField> byName = new LinkedHashMap<>();
         old.forEach(field -> byName.put(field.name(), field));
         Set<String> kept = new HashSet<>();
@@ -35,8 +46,11 @@ final class FieldMigration {
         for (StateField field : now) {
             StateField before = before(field, byName, kept);
             if (before == null) {
-                changes.add(
-                        where + field.name() + (field.isHidden() ? " is new" : " is new and starts as zero or empty"));
+                try {
+                    changes.add(where + field.name() + add(field, prefix + field.name(), backfills));
+                } catch (SnapshotException e) {
+                    problems.add(where + field.name() + " " + e.getMessage());
+                }
                 continue;
             }
             pairs.put(field, before);
@@ -56,7 +70,33 @@ final class FieldMigration {
                         + field.constants());
             }
         }
-        byName.keySet().forEach(name -> changes.add(where + name + " is dropped"));
+        byName.forEach((name, field) -> {
+            changes.add(where + name + " is dropped");
+            if (holdsValues(field)) {
+                dropped.put(FieldChanges.shown(prefix + name), field);
+            }
+        });
+    }
+
+    /** Notes a new field, and returns the rest of its line. */
+    private String add(StateField field, String path, Backfills backfills) {
+        if (field.isHidden()) {
+            return " is new";
+        }
+        String text = backfills.at(path);
+        if (holdsValues(field)) {
+            fields.add(path, text != null);
+        }
+        if (text == null) {
+            return " is new and starts as zero or empty";
+        }
+        initial.put(field, BackfillValue.ofField(field, text));
+        return " is new and starts as " + text;
+    }
+
+    /** Companions are never stored, and the engine answers for its own fields. */
+    private static boolean holdsValues(StateField field) {
+        return !field.isHidden() && field.kind() != FieldKind.EXTERNAL;
     }
 
     private static @Nullable StateField before(StateField field, Map<String, StateField> old, Set<String> kept) {
@@ -106,6 +146,42 @@ final class FieldMigration {
         return pairs;
     }
 
+    /** The content with which the tail of a new field starts. */
+    byte[] initialContent(StateField field) {
+        return initial.getOrDefault(field, new byte[0]);
+    }
+
+    boolean drops() {
+        return !dropped.isEmpty();
+    }
+
+    /**
+     * Counts the values that a row or element loses.
+     *
+     * @param contents of its growing values, by their old names
+     */
+    void countDropped(byte[] bytes, int offset, Map<String, MemorySegment> contents) {
+        dropped.forEach((path, field) -> {
+            MemorySegment content = contents.get(field.name());
+            fields.drop(path,
+                    content == null ? isBlank(field, bytes, offset + field.offset()) : isBlank(field, content));
+        });
+    }
+
+    /** The first constant of an enum means as much as any other. A text may have older chars behind its end. */
+    private static boolean isBlank(StateField field, byte[] bytes, int at) {
+        int size = field.kind() == FieldKind.TEXT ? Integer.BYTES : field.size();
+        return field.kind() != FieldKind.ENUM && FieldChanges.isZero(MemorySegment.ofArray(bytes), at, at + size);
+    }
+
+    private static boolean isBlank(StateField field, MemorySegment content) {
+        if (field.kind() == FieldKind.DECIMAL && content.byteSize() > 0) { // its text, after the byte for the encoding
+            return new String(content.asSlice(1).toArray(RowAccess.BYTE), StandardCharsets.ISO_8859_1)
+                    .matches("0[.0]*(E.*)?");
+        }
+        return !new ValuePieces(field, content).hasNext();
+    }
+
     /** Converts the fields inside the row or element itself. Companions and bounded lists are left out. */
     void convert(byte[] from, int fromOffset, byte[] to, int toOffset) {
         MemorySegment source = MemorySegment.ofArray(from);
@@ -113,6 +189,11 @@ final class FieldMigration {
         pairs.forEach((field, before) -> {
             if (!field.kind().hasTail() && field.kind() != FieldKind.EXTERNAL) {
                 convert(source, fromOffset + before.offset(), before, target, toOffset + field.offset(), field);
+            }
+        });
+        initial.forEach((field, bytes) -> {
+            if (!field.kind().hasTail()) {
+                System.arraycopy(bytes, 0, to, toOffset + field.offset(), bytes.length);
             }
         });
     }

@@ -2,21 +2,25 @@ package io.kay.snapshot;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.state.FieldKind;
+import io.kay.state.InstanceBytes;
 import io.kay.state.ListWords;
 import io.kay.state.RowImage;
 import io.kay.state.SlottedPage;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
+import io.kay.state.ValuePieces;
 
-/** Migrates an actor type from its layout in a snapshot to its current layout, by field name. Immutable. */
+/** Migrates an actor type from its layout in a snapshot to its current layout, by field name. One thread. */
 public final class LayoutMigration {
 
     private final String type;
@@ -25,6 +29,8 @@ public final class LayoutMigration {
     private final FieldMigration rows;
     /** How the elements of lists and maps change, by current field name. */
     private final Map<String, FieldMigration> elements = new LinkedHashMap<>();
+    private final boolean drops;
+    private final FieldChanges fields = new FieldChanges();
     private final List<String> changes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
@@ -34,19 +40,20 @@ public final class LayoutMigration {
      * @param type name of the actor type
      * @param old the layout in the snapshot
      * @param now the layout of the class
+     * @param backfills those of the class
      */
-    public LayoutMigration(String type, StateLayout old, StateLayout now) {
+    public LayoutMigration(String type, StateLayout old, StateLayout now, Backfills backfills) {
         this.type = type;
         this.old = old;
         this.now = now;
         if (old.columnar() != now.columnar()) {
             changes.add("now stored in " + (now.columnar() ? "columns" : "rows"));
         }
-        rows = new FieldMigration("", old.fields(), now.fields(), changes, problems);
+        rows = new FieldMigration(null, old.fields(), now.fields(), backfills, fields, changes, problems);
         rows.pairs().forEach((field, before) -> {
             if (field.kind() == before.kind() && !(field.element().isEmpty() && before.element().isEmpty())) {
-                FieldMigration element =
-                        new FieldMigration(field.name() + ": ", before.element(), field.element(), changes, problems);
+                FieldMigration element = new FieldMigration(field.name(), before.element(), field.element(), backfills,
+                        fields, changes, problems);
                 elements.put(field.name(), element);
                 if (field.holdsPlainValues() != before.holdsPlainValues() && element.pairs().isEmpty()) {
                     problems.add(field.name() + (field.holdsPlainValues() ? " held records and now holds plain values"
@@ -54,6 +61,7 @@ public final class LayoutMigration {
                 }
             }
         });
+        drops = rows.drops() || elements.values().stream().anyMatch(FieldMigration::drops);
     }
 
     /** {@return whether nothing has changed, so that rows can be used as they are} */
@@ -64,6 +72,58 @@ public final class LayoutMigration {
     /** {@return what has changed, one change per line} */
     public List<String> changes() {
         return List.copyOf(changes);
+    }
+
+    /** {@return the new fields, and the values that {@link #countDropped} has found} */
+    public FieldChanges fields() {
+        return fields;
+    }
+
+    /** {@return whether fields of rows or elements have no successor} */
+    public boolean drops() {
+        return drops;
+    }
+
+    /**
+     * Counts the values that an instance loses by its conversion. A large value comes to the heap in pieces.
+     *
+     * @param stored the instance in the old layout
+     */
+    public void countDropped(InstanceBytes stored) {
+        Map<String, MemorySegment> values = new HashMap<>();
+        Iterator<MemorySegment> next = stored.values().iterator();
+        for (StateField field : old.fields()) {
+            if (field.hasTail()) {
+                values.put(field.name(), next.next());
+            } else if (field.isBoundedList()) {
+                values.put(field.name(),
+                        MemorySegment.ofArray(ListWords.content(MemorySegment.ofArray(stored.row()), field)));
+            }
+        }
+        rows.countDropped(stored.row(), 0, values);
+        rows.pairs().forEach((field, before) -> {
+            FieldMigration element = elements.get(field.name());
+            if (element != null && element.drops()) {
+                ValuePieces pieces = new ValuePieces(before, Objects.requireNonNull(values.get(before.name())));
+                while (pieces.hasNext()) {
+                    countDropped(before, element, pieces.next());
+                }
+            }
+        });
+    }
+
+    private static void countDropped(StateField holder, FieldMigration element, byte[] content) {
+        if (holder.kind().isSlotted()) {
+            SlottedPage.read(content).forEach(entry -> element.countDropped(entry.value(), 0, Map.of()));
+            return;
+        }
+        for (int at = 0; at < content.length; at += holder.elementBytes()) {
+            element.countDropped(content, at + keyBytes(holder), Map.of());
+        }
+    }
+
+    private static int keyBytes(StateField holder) {
+        return holder.kind() == FieldKind.RECORD_LIST ? 0 : Long.BYTES;
     }
 
     /** {@return for each field that is not new, by its current name, its name in the snapshot} */
@@ -89,7 +149,7 @@ public final class LayoutMigration {
     /** {@return what cannot be converted, with both layouts and the remedy; empty if everything can} */
     public String refusal() {
         return refusal("Rename the field, so that the old one is dropped and the new one starts as zero, or keep its"
-                + " type");
+                + " type. To keep the values, add a second field, and let a handler copy them before the first goes");
     }
 
     /**
@@ -153,7 +213,8 @@ public final class LayoutMigration {
 
     private byte[] content(StateField field, Map<String, byte[]> contents) {
         StateField before = rows.pairs().get(field);
-        byte[] content = before == null ? new byte[0] : contents.getOrDefault(before.name(), new byte[0]);
+        byte[] content =
+                before == null ? rows.initialContent(field) : contents.getOrDefault(before.name(), new byte[0]);
         FieldMigration element = elements.get(field.name());
         if (before == null || element == null || content.length == 0 || field.holdsTexts()) {
             return content;
@@ -161,7 +222,7 @@ public final class LayoutMigration {
         if (field.kind().isSlotted()) {
             return page(field, element, content);
         }
-        int key = field.kind() == FieldKind.RECORD_LIST ? 0 : Long.BYTES;
+        int key = keyBytes(field);
         int count = content.length / before.elementBytes();
         byte[] converted = new byte[count * field.elementBytes()];
         for (int i = 0; i < count; i++) {

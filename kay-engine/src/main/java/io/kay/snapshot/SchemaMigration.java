@@ -1,5 +1,6 @@
 package io.kay.snapshot;
 
+import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.snapshot.Schema.Component;
@@ -23,7 +27,7 @@ import io.kay.snapshot.Schema.Sequence;
 
 /**
  * Maps the stored schema of a message or an answer to its current one, by the rules of {@link LayoutMigration}: components
- * and constants match by name, numbers widen, and new components are zero or empty. Immutable.
+ * and constants match by name, numbers widen, and new components are backfilled, zero or empty. One thread.
  */
 public final class SchemaMigration {
 
@@ -32,11 +36,14 @@ public final class SchemaMigration {
 
     private final Schema old;
     private final Schema now;
-    /** By old and current record: for each current component, the index of the old one. */
-    private final IdentityHashMap<Composite, IdentityHashMap<Composite, int[]>> sources = new IdentityHashMap<>();
+    private final Backfills backfills;
+    private final FieldChanges fields = new FieldChanges();
+    /** By old and current record. */
+    private final IdentityHashMap<Composite, IdentityHashMap<Composite, Pairing>> sources = new IdentityHashMap<>();
     private final Map<Recursion, Composite> targets = new HashMap<>();
     private final List<String> changes = new ArrayList<>();
     private final Set<String> zeros = new HashSet<>();
+    private final Set<String> backfilled = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
 
     /**
@@ -47,17 +54,45 @@ public final class SchemaMigration {
      */
     public record Converted(MemorySegment bytes, int consumed) {}
 
+    /** How the components of an old record become those of a current one. */
+    static final class Pairing {
+
+        /** For each current component, the index of the old one, or {@link #NEW}. */
+        final int[] sources;
+        /** By index, the bytes of the new components that do not start as zero. */
+        final Map<Integer, byte[]> initial = new HashMap<>();
+        /** By index, the paths of the old components without a successor. */
+        final Map<Integer, String> dropped = new TreeMap<>();
+
+        Pairing(int components) {
+            sources = new int[components];
+            Arrays.fill(sources, NEW);
+        }
+    }
+
+    /**
+     * Compares two schemas that belong to no class.
+     *
+     * @param old the schema in a file
+     * @param now the schema that is wanted, with former names
+     */
+    public SchemaMigration(String old, String now) {
+        this(old, now, Backfills.of(Object.class));
+    }
+
     /**
      * Compares two schemas.
      *
      * @param old the schema in a file
      * @param now the schema of the class, with former names
+     * @param backfills those of the class
      * @throws SnapshotException if values cannot be converted; its text is a clause that says why
      */
-    public SchemaMigration(String old, String now) {
+    public SchemaMigration(String old, String now, Backfills backfills) {
+        this.backfills = backfills;
         this.old = SchemaParser.parse(old);
         this.now = SchemaParser.parse(now);
-        compare("", this.old, this.now);
+        compare("", "", this.old, this.now);
         if (!problems.isEmpty()) {
             throw new SnapshotException(String.join("; ", problems));
         }
@@ -79,6 +114,20 @@ public final class SchemaMigration {
     }
 
     /**
+     * {@return whether a component is new, and has a {@code @Backfill}}
+     *
+     * @param name its current name
+     */
+    public boolean isBackfilled(String name) {
+        return backfilled.contains(name);
+    }
+
+    /** {@return the new components, and the values that the conversions so far have dropped} */
+    public FieldChanges fields() {
+        return fields;
+    }
+
+    /**
      * {@return a value in the current schema}
      *
      * @param stored begins with the value in the old schema
@@ -89,8 +138,7 @@ public final class SchemaMigration {
         return new ValueConverter(this, stored, limit).convert(old, now);
     }
 
-    /** For each component of a current record, the index of the old one, or {@link #NEW}. */
-    int[] sources(Composite from, Composite to) {
+    Pairing pairing(Composite from, Composite to) {
         return Objects.requireNonNull(Objects.requireNonNull(sources.get(from)).get(to));
     }
 
@@ -134,18 +182,22 @@ public final class SchemaMigration {
         }
     }
 
-    private void compare(String path, Schema stored, Schema current) {
+    /** @param inside begins the paths of the value's parts for {@link Backfills} */
+    private void compare(String path, String inside, Schema stored, Schema current) {
+        String element = inside + Backfills.ELEMENT + ".";
         Schema from = resolved(stored);
         Schema to = resolved(current);
         String name = path.isEmpty() ? "the value" : path;
         String change = name + " was " + from.show() + " and is now " + to.show();
         switch (from) {
-            case Composite was when to instanceof Composite is -> pair(path.isEmpty() ? "" : path + ".", was, is);
-            case Sequence was when to instanceof Sequence is -> compare(name + "[]", was.element(), is.element());
-            case Option was when to instanceof Option is -> compare(path, was.element(), is.element());
+            case Composite was when to instanceof Composite is ->
+                pair(path.isEmpty() ? "" : path + ".", inside, was, is);
+            case Sequence was when to instanceof Sequence is ->
+                compare(name + "[]", element, was.element(), is.element());
+            case Option was when to instanceof Option is -> compare(path, element, was.element(), is.element());
             case Mapping was when to instanceof Mapping is -> {
-                compare(name + ".key", was.key(), is.key());
-                compare(name + ".value", was.value(), is.value());
+                compare(name + ".key", inside, was.key(), is.key());
+                compare(name + ".value", element, was.value(), is.value());
             }
             case Schema _ when from.equals(to) -> {
                 // copied as it is
@@ -158,10 +210,10 @@ public final class SchemaMigration {
         }
     }
 
-    private void pair(String prefix, Composite from, Composite to) {
-        int[] indexes = new int[to.components().size()];
-        Arrays.fill(indexes, NEW);
-        if (sources.computeIfAbsent(from, _ -> new IdentityHashMap<>()).putIfAbsent(to, indexes) != null) {
+    private void pair(String prefix, String inside, Composite from, Composite to) {
+        Pairing pairing = new Pairing(to.components().size());
+        int[] indexes = pairing.sources;
+        if (sources.computeIfAbsent(from, _ -> new IdentityHashMap<>()).putIfAbsent(to, pairing) != null) {
             return;
         }
         List<String> names = from.components().stream().map(Component::name).toList();
@@ -173,18 +225,53 @@ public final class SchemaMigration {
             String source = names.contains(component.name()) ? component.name()
                     : component.formerly().stream().filter(gone::contains).findFirst().orElse(null);
             if (source == null) {
-                changes.add(path + " is new and starts as zero or empty");
-                if (component.schema() instanceof Fixed) {
+                String text = backfills.at(inside + component.name());
+                byte[] initial = initial(path, inside + component.name(), component.schema());
+                if (initial != null) {
+                    pairing.initial.put(i, initial);
+                    backfilled.add(path);
+                } else if (component.schema() instanceof Fixed) {
                     zeros.add(path);
                 }
+                fields.add(inside + component.name(), initial != null);
+                changes.add(path + " is new and starts as " + (text != null ? text
+                        : initial != null ? "its components say" : "zero or empty"));
                 continue;
             }
             if (gone.remove(source)) {
                 changes.add(prefix + source + " is now called " + component.name());
             }
             indexes[i] = names.indexOf(source);
-            compare(path, from.components().get(indexes[i]).schema(), component.schema());
+            compare(path, inside + component.name() + ".", from.components().get(indexes[i]).schema(),
+                    component.schema());
         }
-        gone.forEach(name -> changes.add(prefix + name + " is dropped"));
+        for (String name : gone) {
+            changes.add(prefix + name + " is dropped");
+            pairing.dropped.put(names.indexOf(name), FieldChanges.shown(inside + name));
+        }
+    }
+
+    /** The bytes of a new component; null if neither it nor a part of it has a {@code @Backfill}. */
+    private byte @Nullable [] initial(String path, String declared, Schema schema) {
+        String text = backfills.at(declared);
+        if (text != null) {
+            try {
+                return BackfillValue.ofComponent(schema, text);
+            } catch (SnapshotException e) {
+                problems.add(path + " " + e.getMessage());
+                return null;
+            }
+        }
+        if (!(resolved(schema) instanceof Composite composite)) {
+            return null;
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        boolean found = false;
+        for (Component part : composite.components()) {
+            byte[] initial = initial(path + "." + part.name(), declared + "." + part.name(), part.schema());
+            found |= initial != null;
+            bytes.writeBytes(initial != null ? initial : ValueConverter.zeroOf(this, part.schema()));
+        }
+        return found ? bytes.toByteArray() : null;
     }
 }

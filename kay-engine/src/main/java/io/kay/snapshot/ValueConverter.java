@@ -39,6 +39,13 @@ final class ValueConverter {
         return new SchemaMigration.Converted(target.asSlice(0, written), (int) read);
     }
 
+    /** The bytes of a value that is zero or empty. */
+    static byte[] zeroOf(SchemaMigration migration, Schema schema) {
+        ValueConverter converter = new ValueConverter(migration, MemorySegment.NULL, Integer.MAX_VALUE);
+        converter.zero(schema);
+        return converter.target.asSlice(0, converter.written).toArray(JAVA_BYTE);
+    }
+
     private void value(String name, Schema from, Schema current) {
         Schema to = migration.resolved(current);
         switch (migration.resolved(from)) {
@@ -72,16 +79,26 @@ final class ValueConverter {
 
     /** The order may have changed, so all old components are located first. */
     private void components(Composite from, Composite to) {
+        SchemaMigration.Pairing pairing = migration.pairing(from, to);
         long[] starts = new long[from.components().size()];
         for (int i = 0; i < starts.length; i++) {
             starts[i] = read;
-            skip(from.components().get(i).schema());
+            String dropped = pairing.dropped.get(i);
+            if (dropped == null) {
+                skip(from.components().get(i).schema());
+            } else {
+                migration.fields().drop(dropped, skipsBlank(from.components().get(i).schema()));
+            }
         }
         long end = read;
-        int[] sources = migration.sources(from, to);
+        int[] sources = pairing.sources;
         for (int i = 0; i < sources.length; i++) {
             Component component = to.components().get(i);
-            if (sources[i] == SchemaMigration.NEW) {
+            byte[] initial = pairing.initial.get(i);
+            if (initial != null) {
+                long at = append(initial.length);
+                MemorySegment.copy(initial, 0, target, JAVA_BYTE, at, initial.length);
+            } else if (sources[i] == SchemaMigration.NEW) {
                 zero(component.schema());
             } else {
                 read = starts[sources[i]];
@@ -126,6 +143,20 @@ final class ValueConverter {
             case Composite composite -> composite.components().forEach(component -> zero(component.schema()));
             case Recursion _ -> zero(migration.resolved(schema));
         }
+    }
+
+    /** Skips a value, and returns whether it is zero or empty. The first constant of an enum is neither. */
+    private boolean skipsBlank(Schema schema) {
+        if (migration.resolved(schema) instanceof Composite composite) {
+            boolean blank = true;
+            for (Component component : composite.components()) {
+                blank &= skipsBlank(component.schema());
+            }
+            return blank;
+        }
+        long start = read + (schema instanceof Decimal ? Short.BYTES + Integer.BYTES : 0);
+        skip(schema);
+        return !(schema instanceof Enumeration) && FieldChanges.isZero(source, start, read);
     }
 
     private void skip(Schema schema) {

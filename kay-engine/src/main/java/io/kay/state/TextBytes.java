@@ -3,7 +3,7 @@ package io.kay.state;
 import java.nio.charset.StandardCharsets;
 
 /** The stored form of a text in tails and keys: a byte for its encoding, then its chars. The empty text has no bytes. */
-final class TextBytes {
+public final class TextBytes {
 
     private static final byte LATIN1 = 0;
     private static final byte UTF16 = 1;
@@ -20,7 +20,7 @@ final class TextBytes {
     }
 
     /** The bytes of a text. */
-    static byte[] encode(String value) {
+    public static byte[] encode(String value) {
         return encode(value, isNarrow(value));
     }
 

@@ -101,6 +101,8 @@ class DurationParametersTest {
         CALLS.put("io.kay.World.sendAtFixedRate",
                 time -> inHandler(world -> world.sendAtFixedRate(time, clerk, new Clerk.Count()).cancel()));
         CALLS.put("io.kay.engine.ActorSystemBuilder.inboxWait", time -> new ActorSystemBuilder().inboxWait(time));
+        CALLS.put("io.kay.engine.ActorSystemBuilder.keepBeforeUpgrade",
+                time -> new ActorSystemBuilder().keepBeforeUpgrade(time));
         CALLS.put("io.kay.engine.ActorSystemBuilder.slowHandler",
                 time -> Clerk.of(new Clerk.Office()).slowHandler(time).start().close());
         CALLS.put("io.kay.engine.ActorSystemBuilder.askTimeout", time -> {

@@ -28,6 +28,7 @@ import io.kay.file.SnapshotDirectory;
 import io.kay.persistence.StateLocation;
 import io.kay.persistence.StoredFormats;
 import io.kay.persistence.StoredNumbers;
+import io.kay.remote.StateCopies;
 
 /**
  * What a single system has stored in a snapshot directory, and how it becomes the folder of a domain. Files are only
@@ -110,7 +111,8 @@ public record SingleSystemState(Path root, AgreedNumbers names, Disk disk) {
         disk.syncDirectory(root);
         List<Path> entries = disk.list(root)
                 .stream()
-                .filter(entry -> StateLocation.isState(entry) || entry.endsWith(IdFile.NAME))
+                .filter(entry -> StateLocation.isState(entry) || entry.endsWith(IdFile.NAME)
+                        || entry.endsWith(StateCopies.FOLDER))
                 .toList();
         for (Path entry : entries) {
             Path target = importing().resolve(entry.getFileName());

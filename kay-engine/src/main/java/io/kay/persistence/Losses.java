@@ -1,0 +1,146 @@
+package io.kay.persistence;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.kay.SnapshotException;
+import io.kay.snapshot.FieldChanges;
+
+/** What one start drops of the stored state, in all its files. One thread. */
+final class Losses {
+
+    /** By the name of an actor type or message class, and the prefix of its fields. */
+    private final Map<Owner, Fields> owners = new LinkedHashMap<>();
+    private boolean discards;
+
+    /** @param prefix precedes the paths of its fields */
+    private record Owner(String name, String prefix) {
+
+        String nameOf(String path) {
+            return name + "." + prefix + path;
+        }
+
+        /** The owner may be any end of its name, and a record stands for all its components. */
+        boolean isNamed(String path, String written) {
+            String whole = "." + nameOf(path) + ".";
+            String part = "." + written.strip().replace('$', '.') + ".";
+            for (int at = whole.indexOf(part); at >= 0 && at <= name.length(); at = whole.indexOf(part, at + 1)) {
+                if (at + part.length() > name.length() + 2) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    /** The migrations of one owner: each file has its own. */
+    private static final class Fields {
+
+        final List<FieldChanges> all = new ArrayList<>();
+
+        List<String> added() {
+            return all.stream()
+                    .filter(changes -> !changes.dropped().isEmpty())
+                    .flatMap(changes -> changes.added().stream())
+                    .distinct()
+                    .toList();
+        }
+
+        Map<String, Long> dropped() {
+            Map<String, Long> sums = new LinkedHashMap<>();
+            all.forEach(changes -> changes.dropped().forEach((path, count) -> sums.merge(path, count, Long::sum)));
+            return sums;
+        }
+    }
+
+    /** Includes what the conversion of an actor type or a message class drops, also from now on. */
+    void follow(String owner, FieldChanges changes) {
+        follow(new Owner(owner.replace('$', '.'), ""), changes);
+    }
+
+    /** As {@link #follow}, for the answers to a question. */
+    void followAnswers(String question, FieldChanges changes) {
+        follow(new Owner(question.replace('$', '.'), "answer."), changes);
+    }
+
+    private void follow(Owner owner, FieldChanges changes) {
+        owners.computeIfAbsent(owner, _ -> new Fields()).all.add(changes);
+    }
+
+    /** Notes that something else is lost, such as whole instances or messages. The caller warns. */
+    void discarded() {
+        discards = true;
+    }
+
+    boolean isEmpty() {
+        return !discards && lines().isEmpty();
+    }
+
+    /** A line for each field that loses values. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        owners.forEach((owner, fields) -> fields.dropped()
+                .forEach((path, count) -> lines.add(owner.nameOf(path) + ": " + values(count) + " dropped")));
+        return lines;
+    }
+
+    private static String values(long count) {
+        return count + (count == 1 ? " value" : " values");
+    }
+
+    /**
+     * Refuses a start that may have taken a renamed field for a removed and a new one.
+     *
+     * @param discardFields as written in the settings
+     * @throws SnapshotException with all such fields, so that the user need not retry for each
+     */
+    void requireUnambiguous(Set<String> discardFields) {
+        StringBuilder findings = new StringBuilder();
+        List<String> open = new ArrayList<>();
+        String annotation = "";
+        for (Map.Entry<Owner, Fields> entry : owners.entrySet()) {
+            Owner owner = entry.getKey();
+            List<String> added = entry.getValue().added();
+            Map<String, Long> dropped = entry.getValue().dropped();
+            List<String> paths = dropped.keySet()
+                    .stream()
+                    .filter(path -> discardFields.stream().noneMatch(written -> owner.isNamed(path, written)))
+                    .toList();
+            if (paths.isEmpty() || added.isEmpty()) {
+                continue;
+            }
+            findings.append("\n  ")
+                    .append(owner.name)
+                    .append(" drops ")
+                    .append(paths.stream()
+                            .map(path -> owner.prefix + path + " (" + values(dropped.getOrDefault(path, 0L))
+                                    + ")")
+                            .collect(Collectors.joining(", ")))
+                    .append(" and adds ")
+                    .append(added.stream().map(path -> owner.prefix + path).collect(Collectors.joining(", ")));
+            annotation = open.isEmpty() ? formerly(paths.getFirst(), added) : annotation;
+            paths.forEach(path -> open.add(owner.nameOf(path)));
+        }
+        if (!open.isEmpty()) {
+            AmbiguousUpgrade cause = new AmbiguousUpgrade(findings.toString(), annotation,
+                    Stream.concat(discardFields.stream().sorted(), open.stream()).collect(Collectors.joining(",")));
+            throw new SnapshotException(cause.getMessage() + "\n" + cause.remedy(), cause);
+        }
+    }
+
+    /** Names the getter or component at which a path parts from the new one that is most like it. */
+    private static String formerly(String path, List<String> added) {
+        String[] names = path.split("\\.", -1);
+        int shared = 0;
+        for (String other : added) {
+            shared = Math.max(shared, Arrays.mismatch(names, other.split("\\.", -1)));
+        }
+        return "@Formerly(\"" + names[Math.min(shared, names.length - 1)] + "\")";
+    }
+}

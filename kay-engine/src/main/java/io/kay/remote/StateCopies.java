@@ -1,0 +1,41 @@
+package io.kay.remote;
+
+import java.nio.file.Path;
+import java.util.List;
+
+import io.kay.SnapshotException;
+
+/**
+ * The copies of one domain's state from before upgrades that dropped values. Only its owner uses them, by one thread at
+ * a time. All methods block, and throw a {@link SnapshotException} if they fail. They may be repeated.
+ */
+public interface StateCopies {
+
+    /** The folder of a snapshot directory, or of an export, that has a folder for each copy. */
+    String FOLDER = "before-upgrade";
+
+    /** {@return the names of the complete copies} Removes what a crash has left of others. */
+    List<String> open();
+
+    /**
+     * Makes a durable copy. It replaces one with the same name.
+     *
+     * @param name of the copy
+     * @param files of the domain's snapshot directory
+     */
+    void keep(String name, List<Path> files);
+
+    /**
+     * Deletes a copy, if it exists.
+     *
+     * @param name of the copy
+     */
+    void remove(String name);
+
+    /**
+     * {@return where an operator finds a copy, for the log}
+     *
+     * @param name of the copy
+     */
+    String place(String name);
+}

@@ -1,0 +1,35 @@
+package io.kay.upgrade;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Gives a new state property, or a new component of a record, its initial value in all that was stored without it:
+ * instances, elements of their lists and maps, messages and answers. Without this annotation it starts as zero or empty.
+ * It has no effect on instances that are born later; their {@code @Spawn} handler sets their state.
+ *
+ * <pre>{@code
+ * @Backfill("EUR") abstract Currency currency();
+ *
+ * record Deposit(long cents, @Backfill("EUR") Currency currency) implements Message<Wallet> {}
+ * }</pre>
+ *
+ * <p>A property has it on its getter.
+ */
+@Documented
+@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Backfill {
+
+    /**
+     * The value as text: a number, {@code true} or {@code false}, a character, a string, the name of an enum constant, a
+     * {@code UUID}, an {@code Instant} or {@code LocalDate} in ISO 8601, or a {@code Duration} such as {@code 30m}. An
+     * {@code Optional} of these is present with that value.
+     *
+     * @return the value
+     */
+    String value();
+}

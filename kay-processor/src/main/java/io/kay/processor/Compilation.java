@@ -78,6 +78,7 @@ final class Compilation {
                 types.stream().flatMap(type -> MessageDeclaration.of(type, mirrors).stream()).toList();
         types.forEach(browserPlacement::check);
         types.forEach(keyPlacement::check);
+        types.forEach(new BackfillCheck(mirrors, diagnostics)::check);
         types.forEach(new RequestReader(mirrors, diagnostics)::checkPlacement);
         processMessages(found);
         found.forEach(unhandledMessages::checkMessage);

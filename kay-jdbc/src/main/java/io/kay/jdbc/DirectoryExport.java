@@ -4,15 +4,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
 import io.kay.persistence.DomainFiles;
+import io.kay.remote.StateCopies;
 
 /** Writes all domains of a store as a snapshot directory. */
 final class DirectoryExport {
 
+    private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
     private static final Disk DISK = Disk.REAL;
 
     private DirectoryExport() {}
@@ -34,10 +40,8 @@ final class DirectoryExport {
             for (int domain : domains) {
                 Path directory = ofCluster ? half.resolve("domain-" + domain) : half;
                 var _ = new Download(sql, domain, DISK, directory).run((_, _) -> false);
-                for (Path snapshot : SnapshotDirectory.snapshots(directory)) {
-                    DISK.syncDirectory(snapshot);
-                }
-                DISK.syncDirectory(directory);
+                copies(sql, domain, directory);
+                sync(directory);
             }
             // The snapshot comes last, as a log without it is refused.
             for (Path entry : DISK.list(half).stream().sorted().toList().reversed()) {
@@ -48,5 +52,34 @@ final class DirectoryExport {
         }
         DISK.syncDirectory(root);
         return domains;
+    }
+
+    /** A damaged copy from before an upgrade must not prevent a backup of the state itself. */
+    private static void copies(Sql sql, int domain, Path directory) throws SQLException, IOException {
+        Path folder = directory.resolve(StateCopies.FOLDER);
+        for (Map.Entry<String, byte[]> row : JdbcCopies.rows(sql, domain).entrySet()) {
+            Path copy = directory.resolve(row.getKey()).normalize();
+            if (!folder.normalize().equals(copy.getParent())) {
+                LOG.warn("The row {} of domain {} in kay_file names no copy, and is left out", row.getKey(), domain);
+                continue;
+            }
+            try {
+                DISK.createDirectories(copy);
+                new Download(sql, JdbcCopies.shelf(domain), DISK, copy)
+                        .files(JdbcCopies.decode(row.getKey(), row.getValue(), domain), (_, _) -> false);
+                sync(copy);
+            } catch (SnapshotException e) {
+                LOG.warn("The export lacks {} of domain {}: {}", row.getKey(), domain, e.getMessage());
+                DISK.deleteTree(copy);
+            }
+            DISK.syncDirectory(folder);
+        }
+    }
+
+    private static void sync(Path directory) throws IOException {
+        for (Path snapshot : SnapshotDirectory.snapshots(directory)) {
+            DISK.syncDirectory(snapshot);
+        }
+        DISK.syncDirectory(directory);
     }
 }

@@ -50,13 +50,7 @@ final class Download {
         FileList list = rows.isEmpty() ? FileList.EMPTY
                 : FileList.decode(rows.getFirst().getValue(), "The row of domain " + domain + " in kay_snapshot");
         disk.createDirectories(directory);
-        for (FileList.File file : list.files()) {
-            Path target = directory.resolve(file.path());
-            disk.createDirectories(Objects.requireNonNull(target.getParent()));
-            if (!shortcut.provide(file, target)) {
-                fetch(file, target);
-            }
-        }
+        files(list, shortcut);
         try (CommitLogCopy log =
                 list.snapshot().isEmpty() ? null : DomainFiles.logAfter(disk, directory.resolve(list.snapshot()))) {
             copyLog(rows.isEmpty() ? 0 : rows.getFirst().getKey(), log);
@@ -64,6 +58,17 @@ final class Download {
         write(IdFile.NAME, smallFile(sql, domain, IdFile.NAME).map(IdFile::withRecord));
         write(DomainFiles.LABEL, smallFile(sql, domain, DomainFiles.LABEL));
         return list;
+    }
+
+    /** Writes only the files of a list. */
+    void files(FileList list, Shortcut shortcut) throws SQLException, IOException {
+        for (FileList.File file : list.files()) {
+            Path target = directory.resolve(file.path());
+            disk.createDirectories(Objects.requireNonNull(target.getParent()));
+            if (!shortcut.provide(file, target)) {
+                fetch(file, target);
+            }
+        }
     }
 
     private void fetch(FileList.File file, Path target) throws SQLException, IOException {

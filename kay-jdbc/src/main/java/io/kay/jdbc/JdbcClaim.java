@@ -16,6 +16,7 @@ import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
 import io.kay.persistence.DomainFiles;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.StateCopies;
 
 /** A domain that this process has claimed. Its commits go to the {@link LogWriter}, its snapshots past it. */
 final class JdbcClaim implements ClaimedDomain {
@@ -120,6 +121,11 @@ final class JdbcClaim implements ClaimedDomain {
         } catch (SnapshotException e) {
             LOG.debug("The files of a domain are not saved yet; no commit overtakes them", e);
         }
+    }
+
+    @Override
+    public StateCopies copies() {
+        return new JdbcCopies(transfers, backlog.ownership, copy);
     }
 
     @Override

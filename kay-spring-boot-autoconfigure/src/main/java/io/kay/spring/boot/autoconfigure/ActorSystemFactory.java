@@ -12,6 +12,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.core.env.Environment;
 
 import io.kay.JournalSettings;
 import io.kay.SnapshotSettings;
@@ -104,6 +105,7 @@ final class ActorSystemFactory {
                 .forEach(type -> builder.panicScope(type.getKey(), type.getValue()));
         keep(properties.snapshot(), properties.journal(), directory, builder);
         builder.commits(properties.commits().enabled());
+        KayUpgradeProperties.apply(beanFactory.getBean(Environment.class), builder);
         if (properties.memoryLimit() != null) {
             builder.memoryLimit(properties.memoryLimit().toBytes());
         }

@@ -8,6 +8,7 @@ import org.springframework.core.env.Environment;
 import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.SnapshotException;
+import io.kay.persistence.AmbiguousUpgrade;
 
 /** Explains why a system cannot restore its state from disk, or cannot save it there. */
 final class PersistenceFailureAnalyzer extends AbstractFailureAnalyzer<KayException> {
@@ -24,6 +25,10 @@ final class PersistenceFailureAnalyzer extends AbstractFailureAnalyzer<KayExcept
     protected @Nullable FailureAnalysis analyze(Throwable rootFailure, KayException cause) {
         if (!(cause instanceof SnapshotException) && !(cause instanceof JournalException)) {
             return null;
+        }
+        AmbiguousUpgrade upgrade = findCause(cause, AmbiguousUpgrade.class);
+        if (upgrade != null) {
+            return new FailureAnalysis(String.valueOf(upgrade.getMessage()), upgrade.remedy(), cause);
         }
         if (environment != null && "jdbc".equalsIgnoreCase(environment.getProperty("kay.store.type"))) {
             return new FailureAnalysis(String.valueOf(cause.getMessage()), "Follow the description above. To start"

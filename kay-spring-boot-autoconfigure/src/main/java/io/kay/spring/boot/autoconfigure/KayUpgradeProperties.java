@@ -1,0 +1,40 @@
+package io.kay.spring.boot.autoconfigure;
+
+import java.time.Duration;
+import java.util.Set;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.Environment;
+
+import io.kay.engine.ActorSystemBuilder;
+
+/**
+ * How a start treats stored values that a new version of the application has no place for.
+ *
+ * @param discardFields Removed fields whose values may be dropped although others are added, such as Wallet.balance.
+ * @param keepBeforeUpgrade How long the state from before a start that drops values is kept. With 0, none is kept.
+ */
+@ConfigurationProperties(KayUpgradeProperties.PREFIX)
+record KayUpgradeProperties(@DefaultValue Set<String> discardFields, @DefaultValue("7d") Duration keepBeforeUpgrade) {
+
+    static final String PREFIX = "kay.snapshot";
+
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofDays(3650);
+
+    /** Binds the properties, and gives them to a builder. */
+    static void apply(Environment environment, ActorSystemBuilder builder) {
+        KayUpgradeProperties bound = Binder.get(environment).bindOrCreate(PREFIX, KayUpgradeProperties.class);
+        Duration keep = bound.keepBeforeUpgrade();
+        // A bare 30 means milliseconds, and would delete the way back at once.
+        if (!keep.isZero() && (keep.compareTo(SHORTEST) < 0 || keep.compareTo(LONGEST) > 0)) {
+            String name = PREFIX + ".keep-before-upgrade";
+            throw new InvalidConfigurationPropertyValueException(name, environment.getProperty(name),
+                    "It must be 1s to 3650d with its unit, such as 7d, or 0 to keep no copy.");
+        }
+        builder.discardFields(bound.discardFields()).keepBeforeUpgrade(keep);
+    }
+}

@@ -1,6 +1,7 @@
 package io.kay.dispatch;
 
 import java.lang.reflect.Modifier;
+import java.util.Optional;
 
 import io.kay.annotation.ActorType;
 import io.kay.annotation.InBrowser;
@@ -20,11 +21,13 @@ public final class ActorTypeDefinitions {
      * @throws MissingDefinitionException if there is none
      * @throws IllegalArgumentException if the class is not an actor type, or is in a module that hides it from kay
      * @throws IllegalStateException if this engine cannot run the code that another version's processor generated
+     * @throws StaleDefinitionException if the code was generated for other versions of the loaded classes
      */
     public static <A> ActorTypeDefinition<A> of(Class<A> type) {
         try {
             @SuppressWarnings("unchecked") // generated for this type and no other
             ActorTypeDefinition<A> definition = generated(type, ActorTypeDefinition.SUFFIX, ActorTypeDefinition.class);
+            requireCurrent(definition);
             return definition;
         } catch (ClassNotFoundException e) {
             if (!type.isAnnotationPresent(ActorType.class)) {
@@ -40,6 +43,7 @@ public final class ActorTypeDefinitions {
      *
      * @throws MissingDefinitionException if there is none
      * @throws IllegalArgumentException if the class is not such a trait, or is in a module that hides it from kay
+     * @throws StaleDefinitionException if the code was generated for other versions of the loaded classes
      */
     @Internal
     public static <T> ActorTraitDefinition<T> ofTrait(Class<T> trait) {
@@ -47,6 +51,7 @@ public final class ActorTypeDefinitions {
             @SuppressWarnings("unchecked") // generated for this trait and no other
             ActorTraitDefinition<T> definition =
                     generated(trait, ActorTraitDefinition.SUFFIX, ActorTraitDefinition.class);
+            DefinitionCheck.require(definition.messages());
             return definition;
         } catch (ClassNotFoundException e) {
             if (!trait.isInterface() || !trait.isAnnotationPresent(InBrowser.class)) {
@@ -54,6 +59,26 @@ public final class ActorTypeDefinitions {
                         + " is annotated @ActorTrait and @InBrowser", e);
             }
             throw new MissingDefinitionException(trait, e);
+        }
+    }
+
+    /**
+     * Compares a definition and the codecs of its messages with the loaded classes.
+     *
+     * @param definition generated code
+     * @throws StaleDefinitionException if it was generated for other versions of them
+     */
+    public static void requireCurrent(ActorTypeDefinition<?> definition) {
+        DefinitionCheck.require(definition);
+    }
+
+    /** The name of the key of an actor class. It leaves out the check of schemas, which is what asks for it. */
+    static Optional<String> keyName(Class<?> type) {
+        try {
+            return Optional.ofNullable(generated(type, ActorTypeDefinition.SUFFIX, ActorTypeDefinition.class).key())
+                    .map(KeyDefinition::name);
+        } catch (ClassNotFoundException | IllegalArgumentException _) {
+            return Optional.empty();
         }
     }
 
@@ -110,7 +135,10 @@ public final class ActorTypeDefinitions {
         try {
             Class<?> definition = Class.forName(name, false, type.getClassLoader());
             requireVersion(type, definition);
+            DefinitionCheck.requireRecorded(type, definition);
             return definition.asSubclass(kind).getConstructor().newInstance();
+        } catch (NoClassDefFoundError | IncompatibleClassChangeError e) {
+            throw StaleDefinitionException.lacks(type, e);
         } catch (ClassNotFoundException e) {
             throw e;
         } catch (IllegalAccessException e) {
@@ -118,6 +146,9 @@ public final class ActorTypeDefinitions {
                     + " from kay; add to its module-info.java: opens " + type.getPackageName() + " to "
                     + ActorTypeDefinition.class.getModule().getName() + ";", e);
         } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof NoClassDefFoundError || e.getCause() instanceof IncompatibleClassChangeError) {
+                throw StaleDefinitionException.lacks(type, e.getCause());
+            }
             throw new IllegalStateException(
                     name + " was not written by this version of kay-processor; compile it again", e);
         }

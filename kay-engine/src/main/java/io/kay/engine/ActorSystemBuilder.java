@@ -183,6 +183,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder actorType(ActorTypeDefinition<?> type, Dependencies dependencies) {
+        ActorTypeDefinitions.requireCurrent(type);
         types.put(type, dependencies);
         return this;
     }

@@ -24,7 +24,7 @@ record CodecFileWriter(Mirrors mirrors, TypeElement origin) {
      */
     JavaFile write(ClassName name, List<MessageModel> messages) {
         TypeSpec.Builder type = Names.codec(messages.getFirst().name()).equals(name)
-                ? new CodecWriter(messages.getFirst()).write()
+                ? codec(messages.getFirst())
                 : around(name, messages);
         type.addJavadoc("The messages of {@link $T} as bytes.\n", ClassName.get(origin))
                 .addAnnotations(Names.generatedAnnotations(mirrors, origin))
@@ -32,12 +32,16 @@ record CodecFileWriter(Mirrors mirrors, TypeElement origin) {
         return JavaFile.builder(name.packageName(), type.build()).indent("    ").build();
     }
 
+    private TypeSpec.Builder codec(MessageModel message) {
+        return new CodecWriter(message).write().addAnnotation(Assumptions.of(message.declaration(), mirrors));
+    }
+
     // final class Stall__Codecs {
     //     private Stall__Codecs() {
     //     }
     //     …
     //     static final class Close__Codec extends MessageCodec<Stall.Close> {
-    private static TypeSpec.Builder around(ClassName name, List<MessageModel> messages) {
+    private TypeSpec.Builder around(ClassName name, List<MessageModel> messages) {
         TypeSpec.Builder codecs = TypeSpec.classBuilder(name)
                 .addModifiers(Modifier.FINAL)
                 .addMethod(MethodSpec.constructorBuilder().addModifiers(Modifier.PRIVATE).build());
@@ -45,7 +49,7 @@ record CodecFileWriter(Mirrors mirrors, TypeElement origin) {
             codecs.addModifiers(Modifier.PUBLIC);
         }
         messages.forEach(message -> codecs
-                .addType(new CodecWriter(message).write().addModifiers(Modifier.STATIC).build()));
+                .addType(codec(message).addModifiers(Modifier.STATIC).build()));
         return codecs;
     }
 }

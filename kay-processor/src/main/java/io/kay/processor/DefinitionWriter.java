@@ -45,6 +45,7 @@ final class DefinitionWriter {
                 .addJavadoc("What the engine knows about {@link $T}.\n", actor.name())
                 .addAnnotations(Names.generatedAnnotations(mirrors, actor.type()))
                 .addAnnotation(Names.VERSION)
+                .addAnnotation(Assumptions.of(actor, mirrors))
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
                 .addOriginatingElement(actor.type())
                 .superclass(ParameterizedTypeName.get(Names.ACTOR_TYPE_DEFINITION, actor.name()))

@@ -38,6 +38,7 @@ record TraitDefinitionWriter(Mirrors mirrors, TypeElement trait, List<MessageDec
                 .addJavadoc("What a server knows about {@link $T}, which lives in pages.\n", type)
                 .addAnnotations(Names.generatedAnnotations(mirrors, trait))
                 .addAnnotation(Names.VERSION)
+                .addAnnotation(Assumptions.of(trait, messages, mirrors))
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
                 .addOriginatingElement(trait)
                 .superclass(ParameterizedTypeName.get(Names.ACTOR_TRAIT_DEFINITION, type))

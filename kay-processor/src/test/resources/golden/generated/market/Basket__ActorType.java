@@ -12,6 +12,7 @@ import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.Stage;
 import io.kay.dispatch.TextLimit;
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.state.ElementCodec;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -40,6 +41,19 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
 @GeneratedVersion(5)
+@CompiledAgainst({
+        @CompiledAgainst.Type(name = "market.Basket", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorType Basket",
+            "@Receive void Basket.put(Basket.Put)",
+            "abstract External<AutoCloseable> Basket.reservation()",
+            "abstract RecordList<Basket.Item> Basket.items()",
+            "new Basket()"}),
+        @CompiledAgainst.Type(name = "market.Basket$Item", role = CompiledAgainst.Role.VALUE, parts = {
+            "String name",
+            "int pieces"}, declarations = {
+            "@MaxLength(value=8) String Basket.Item.name"}),
+        @CompiledAgainst.Type(name = "market.Basket$Put", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Basket.Put is Message<Basket>"})})
 public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
     private static final long STRIDE = 24;
 

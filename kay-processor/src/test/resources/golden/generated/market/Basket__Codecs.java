@@ -2,6 +2,7 @@ package market;
 
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.MessageCodec;
 import java.lang.Override;
 import java.lang.SuppressWarnings;
@@ -18,6 +19,14 @@ final class Basket__Codecs {
     private Basket__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Basket$Put", role = CompiledAgainst.Role.VALUE, parts = {
+                "Basket.Item item"}, declarations = {
+                "Basket.Put is Message<Basket>"}),
+            @CompiledAgainst.Type(name = "market.Basket$Item", role = CompiledAgainst.Role.VALUE, parts = {
+                "String name",
+                "int pieces"}, declarations = {
+                "@MaxLength(value=8) String Basket.Item.name"})})
     static final class Put__Codec extends MessageCodec<Basket.Put> {
         public static final Put__Codec INSTANCE = new Put__Codec();
 

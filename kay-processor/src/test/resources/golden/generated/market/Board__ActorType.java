@@ -10,6 +10,7 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.Stage;
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.RowIdList;
@@ -36,6 +37,21 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
 @GeneratedVersion(5)
+@CompiledAgainst({
+        @CompiledAgainst.Type(name = "market.Board", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorType Board",
+            "@FromBrowser(authority=ROLE_READER) Board",
+            "@Receive Optional<BigDecimal> Board.goods(Board.Goods)",
+            "@Receive void Board.post(Board.Post, World)",
+            "@Receive void Board.watch(Board.Watch)",
+            "abstract IdList<Watcher> Board.watchers()",
+            "new Board()"}),
+        @CompiledAgainst.Type(name = "market.Board$Watch", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Board.Watch is Message<Board>"}),
+        @CompiledAgainst.Type(name = "market.Board$Post", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Board.Post is Message<Board>"}),
+        @CompiledAgainst.Type(name = "market.Board$Goods", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Board.Goods is Question<Board, Optional<BigDecimal>>"})})
 public final class Board__ActorType extends ActorTypeDefinition<Board> {
     private static final long STRIDE = 16;
 

@@ -4,6 +4,7 @@ import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
 import io.kay.message.BrowserCodec;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.Decimals;
 import io.kay.message.MessageCodec;
 import io.kay.message.QuestionCodec;
@@ -34,6 +35,12 @@ final class Board__Codecs {
     private Board__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Board$Goods", role = CompiledAgainst.Role.VALUE, parts = {
+                "Map<String, Integer> stock",
+                "Optional<BigDecimal> price"}, declarations = {
+                "@FromBrowser Board.Goods",
+                "Board.Goods is Question<Board, Optional<BigDecimal>>"})})
     static final class Goods__Codec extends QuestionCodec<Board.Goods, Optional<BigDecimal>> {
         public static final Goods__Codec INSTANCE = new Goods__Codec();
 
@@ -171,6 +178,11 @@ final class Board__Codecs {
         }
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Board$Watch", role = CompiledAgainst.Role.VALUE, parts = {
+                "Id<Watcher> watcher"}, declarations = {
+                "@FromBrowser Board.Watch",
+                "Board.Watch is Message<Board>"})})
     static final class Watch__Codec extends MessageCodec<Board.Watch> {
         public static final Watch__Codec INSTANCE = new Watch__Codec();
 
@@ -195,6 +207,18 @@ final class Board__Codecs {
         }
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Board$Post", role = CompiledAgainst.Role.VALUE, parts = {
+                "List<Board.Line> lines",
+                "String who",
+                "boolean urgent"}, declarations = {
+                "@Caller @MaxLength(value=40) String Board.Post.who",
+                "@FromBrowser(authority=ROLE_WRITER, serverIds=true) Board.Post",
+                "Board.Post is Message<Board>"}),
+            @CompiledAgainst.Type(name = "market.Board$Line", role = CompiledAgainst.Role.VALUE, parts = {
+                "String text",
+                "Id<Stall> about",
+                "Id<Watcher> by"})})
     static final class Post__Codec extends MessageCodec<Board.Post> {
         public static final Post__Codec INSTANCE = new Post__Codec();
 

@@ -9,6 +9,7 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.Stage;
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.state.Columns;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -35,6 +36,21 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
 @GeneratedVersion(5)
+@CompiledAgainst({
+        @CompiledAgainst.Type(name = "market.Crate", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorType(layout=COLUMNS) Crate",
+            "@MaxLength(value=4) abstract String Crate.label()",
+            "@Receive void Crate.age(Crate.Age)",
+            "abstract double Crate.weight()",
+            "abstract int Crate.days()",
+            "abstract int Crate.pieces()",
+            "abstract void Crate.days(int)",
+            "abstract void Crate.label(String)",
+            "abstract void Crate.pieces(int)",
+            "abstract void Crate.weight(double)",
+            "new Crate()"}),
+        @CompiledAgainst.Type(name = "market.Crate$Age", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Crate.Age is Message<Crate>"})})
 public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
     private static final long STRIDE = 40;
 

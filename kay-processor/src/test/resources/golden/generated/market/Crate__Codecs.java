@@ -1,6 +1,7 @@
 package market;
 
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.MessageCodec;
 import java.lang.Override;
 import java.lang.SuppressWarnings;
@@ -17,6 +18,9 @@ final class Crate__Codecs {
     private Crate__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Crate$Age", role = CompiledAgainst.Role.VALUE, declarations = {
+                "Crate.Age is Message<Crate>"})})
     static final class Age__Codec extends MessageCodec<Crate.Age> {
         public static final Age__Codec INSTANCE = new Age__Codec();
 

@@ -12,6 +12,7 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.Stage;
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.state.AlarmClock;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -36,6 +37,19 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
 @GeneratedVersion(5)
+@CompiledAgainst({
+        @CompiledAgainst.Type(name = "market.Lease", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorType Lease",
+            "@ExpireWhenIdle(value=90d) Lease",
+            "@OnAlarm(every=P7D, value=rent) void Lease.charge()",
+            "@OnAlarm(value=end) Fate Lease.expire(World)",
+            "@OnAlarm(value=idle) void Lease.abandoned()",
+            "@Spawn void Lease.sign(Lease.Sign)",
+            "abstract Alarm Lease.end()",
+            "abstract Alarm Lease.rent()",
+            "new Lease()"}),
+        @CompiledAgainst.Type(name = "market.Lease$Sign", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Lease.Sign is Spawning<Lease>"})})
 public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
     private static final long STRIDE = 32;
 

@@ -1,6 +1,7 @@
 package market;
 
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.MessageCodec;
 import java.lang.Override;
 import java.lang.SuppressWarnings;
@@ -17,6 +18,9 @@ final class Lease__Codecs {
     private Lease__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Lease$Sign", role = CompiledAgainst.Role.VALUE, declarations = {
+                "Lease.Sign is Spawning<Lease>"})})
     static final class Sign__Codec extends MessageCodec<Lease.Sign> {
         public static final Sign__Codec INSTANCE = new Sign__Codec();
 

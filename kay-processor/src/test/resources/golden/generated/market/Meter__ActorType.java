@@ -9,6 +9,7 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.Stage;
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.Rows;
@@ -33,6 +34,20 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
 @GeneratedVersion(5)
+@CompiledAgainst({
+        @CompiledAgainst.Type(name = "market.Meter", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorType Meter",
+            "@Receive void Meter.measure(Meter.Measure)",
+            "@Spawn void Meter.install(Meter.Install)",
+            "abstract double Meter.sum()",
+            "abstract int Meter.count()",
+            "abstract void Meter.count(int)",
+            "abstract void Meter.sum(double)",
+            "new Meter()"}),
+        @CompiledAgainst.Type(name = "market.Meter$Install", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Meter.Install is Spawning<Meter>"}),
+        @CompiledAgainst.Type(name = "market.Meter$Measure", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Meter.Measure is Message<Meter>"})})
 public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
     private static final long STRIDE = 24;
 

@@ -1,6 +1,7 @@
 package market;
 
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.MessageCodec;
 import java.lang.Override;
 import java.lang.SuppressWarnings;
@@ -17,6 +18,10 @@ final class Meter__Codecs {
     private Meter__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Meter$Install", role = CompiledAgainst.Role.VALUE, parts = {
+                "double first"}, declarations = {
+                "Meter.Install is Spawning<Meter>"})})
     static final class Install__Codec extends MessageCodec<Meter.Install> {
         public static final Install__Codec INSTANCE = new Install__Codec();
 
@@ -36,6 +41,10 @@ final class Meter__Codecs {
         }
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Meter$Measure", role = CompiledAgainst.Role.VALUE, parts = {
+                "double value"}, declarations = {
+                "Meter.Measure is Message<Meter>"})})
     static final class Measure__Codec extends MessageCodec<Meter.Measure> {
         public static final Measure__Codec INSTANCE = new Measure__Codec();
 

@@ -10,6 +10,7 @@ import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.dispatch.Stage;
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.Rows;
@@ -33,6 +34,22 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
 @GeneratedVersion(5)
+@CompiledAgainst({
+        @CompiledAgainst.Type(name = "market.Pitch", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorType Pitch",
+            "@Key abstract Pitch.Place Pitch.place()",
+            "@Spawn void Pitch.rent(Pitch.Rent)",
+            "abstract long Pitch.rent()",
+            "new Pitch()"}),
+        @CompiledAgainst.Type(name = "market.Pitch$Place", role = CompiledAgainst.Role.VALUE, parts = {
+            "Pitch.Row row",
+            "int number"}),
+        @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, parts = {
+            "SUNNY",
+            "SHADY"}),
+        @CompiledAgainst.Type(name = "market.Pitch$Rent", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "@Key Pitch.Place Pitch.Rent.place",
+            "Pitch.Rent is KeyedSpawning<Pitch>"})})
 public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
     private static final long STRIDE = 24;
 

@@ -2,6 +2,7 @@ package market;
 
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.MessageCodec;
 import java.lang.Override;
 import java.lang.SuppressWarnings;
@@ -18,6 +19,18 @@ final class Pitch__Codecs {
     private Pitch__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Pitch$Rent", role = CompiledAgainst.Role.VALUE, parts = {
+                "long amount",
+                "Pitch.Place place"}, declarations = {
+                "@Key Pitch.Place Pitch.Rent.place",
+                "Pitch.Rent is KeyedSpawning<Pitch>"}),
+            @CompiledAgainst.Type(name = "market.Pitch$Place", role = CompiledAgainst.Role.VALUE, parts = {
+                "Pitch.Row row",
+                "int number"}),
+            @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, parts = {
+                "SUNNY",
+                "SHADY"})})
     static final class Rent__Codec extends MessageCodec<Pitch.Rent> {
         public static final Rent__Codec INSTANCE = new Rent__Codec();
 

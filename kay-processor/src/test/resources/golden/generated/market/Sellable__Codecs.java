@@ -2,6 +2,7 @@ package market;
 
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.QuestionCodec;
 import java.lang.Long;
 import java.lang.Override;
@@ -19,6 +20,11 @@ public final class Sellable__Codecs {
     private Sellable__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Sellable$Price", role = CompiledAgainst.Role.VALUE, parts = {
+                "String customer"}, declarations = {
+                "@Essential Sellable.Price",
+                "Sellable.Price is Question<Sellable, Long>"})})
     public static final class Price__Codec extends QuestionCodec<Sellable.Price, Long> {
         public static final Price__Codec INSTANCE = new Price__Codec();
 

@@ -10,6 +10,7 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.Stage;
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.Rows;
@@ -35,6 +36,19 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
 @GeneratedVersion(5)
+@CompiledAgainst({
+        @CompiledAgainst.Type(name = "market.Stall", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorTrait Sellable",
+            "@ActorType Stall",
+            "@Receive Fate Stall.close(Stall.Close, World)",
+            "@Receive long Stall.price(Sellable.Price)",
+            "abstract long Stall.price()",
+            "new Stall(Runnable)",
+            "record Sellable.Price"}),
+        @CompiledAgainst.Type(name = "market.Sellable$Price", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Sellable.Price is Question<Sellable, Long>"}),
+        @CompiledAgainst.Type(name = "market.Stall$Close", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Stall.Close is Message<Stall>"})})
 public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
     private static final long STRIDE = 16;
 

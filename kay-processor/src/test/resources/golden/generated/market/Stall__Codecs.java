@@ -3,6 +3,7 @@ package market;
 import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.MessageCodec;
 import java.lang.IndexOutOfBoundsException;
 import java.lang.Override;
@@ -23,6 +24,10 @@ final class Stall__Codecs {
     private Stall__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Stall$Close", role = CompiledAgainst.Role.VALUE, parts = {
+                "List<Id<Basket>> baskets"}, declarations = {
+                "Stall.Close is Message<Stall>"})})
     static final class Close__Codec extends MessageCodec<Stall.Close> {
         public static final Close__Codec INSTANCE = new Close__Codec();
 

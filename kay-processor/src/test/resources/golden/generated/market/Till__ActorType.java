@@ -13,6 +13,7 @@ import io.kay.dispatch.GeneratedVersion;
 import io.kay.dispatch.Stage;
 import io.kay.message.AnswerHandles;
 import io.kay.message.Block;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.LateAnswer;
 import io.kay.state.AlarmClock;
 import io.kay.state.FieldKind;
@@ -39,6 +40,19 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
 @GeneratedVersion(5)
+@CompiledAgainst({
+        @CompiledAgainst.Type(name = "market.Till", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorType Till",
+            "@Receive Fate Till.close(Till.Close, Answer<Boolean>, World)",
+            "@Receive void Till.pay(Till.Pay, Answer<Long>)",
+            "abstract Answer<Long> Till.customer()",
+            "abstract void Till.customer(Answer<Long>)",
+            "new Till()"}),
+        @CompiledAgainst.Type(name = "market.Till$Pay", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "@RequestId(keep=1h) UUID Till.Pay.request",
+            "Till.Pay is Question<Till, Long>"}),
+        @CompiledAgainst.Type(name = "market.Till$Close", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Till.Close is Question<Till, Boolean>"})})
 public final class Till__ActorType extends ActorTypeDefinition<Till> {
     private static final long STRIDE = 40;
 

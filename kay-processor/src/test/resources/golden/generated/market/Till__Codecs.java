@@ -2,6 +2,7 @@ package market;
 
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.QuestionCodec;
 import java.lang.Boolean;
 import java.lang.Long;
@@ -23,6 +24,14 @@ final class Till__Codecs {
     private Till__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Till$Pay", role = CompiledAgainst.Role.VALUE, parts = {
+                "UUID request",
+                "Till.Amount price"}, declarations = {
+                "@RequestId(keep=1h) UUID Till.Pay.request",
+                "Till.Pay is Question<Till, Long>"}),
+            @CompiledAgainst.Type(name = "market.Till$Amount", role = CompiledAgainst.Role.VALUE, parts = {
+                "long cents"})})
     static final class Pay__Codec extends QuestionCodec<Till.Pay, Long> {
         public static final Pay__Codec INSTANCE = new Pay__Codec();
 
@@ -84,6 +93,9 @@ final class Till__Codecs {
         }
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Till$Close", role = CompiledAgainst.Role.VALUE, declarations = {
+                "Till.Close is Question<Till, Boolean>"})})
     static final class Close__Codec extends QuestionCodec<Till.Close, Boolean> {
         public static final Close__Codec INSTANCE = new Close__Codec();
 

@@ -2,6 +2,7 @@ package market;
 
 import io.kay.dispatch.ActorTraitDefinition;
 import io.kay.dispatch.GeneratedVersion;
+import io.kay.message.CompiledAgainst;
 import java.lang.SuppressWarnings;
 import java.util.List;
 import javax.annotation.processing.Generated;
@@ -14,6 +15,19 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "removal"})
 @GeneratedVersion(5)
+@CompiledAgainst({
+        @CompiledAgainst.Type(name = "market.Watcher", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorTrait Watcher",
+            "@InBrowser Watcher",
+            "record Watcher.Before",
+            "record Watcher.Posted",
+            "record Watcher.Queue"}),
+        @CompiledAgainst.Type(name = "market.Watcher$Posted", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Watcher.Posted is Message<Watcher>"}),
+        @CompiledAgainst.Type(name = "market.Watcher$Before", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Watcher.Before is Question<Watcher, Id<Stall>>"}),
+        @CompiledAgainst.Type(name = "market.Watcher$Queue", role = CompiledAgainst.Role.MESSAGE, declarations = {
+            "Watcher.Queue is Message<Watcher>"})})
 public final class Watcher__ActorTrait extends ActorTraitDefinition<Watcher> {
     public Watcher__ActorTrait() {
         super(Watcher.class, "",

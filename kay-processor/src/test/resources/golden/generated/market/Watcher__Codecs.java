@@ -4,6 +4,7 @@ import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
 import io.kay.message.BrowserCodec;
+import io.kay.message.CompiledAgainst;
 import io.kay.message.MessageCodec;
 import io.kay.message.QuestionCodec;
 import java.lang.IndexOutOfBoundsException;
@@ -26,6 +27,11 @@ public final class Watcher__Codecs {
     private Watcher__Codecs() {
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Watcher$Posted", role = CompiledAgainst.Role.VALUE, parts = {
+                "String who",
+                "int lines"}, declarations = {
+                "Watcher.Posted is Message<Watcher>"})})
     public static final class Posted__Codec extends MessageCodec<Watcher.Posted> {
         public static final Posted__Codec INSTANCE = new Posted__Codec();
 
@@ -67,6 +73,9 @@ public final class Watcher__Codecs {
         }
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Watcher$Before", role = CompiledAgainst.Role.VALUE, declarations = {
+                "Watcher.Before is Question<Watcher, Id<Stall>>"})})
     public static final class Before__Codec extends QuestionCodec<Watcher.Before, Id<Stall>> {
         public static final Before__Codec INSTANCE = new Before__Codec();
 
@@ -101,6 +110,13 @@ public final class Watcher__Codecs {
         }
     }
 
+    @CompiledAgainst({
+            @CompiledAgainst.Type(name = "market.Watcher$Queue", role = CompiledAgainst.Role.VALUE, parts = {
+                "List<String> names",
+                "Id<Stall> stall",
+                "int waiting"}, declarations = {
+                "@Latest(by=stall) Watcher.Queue",
+                "Watcher.Queue is Message<Watcher>"})})
     public static final class Queue__Codec extends MessageCodec<Watcher.Queue> {
         public static final Queue__Codec INSTANCE = new Queue__Codec();
 

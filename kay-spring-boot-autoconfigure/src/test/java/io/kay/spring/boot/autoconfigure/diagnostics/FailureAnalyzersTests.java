@@ -62,6 +62,56 @@ class FailureAnalyzersTests {
     }
 
     @Test
+    void generatedCodeForAnotherVersionOfAnEnum(@TempDir Path classes, CapturedOutput output) throws Exception {
+        Compiled.compile(classes, 25, Map.of("shop.Shop", """
+                package shop;
+
+                @org.springframework.boot.autoconfigure.SpringBootApplication
+                public class Shop {}
+                """, "shop.Order", """
+                package shop;
+
+                import io.kay.message.CompiledAgainst;
+
+                @io.kay.annotation.ActorType
+                public abstract class Order implements io.kay.Actor<Order> {}
+
+                enum Status { OPEN, CANCELLED, PAID }
+
+                @CompiledAgainst(@CompiledAgainst.Type(name = "shop.Status", role = CompiledAgainst.Role.VALUE,
+                        parts = {"OPEN", "PAID"}))
+                class Order__ActorType {}
+                """));
+        Path state = classes.resolve("state");
+        ClassLoader previous = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, previous)) {
+            Thread.currentThread().setContextClassLoader(loader);
+            fail(loader.loadClass("shop.Shop"), "--kay.snapshot.directory=" + state);
+        } finally {
+            Thread.currentThread().setContextClassLoader(previous);
+        }
+
+        assertThat(state).doesNotExist();
+        assertThat(report(output)).isEqualTo("""
+                Description:
+
+                The code that was generated for shop.Order does not fit the loaded class shop.Status.
+                    generated for: OPEN, PAID
+                    loaded:        OPEN, CANCELLED, PAID
+                    loaded from:   %s
+
+                A library has changed, or a class was compiled without kay's annotation processor. With such code, \
+                actors could read and store wrong values.
+
+                Action:
+
+                Compile shop.Order again in a clean build, with kay-processor and with the libraries that it runs \
+                with. Or run it with the versions that it was compiled against. In an IDE, turn annotation processing \
+                on and rebuild the project.
+                """.formatted(classes.toUri().toURL()));
+    }
+
+    @Test
     void anActorTypeWithoutGeneratedCode(@TempDir Path classes, CapturedOutput output) throws Exception {
         Compiled.compile(classes, 25, Map.of("shop.Shop", """
                 package shop;

@@ -1,0 +1,133 @@
+package io.kay.processor;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.Set;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.RecordComponentElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.ExecutableType;
+import javax.lang.model.type.TypeMirror;
+
+import com.palantir.javapoet.AnnotationSpec;
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+
+/**
+ * Finds the classes that generated code depends on, and writes what it assumes of them into {@code @CompiledAgainst}. The
+ * engine compares that with the classes that it loads, which may come from other versions of their jars.
+ */
+final class Assumptions {
+
+    private static final ClassName COMPILED_AGAINST = ClassName.get("io.kay.message", "CompiledAgainst");
+    /** Their type arguments are not stored. */
+    private static final List<ClassName> OPAQUE =
+            List.of(Names.ID, JdkValue.ANSWER.type(), ClassName.get("io.kay", "External"));
+
+    /** As {@code CompiledAgainst.Role}. */
+    enum Role {
+        ACTOR, MESSAGE, ADDRESSED, VALUE
+    }
+
+    private record Use(TypeElement type, Role role) {}
+
+    private final Mirrors mirrors;
+    private final SequencedSet<Use> uses = new LinkedHashSet<>();
+    private final Set<String> seen = new HashSet<>();
+
+    private Assumptions(Mirrors mirrors) {
+        this.mirrors = mirrors;
+    }
+
+    /** For the definition of an actor type. The components of messages are left to their codecs. */
+    static AnnotationSpec of(ActorModel actor, Mirrors mirrors) {
+        Assumptions found = new Assumptions(mirrors);
+        found.uses.add(new Use(actor.type(), Role.ACTOR));
+        Members members = new Members(mirrors, actor.type());
+        actor.rows().properties().forEach(each -> found.follow(members.signature(each.getter()).getReturnType()));
+        actor.handlers().forEach(handler -> found.uses.add(new Use(handler.message().record(), Role.MESSAGE)));
+        return found.write();
+    }
+
+    /** For the definition of a trait in pages. */
+    static AnnotationSpec of(TypeElement trait, List<MessageDeclaration> messages, Mirrors mirrors) {
+        Assumptions found = new Assumptions(mirrors);
+        found.uses.add(new Use(trait, Role.ACTOR));
+        messages.forEach(message -> found.uses.add(new Use(message.record(), Role.MESSAGE)));
+        return found.write();
+    }
+
+    /** For a codec. */
+    static AnnotationSpec of(MessageDeclaration message, Mirrors mirrors) {
+        Assumptions found = new Assumptions(mirrors);
+        found.follow(message.record().asType());
+        message.answer().ifPresent(found::follow);
+        return found.write();
+    }
+
+    /** Notes the enums and records in a type that {@link ShapeReader} has accepted. */
+    private void follow(TypeMirror type) {
+        if (type instanceof ArrayType array) {
+            follow(array.getComponentType());
+        }
+        if (!(type instanceof DeclaredType declared) || !seen.add(type.toString())
+                || OPAQUE.stream().anyMatch(opaque -> mirrors.is(type, opaque))) {
+            return;
+        }
+        TypeElement element = mirrors.element(type);
+        if (mirrors.is(type, CompositeCode.KEY_ADDRESS)) {
+            followKey(mirrors.element(declared.getTypeArguments().getFirst()));
+        } else if (mirrors.isRecord(element) || element.getKind() == ElementKind.ENUM) {
+            uses.add(new Use(element, Role.VALUE));
+            for (RecordComponentElement component : element.getRecordComponents()) {
+                follow(((ExecutableType) mirrors.types().asMemberOf(declared, component.getAccessor()))
+                        .getReturnType());
+            }
+        } else {
+            declared.getTypeArguments().forEach(this::follow);
+        }
+    }
+
+    private void followKey(TypeElement actor) {
+        uses.add(new Use(actor, Role.ADDRESSED));
+        Members members = new Members(mirrors, actor);
+        for (ExecutableElement method : members.abstractMethods()) {
+            if (Members.isGetter(method) && members.keys().contains(method.getSimpleName().toString())) {
+                follow(members.signature(method).getReturnType());
+            }
+        }
+    }
+
+    // @CompiledAgainst({
+    //         @CompiledAgainst.Type(name = "market.Stall", role = CompiledAgainst.Role.ACTOR, declarations = {
+    //             …
+    //             "abstract long Stall.price()",
+    private AnnotationSpec write() {
+        List<String> names =
+                uses.stream().map(use -> mirrors.elements().getBinaryName(use.type).toString()).toList();
+        ClassDescription description = new ClassDescription(mirrors, names);
+        List<CodeBlock> types = new ArrayList<>();
+        for (Use use : uses) {
+            types.add(CodeBlock.of("@$T(name = $S, role = $T.$L$L$L)", COMPILED_AGAINST.nestedClass("Type"),
+                    names.get(types.size()), COMPILED_AGAINST.nestedClass("Role"), use.role,
+                    texts("parts", use.role == Role.VALUE ? description.parts(use.type) : List.of()),
+                    texts("declarations", description.declarations(use.type, use.role))));
+        }
+        return AnnotationSpec.builder(COMPILED_AGAINST)
+                .addMember("value", "{\n$L}", CodeBlock.join(types, ",\n"))
+                .build();
+    }
+
+    // , parts = {"double value"}
+    private static CodeBlock texts(String member, List<String> texts) {
+        List<CodeBlock> quoted = texts.stream().map(text -> CodeBlock.of("$S", text)).toList();
+        return texts.isEmpty() ? CodeBlock.of("")
+                : CodeBlock.of(", $L = {$>\n$L$<}", member, CodeBlock.join(quoted, ",\n"));
+    }
+}

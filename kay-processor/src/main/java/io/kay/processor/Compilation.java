@@ -86,6 +86,9 @@ final class Compilation {
         pageProgram.note(types);
         List<MessageDeclaration> known = known();
         for (TypeElement type : types) {
+            if (mirrors.has(type, Names.ACTOR_TRAIT) || mirrors.has(type, Names.ACTOR_TYPE)) {
+                new BeanAnnotationCheck(mirrors, diagnostics, sources).check(type);
+            }
             if (mirrors.has(type, Names.ACTOR_TRAIT)) {
                 processTrait(type, known);
             }

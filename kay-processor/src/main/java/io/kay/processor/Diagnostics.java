@@ -36,6 +36,12 @@ final class Diagnostics {
         count++;
     }
 
+    /** Whether the answer of a question was refused. Advice on its handler would ask for that very type. */
+    boolean hasRefusedAnswer(MessageDeclaration question) {
+        return reported.stream()
+                .anyMatch(each -> each.where.equals(question.record()) && each.text.startsWith(question.answerPath()));
+    }
+
     void error(Element where, String text) {
         error(where, null, null, text);
     }

@@ -98,7 +98,7 @@ final class HandlerCheck {
         }
         DeclaredType handle = (DeclaredType) signature.getParameterTypes().get(1);
         TypeMirror answer = message.answer().orElse(null);
-        if (answer != null
+        if (answer != null && !diagnostics.hasRefusedAnswer(message)
                 && handle.getTypeArguments().stream().noneMatch(it -> mirrors.types().isSameType(it, answer))) {
             diagnostics.error(where, path + ": " + mirrors.display(handle) + " cannot answer " + message.name()
                     + "; declare: Answer<" + mirrors.display(answer) + ">");
@@ -117,6 +117,7 @@ final class HandlerCheck {
             case MESSAGE -> returned.getKind() == TypeKind.VOID || mirrors.is(returned, Names.FATE)
                     || wrongReturn(returned, message, "void or Fate", where, path);
             case QUESTION -> message.answer().isEmpty() || answers(returned, message.answer().get())
+                    || diagnostics.hasRefusedAnswer(message)
                     || wrongReturn(returned, message, mirrors.display(mirrors.unboxed(message.answer().get())), where,
                             path);
         };

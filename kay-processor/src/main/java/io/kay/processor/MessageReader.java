@@ -9,6 +9,8 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
+import com.palantir.javapoet.ClassName;
+
 import io.kay.processor.ShapeReader.Usage;
 
 /** Reads a message, question or spawning, and reports what is wrong with it. */
@@ -151,6 +153,13 @@ final class MessageReader {
     }
 
     private Optional<Shape> answer(MessageDeclaration declaration, TypeMirror type) {
+        if (mirrors.is(type, ClassName.get(Void.class))) {
+            String recipient = declaration.recipient().map(mirrors::display).orElse("…");
+            diagnostics.error(declaration.record(), declaration.answerPath() + ": a question has an answer, and Void is"
+                    + " none; implement Message<" + recipient + "> if nobody waits, or else Question<" + recipient
+                    + ", Boolean> and return true");
+            return Optional.empty();
+        }
         PackageElement from = mirrors.packageOf(declaration.record());
         return new ShapeReader(mirrors, diagnostics, from, TypeQualifier.forCodec(from), Usage.ANSWER)
                 .read(type, declaration.record(), declaration.answerPath());

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -34,8 +35,9 @@ final class PropertyReader {
     /** The state, supertypes first, in the order of declaration. */
     List<Property> read(Members members) {
         Map<String, Accessors> byName = new LinkedHashMap<>();
+        Set<String> clashing = new AccessorClashes(mirrors, diagnostics, sources).report(members);
         for (ExecutableElement method : members.abstractMethods()) {
-            if (isAccessor(method, members)) {
+            if (!clashing.contains(method.getSimpleName().toString()) && isAccessor(method, members)) {
                 Accessors accessors = byName.computeIfAbsent(method.getSimpleName().toString(),
                         _ -> new Accessors(mirrors, members));
                 if (method.getReturnType().getKind() == TypeKind.VOID) {

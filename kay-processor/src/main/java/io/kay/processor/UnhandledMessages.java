@@ -61,6 +61,10 @@ record UnhandledMessages(Mirrors mirrors, Diagnostics diagnostics, Sources sourc
     }
 
     private void report(MessageDeclaration message, TypeElement actorType, TypeElement recipient) {
+        if (diagnostics.hasRefusedAnswer(message)) {
+            diagnostics.alreadyReported();
+            return;
+        }
         String trait = recipient.equals(actorType) ? "" : " of trait " + Names.display(recipient);
         String missing = Names.display(actorType) + ": no handler for " + message.kind().word() + " " + message.name()
                 + trait;

@@ -72,6 +72,13 @@ const toJava = () => module.received.flatMap(frame => [...records(frame)].map(({
     ({ kind, tag, recipient })));
 const toServer = () => server.received.filter(({ kind }) => kind !== Kind.UNKNOWN_TAGS);
 
+test('Java gets 64 random bits at a time', () => {
+    const numbers = Array.from({ length: 100 }, () => module.random());
+
+    assert.equal(new Set(numbers).size, 100);
+    assert.equal(numbers.reduce((bits, number) => bits | number), -1n);
+});
+
 test('a timer of Java may be due in a year', () => {
     const { mock: timer } = mock.method(globalThis, 'setTimeout');
     module.turns.push(() => 365 * 24 * 3600 * 1000);

@@ -52,6 +52,11 @@ export class Module {
         return words.buffer.slice(0, length);
     }
 
+    /** Eight random bytes of the page. */
+    random() {
+        return this.#imports.random();
+    }
+
     /** Hands bytes over to the page. */
     send(bytes) {
         const words = new BigInt64Array(Math.ceil(bytes.length / 8));

@@ -2,6 +2,7 @@ package io.kay;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Collector;
 
@@ -376,5 +377,18 @@ public interface World {
      */
     default Instant now() {
         return Instant.now();
+    }
+
+    /**
+     * A new UUID of version 4. No other call gets it, in any domain and after any restart. Only the replay of a journal gives
+     * a handler the one that it got in the run, as far as it can tell that the call is the same; otherwise that gets a new
+     * one too. The test kit gives the same ones each time that a test runs.
+     *
+     * <p>Do not use it as a secret: with a journal it is computed from the time, the instance and the message.
+     *
+     * @return the UUID
+     */
+    default UUID newUuid() {
+        throw new UnsupportedOperationException("This implementation makes no UUIDs; override newUuid");
     }
 }

@@ -3,6 +3,7 @@ package io.kay.browser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collector;
@@ -286,6 +287,12 @@ final class HandlerWorld implements World {
             clock.release();
         }
         return clock.now();
+    }
+
+    @Override
+    public UUID newUuid() {
+        requireHere();
+        return port.randomUuid();
     }
 
     /** No handle reaches a page, so this is {@link Answer#none()}, whose answer is dropped. */

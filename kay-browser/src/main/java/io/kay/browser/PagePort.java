@@ -1,5 +1,7 @@
 package io.kay.browser;
 
+import java.util.UUID;
+
 import io.kay.message.Block;
 
 /** What a {@link BrowserWorld} needs of the page around it. */
@@ -19,6 +21,11 @@ public interface PagePort {
     /** {@return the wall clock, in milliseconds since 1970} Alarms and {@code World.now()} follow it. */
     default long currentTimeMillis() {
         return System.currentTimeMillis();
+    }
+
+    /** {@return a random UUID of version 4} {@code World.newUuid()} returns it. */
+    default UUID randomUuid() {
+        return UUID.randomUUID();
     }
 
     /**

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,10 @@ public final class WebAssemblyPage {
     @Import(module = "kay", name = "now")
     private static native double now();
 
+    /** Eight bytes from the browser's secure generator. */
+    @Import(module = "kay", name = "random")
+    private static native long random();
+
     /** Writes a char of a text, or {@link #END}. */
     @Import(module = "kay", name = "text")
     private static native void text(int kind, int character);
@@ -75,6 +80,11 @@ public final class WebAssemblyPage {
         @Override
         public long nanoTime() {
             return (long) (now() * NANOS);
+        }
+
+        @Override
+        public UUID randomUuid() {
+            return new UUID((random() & ~0xF000L) | 0x4000L, (random() >>> 2) | Long.MIN_VALUE);
         }
 
         @Override

@@ -65,6 +65,7 @@ export class JavaActors {
             put: (index, word) => this.#put(index, word),
             send: length => this.#sent(this.#output.buffer.slice(0, length)),
             now: () => performance.now(),
+            random: () => crypto.getRandomValues(new BigInt64Array(1))[0],
             text: (kind, character) => this.#write(kind, character),
         });
     }

@@ -128,6 +128,7 @@ public final class RecordedTimes {
         readJumps();
         begin();
         for (Partition each : partitions.all()) {
+            each.uuids().resume(beginning);
             each.turn()
                     .cause()
                     .restore(times.getOrDefault(List.of(each.type().number(), each.mailbox().index()), beginning));

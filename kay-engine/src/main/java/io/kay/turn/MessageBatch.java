@@ -59,6 +59,7 @@ final class MessageBatch {
     int decode(Block block, int offset, int atMost) {
         store.settle();
         runEnd = 0;
+        count = 0;
         long head = Envelope.head(block, offset);
         if (!isMessage(Envelope.kind(head))) {
             return 0;
@@ -160,6 +161,11 @@ final class MessageBatch {
             rows[message] = row;
         }
         return row;
+    }
+
+    /** Whether the last {@link #decode} found no message to one instance. */
+    boolean isEmpty() {
+        return count == 0;
     }
 
     /** The offset at which a message begins in the block. */

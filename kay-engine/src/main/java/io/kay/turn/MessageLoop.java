@@ -197,6 +197,22 @@ final class MessageLoop {
         read(from, block);
     }
 
+    /** The block that is being read; null if a handler runs for something else. */
+    @Nullable
+    Block runningBlock() {
+        InboxReader from = turn.reader(readingEssential);
+        return reading && from.isReading() ? from.current() : null;
+    }
+
+    /** Where the message whose handler runs lies in that block; -1 unless it is for one instance. */
+    int runningOffset(Block block) {
+        if (!batch.isEmpty()) {
+            return batch.offset(turn.dispatcher().reached());
+        }
+        byte kind = Envelope.kind(block, current);
+        return kind == Envelope.QUESTION || Envelope.isSpawn(kind) ? current : -1;
+    }
+
     /** Records the messages of the batch as handled, up to the running one. Returns its row. */
     private int endBatch(Block block) {
         int failed = turn.dispatcher().reached();

@@ -65,6 +65,7 @@ public final class Partition implements Asker {
     private final Passes passes;
     private final AlarmPass alarmPass;
     private final MessageLoop loop;
+    private final Uuids uuids;
     private final Firings firings;
     private final PartitionTimers ownTimers;
     private final HandlerTimers handlerTimers;
@@ -115,6 +116,11 @@ public final class Partition implements Asker {
         this.deadLetters = services.deadLetters();
         this.firings = new Firings(turn, alarmPass, timers, ownTimers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);
+        this.uuids = new Uuids(turn, loop, services);
+    }
+
+    public Uuids uuids() {
+        return uuids;
     }
 
     /** Sets the dispatcher, which calls the handlers. Called before the first turn. */

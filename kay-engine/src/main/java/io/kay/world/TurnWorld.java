@@ -3,6 +3,7 @@ package io.kay.world;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -338,5 +339,10 @@ public final class TurnWorld implements World {
     @Override
     public Instant now() {
         return Instant.ofEpochSecond(0, here().turn().now());
+    }
+
+    @Override
+    public UUID newUuid() {
+        return here().uuids().next();
     }
 }

@@ -33,7 +33,9 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
     /** With the value {@code ignore}, nothing is reported. */
     static final String OPTION = "kay.unrepeatable";
 
-    private static final String RANDOM = "let the sender put the value into the message, or keep a seed in the state";
+    /** If the sender drew the value, a retry would differ from its request and be refused as a conflict. */
+    private static final String RANDOM = "seed a generator with bits of World.newUuid(), or keep a seed in the state";
+    private static final String SECRET = "let the sender put the secret into the message, the same one in each retry";
 
     private final Trees trees;
     private final HandlerScopedTypes scopedTypes;
@@ -89,8 +91,8 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
                     "java.time.InstantSource.system", "java.util.Calendar.getInstance" ->
                 "use World.now()";
             case "java.util.Date.<init>", "java.util.GregorianCalendar.<init>" -> bare ? "use World.now()" : null;
-            case "java.util.UUID.randomUUID", "java.security.SecureRandom.<init>" ->
-                "let the sender put the value into the message";
+            case "java.util.UUID.randomUUID" -> "use World.newUuid()";
+            case "java.security.SecureRandom.<init>" -> SECRET;
             case "java.lang.Math.random", "java.lang.StrictMath.random",
                     "java.util.concurrent.ThreadLocalRandom.current", "java.util.random.RandomGenerator.getDefault" ->
                 RANDOM;

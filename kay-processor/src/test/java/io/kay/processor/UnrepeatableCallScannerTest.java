@@ -30,10 +30,10 @@ class UnrepeatableCallScannerTest extends RefusalTest {
 
         assertThat(outcome.success()).isTrue();
         assertThat(outcome.all()).containsExactly(warning(3, "Instant.now()", "use World.now()"),
-                warning(4, "UUID.randomUUID()", "let the sender put the value into the message"),
+                warning(4, "UUID.randomUUID()", "use World.newUuid()"),
                 warning(5, "System.nanoTime()", "use World.nanoTime()"),
                 warning(6, "new Random()",
-                        "let the sender put the value into the message, or keep a seed in the state"),
+                        "seed a generator with bits of World.newUuid(), or keep a seed in the state"),
                 warning(7, "LocalDate.now()", "derive it from World.now().atZone(zone)"));
     }
 

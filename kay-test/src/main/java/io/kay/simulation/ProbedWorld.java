@@ -2,6 +2,7 @@ package io.kay.simulation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collector;
@@ -157,6 +158,11 @@ final class ProbedWorld implements World {
     @Override
     public Instant now() {
         return world.now();
+    }
+
+    @Override
+    public UUID newUuid() {
+        return world.newUuid();
     }
 
     @Override

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * As the real class. TeaVM's own is a text, and has no way from or to the two halves that rows and messages hold. There is no
- * {@code randomUUID}, as actors in pages have no secure random numbers.
+ * {@code randomUUID}; actors call {@code World.newUuid()}.
  */
 public final class UUID implements Comparable<UUID> {
 

@@ -1,0 +1,223 @@
+package io.kay.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.kay.Actor;
+import io.kay.Alarm;
+import io.kay.JournalSettings;
+import io.kay.JournalSync;
+import io.kay.KeyAddress;
+import io.kay.KeyedSpawning;
+import io.kay.Message;
+import io.kay.Question;
+import io.kay.RecordList;
+import io.kay.SnapshotSettings;
+import io.kay.World;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.annotation.OnAlarm;
+import io.kay.annotation.Receive;
+import io.kay.annotation.Spawn;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+
+/** {@code World.newUuid()} across restarts. Without a last snapshot, a stop leaves the directory as a crash does. */
+class UuidsTest {
+
+    /** What handlers read from outside, so that a replay differs from the run. */
+    private static final Map<String, Boolean> SWITCHES = new ConcurrentHashMap<>();
+    private static volatile CountDownLatch drawing = new CountDownLatch(0);
+
+    @TempDir private Path directory;
+    private final List<Engine> started = new ArrayList<>();
+
+    record Ticket(int purpose, UUID id) {}
+
+    @ActorType
+    abstract static class Booth implements Actor<Booth> {
+
+        @Key
+        abstract long number();
+
+        abstract RecordList<Ticket> tickets();
+
+        abstract Alarm bell();
+
+        record Open(@Key long number) implements KeyedSpawning<Booth> {}
+
+        record Draw(int purpose, String note) implements Message<Booth> {}
+
+        record Ask() implements Question<Booth, UUID> {}
+
+        /** Has another booth draw twice, and sets the alarm. */
+        record Pass(long to) implements Message<Booth> {}
+
+        /** Draws until it is switched off. */
+        record Spin() implements Message<Booth> {}
+
+        record Read() implements Question<Booth, List<Ticket>> {}
+
+        private UUID drawn(int purpose, World world) {
+            UUID id = world.newUuid();
+            tickets().add(new Ticket(purpose, id));
+            return id;
+        }
+
+        @Spawn
+        void open(Open open, World world) {
+            drawn(0, world);
+        }
+
+        @Receive
+        void draw(Draw draw, World world) {
+            drawn(draw.purpose(), world);
+            drawn(draw.purpose(), world);
+        }
+
+        @Receive
+        UUID ask(Ask ask, World world) {
+            return drawn(0, world);
+        }
+
+        @Receive
+        void pass(Pass pass, World world) {
+            boolean swapped = SWITCHES.containsKey("swap");
+            world.send(new Open(pass.to()), new Draw(swapped ? 2 : 1, ""));
+            world.send(new Open(pass.to()), new Draw(swapped ? 1 : 2, ""));
+            bell().after(Duration.ofMillis(1));
+        }
+
+        @Receive
+        void spin(Spin spin, World world) {
+            drawn(0, world);
+            drawing.countDown();
+            if (SWITCHES.containsKey("spin")) {
+                world.send(id(), spin);
+            }
+        }
+
+        @OnAlarm("bell")
+        void ring(World world) {
+            drawn(-1, world);
+        }
+
+        @Receive
+        List<Ticket> read(Read read) {
+            return tickets().toList();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        SWITCHES.clear();
+        started.forEach(Engine::close);
+    }
+
+    private Engine restart(String durability) {
+        started.forEach(Engine::close);
+        ActorSystemBuilder builder = new ActorSystemBuilder().workers(2)
+                .partitions(2)
+                .actorType(Booth.class)
+                .askTimeout(Duration.ofMinutes(2))
+                .snapshots(SnapshotSettings.in(directory).onShutdown(false))
+                .commits(durability.equals("commits"));
+        started.add((durability.equals("journal") ? builder.journal(JournalSettings.of(JournalSync.OFF)) : builder)
+                .start());
+        return started.getLast();
+    }
+
+    private static List<Ticket> tickets(Engine system, long booth) {
+        return system.ask(new Booth.Open(booth), new Booth.Read()).join();
+    }
+
+    private static List<Ticket> pass(Engine system) {
+        system.send(new Booth.Open(1), new Booth.Pass(2));
+        await().until(() -> tickets(system, 1).stream().anyMatch(ticket -> ticket.purpose() == -1));
+        await().until(() -> system.find(new KeyAddress<>(Booth.class, 2L)).join().isPresent()
+                && tickets(system, 2).size() == 5);
+        return tickets(system, 2);
+    }
+
+    @Test
+    void aReplayRepeatsThoseOfBirthsMessagesQuestionsBroadcastsAlarmsAndChains() {
+        Engine system = restart("journal");
+        system.snapshot().join();
+        pass(system);
+        IntStream.range(0, 200).forEach(i -> system.send(new Booth.Open(1 + i % 2), new Booth.Draw(3, "n" + i % 5)));
+        system.send(system.all(Booth.class), new Booth.Draw(4, ""));
+        UUID answered = system.ask(new Booth.Open(1), new Booth.Ask()).join();
+        List<Ticket> before = new ArrayList<>(tickets(system, 1));
+        before.addAll(tickets(system, 2));
+
+        for (int crash = 0; crash < 2; crash++) {
+            Engine replayed = restart("journal");
+            List<Ticket> after = new ArrayList<>(tickets(replayed, 1));
+            after.addAll(tickets(replayed, 2));
+            assertThat(after).isEqualTo(before);
+        }
+        assertThat(before).map(Ticket::id).hasSize(412).contains(answered).doesNotHaveDuplicates().allSatisfy(id -> {
+            assertThat(id.version()).isEqualTo(4);
+            assertThat(id.variant()).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void messagesThatSwapPlacesInAReplayKeepTheirOwn() {
+        List<Ticket> before = pass(restart("journal"));
+        SWITCHES.put("swap", true);
+
+        assertThat(tickets(restart("journal"), 2)).isNotEqualTo(before).containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"journal", "commits", "snapshots"})
+    void noneComesAgainAfterARestart(String durability) {
+        List<UUID> all = new ArrayList<>();
+        for (int start = 0; start < 3; start++) {
+            Engine system = restart(durability);
+            for (int i = 0; i < 20; i++) {
+                all.add(system.ask(new Booth.Open(i % 2), new Booth.Ask()).join());
+                if (i == 10 && start == 0) {
+                    system.snapshot().join();
+                }
+            }
+        }
+        assertThat(all).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void workThatASnapshotInterruptsGetsNoneThatItHadBefore() throws InterruptedException {
+        Engine system = restart("journal");
+        SWITCHES.put("spin", true);
+        drawing = new CountDownLatch(50);
+        system.send(new Booth.Open(1), new Booth.Spin());
+        drawing.await();
+        system.snapshot().join();
+        SWITCHES.remove("spin");
+        system.close();
+        drawing = new CountDownLatch(1);
+
+        Engine restarted = restart("journal");
+        drawing.await();
+
+        assertThat(tickets(restarted, 1).stream().map(Ticket::id).distinct().count())
+                .isEqualTo(tickets(restarted, 1).size());
+    }
+}

@@ -69,7 +69,7 @@ class UuidsTest {
         /** Has another booth draw twice, and sets the alarm. */
         record Pass(long to) implements Message<Booth> {}
 
-        /** Draws until it is switched off. */
+        /** Sends itself until it is switched off. Draws at first, and at the end. */
         record Spin() implements Message<Booth> {}
 
         record Read() implements Question<Booth, List<Ticket>> {}
@@ -106,9 +106,12 @@ class UuidsTest {
 
         @Receive
         void spin(Spin spin, World world) {
-            drawn(0, world);
-            drawing.countDown();
-            if (SWITCHES.containsKey("spin")) {
+            boolean goesOn = SWITCHES.containsKey("spin");
+            if (!goesOn || tickets().size() < 100) {
+                drawn(0, world);
+                drawing.countDown();
+            }
+            if (goesOn) {
                 world.send(id(), spin);
             }
         }
@@ -217,7 +220,6 @@ class UuidsTest {
         Engine restarted = restart("journal");
         drawing.await();
 
-        assertThat(tickets(restarted, 1).stream().map(Ticket::id).distinct().count())
-                .isEqualTo(tickets(restarted, 1).size());
+        assertThat(tickets(restarted, 1)).map(Ticket::id).doesNotHaveDuplicates();
     }
 }

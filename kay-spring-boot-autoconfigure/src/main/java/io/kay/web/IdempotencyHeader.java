@@ -14,6 +14,9 @@ final class IdempotencyHeader {
 
     static final String NAME = "Idempotency-Key";
 
+    /** Says nothing of a new key: the client may be retrying a request whose key was lost on the way. */
+    static final String ADVICE = "Give each request a key of its own, and repeat that key with every retry";
+
     private static final int MAX_LENGTH = 255;
     /** A string of structured fields, RFC 8941. */
     private static final Pattern QUOTED =
@@ -33,7 +36,7 @@ final class IdempotencyHeader {
     }
 
     static IdempotencyKeyException missing() {
-        return new IdempotencyKeyException("is missing. Send a new key with each request, and the same with a retry");
+        return new IdempotencyKeyException("is missing. " + ADVICE);
     }
 
     /** The id in all headers of this name, as a value of the type; null if there is none. */
@@ -45,6 +48,9 @@ final class IdempotencyHeader {
             throw new IdempotencyKeyException("is given more than once. Send one");
         }
         String text = unquoted(headers.getFirst());
+        if (text.isBlank()) {
+            throw new IdempotencyKeyException("is blank. " + ADVICE);
+        }
         if (type == String.class) {
             return text;
         }

@@ -96,7 +96,8 @@ final class Problems {
             case NoSuchInstanceException _ -> problem(HttpStatus.NOT_FOUND, "There is no such instance.");
             case KeyTakenException _ -> problem(HttpStatus.CONFLICT, "There already is an instance with this key.");
             case RequestConflictException _ -> problem(HttpStatus.UNPROCESSABLE_CONTENT,
-                    "The Idempotency-Key or request id was already used for another request. Send a new one.");
+                    "The Idempotency-Key or request id was already used for another request, which keeps its outcome."
+                            + " To retry that request, send it unchanged.");
             case RefusedException refusal when refusal.getCause() instanceof LimitExceededException exceeded ->
                 invalid(exceeded);
             case RefusedException refusal ->

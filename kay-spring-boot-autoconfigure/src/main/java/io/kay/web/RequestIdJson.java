@@ -71,6 +71,7 @@ final class RequestIdJson {
                     return replace(body, offset(json), "null".length(), literal(id));
                 }
                 if (isId) {
+                    requireContent(json.getString(), name);
                     requireEqual(id, json.getString(), name);
                     return body;
                 }
@@ -80,6 +81,14 @@ final class RequestIdJson {
             return replace(body, start, 0, literal(name) + ":" + literal(id) + separator);
         } catch (JacksonException _) {
             return body;
+        }
+    }
+
+    /** A reader may take an empty text for null or zero, which would be one id for all such requests. */
+    private static void requireContent(String inBody, String name) {
+        if (inBody.isBlank()) {
+            throw new IdempotencyKeyException("The request id in the body, " + name + ",",
+                    "is empty or blank. " + IdempotencyHeader.ADVICE);
         }
     }
 

@@ -12,8 +12,9 @@ import java.lang.annotation.Target;
  * later; a repeated message is dropped. A handler that panics leaves no record.
  *
  * <p>Each instance has one set of ids for all its messages. A known id with other content or in another class fails a
- * question with a {@code RequestConflictException}, and makes a message a dead letter. An empty {@code String} is no id:
- * such a message is handled each time.
+ * question with a {@code RequestConflictException}, and makes a message a dead letter. Content is compared by value, so 10.50 is 10.5.
+ * An empty or blank {@code String} is refused: the system's {@code send} and {@code ask} throw an
+ * {@code InvalidIdException}.
  */
 @Documented
 @Target(ElementType.RECORD_COMPONENT)
@@ -22,7 +23,7 @@ public @interface RequestId {
 
     /**
      * {@return how long the instance remembers a request after it first handled it, such as {@code "30m"}} Downtime
-     * counts. An instance that dies forgets all.
+     * counts. The request outlasts the death of the instance, for its id and for its key.
      */
     String keep() default "24h";
 }

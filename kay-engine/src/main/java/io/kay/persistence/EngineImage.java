@@ -10,9 +10,11 @@ import org.jspecify.annotations.Nullable;
 import io.kay.inbox.RetainedBlock;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
+import io.kay.snapshot.Manifest;
 import io.kay.state.StateBefore;
 import io.kay.store.ChunkPart;
 import io.kay.store.StoreImage;
+import io.kay.store.Tombstones;
 import io.kay.turn.PartitionImage;
 
 /**
@@ -55,8 +57,25 @@ record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, long 
         for (PartitionImage partition : partitions) {
             StoreImage store = partition.store();
             parts.addAll(store.parts());
+            StoreImage tombstones = partition.tombstones();
+            if (tombstones != null) {
+                parts.addAll(tombstones.parts());
+            }
         }
         return parts;
+    }
+
+    /** The stores of all tombstones, as a manifest lists them. */
+    List<Manifest.Store> tombstones() {
+        List<Manifest.Store> stores = new ArrayList<>();
+        for (PartitionImage partition : partitions) {
+            StoreImage tombstones = partition.tombstones();
+            if (tombstones != null) {
+                stores.add(new Manifest.Store(Tombstones.storedNumber(partition.mailbox().type().number()),
+                        partition.mailbox().index(), tombstones));
+            }
+        }
+        return stores;
     }
 
     /** All retained blocks. */

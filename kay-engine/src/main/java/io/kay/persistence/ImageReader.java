@@ -74,6 +74,7 @@ public final class ImageReader {
     private final StoredMessages messages;
     private final LaneReader lanes;
     private final ChunkLoader loader;
+    private final StoredRequests requests;
     /** By number. */
     private final Map<Integer, RegisteredType<?>> types = new HashMap<>();
     private final Set<Integer> gone = new HashSet<>();
@@ -108,6 +109,7 @@ public final class ImageReader {
         this.messages = messages;
         this.lanes = new LaneReader(routing.blocks(), time, messages, busy);
         this.loader = snapshot.loader(storage);
+        this.requests = new StoredRequests(manifest, commits, loader, partitions, messages.answers(), report);
         registry.types().forEach(type -> types.put(type.number(), type));
     }
 
@@ -205,6 +207,7 @@ public final class ImageReader {
             report.add(type.name() + ": " + instances + " instances discarded");
             messages.losses().discarded();
         }
+        requests.gone(type);
         gone.add(type.number());
     }
 
@@ -251,6 +254,7 @@ public final class ImageReader {
         if (key.isChanged()) {
             report.add(key.change());
         }
+        requests.restore(old, type, key.isChanged());
         for (Partition partition : partitions.of(type)) {
             messages.answers().convert(partition.store(), type.name());
             open.open(partition, messages, blocks, report);

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -262,6 +263,7 @@ public final class ImageWriter {
                         partition.mailbox().index(), partition.store()))
                 .toList();
         long instances = stores.stream().mapToLong(store -> store.image().count()).sum();
+        stores = Stream.concat(stores.stream(), image.tombstones().stream()).toList();
         return new Manifest(name, sections.system(), registry.domain(), time, ByteOrder.nativeOrder(), instances,
                 unread, types, traits, retired, known, stores, writer.sections(), writer.bytes());
     }

@@ -12,6 +12,7 @@ import io.kay.SnapshotException;
 import io.kay.snapshot.Manifest;
 import io.kay.store.ChunkPart;
 import io.kay.store.ChunkStorage;
+import io.kay.store.Tombstones;
 import io.kay.turn.Partitions;
 
 /**
@@ -50,7 +51,10 @@ public final class MemoryCheck {
             throw refusal(Math.max(storage.refusedTotal(), storedBytes()), e);
         }
         long limit = storage.limit();
-        long instances = partitions.all().stream().mapToLong(partition -> partition.store().bytes()).sum();
+        long instances = partitions.all()
+                .stream()
+                .mapToLong(partition -> partition.store().bytes() + partition.requests().bytes())
+                .sum();
         boolean exceedsShare = ChunkStorage.limitFor(instances) > limit;
         if (storage.allocatedBytes() > limit || (exceedsShare && limit - instances < workingRoom(limit))) {
             throw refusal(storage.allocatedBytes(), null);
@@ -76,7 +80,11 @@ public final class MemoryCheck {
     private long storedBytes() {
         long chunks = manifest.stores()
                 .stream()
-                .filter(store -> partitions.registry().types().stream().anyMatch(type -> type.number() == store.type()))
+                .filter(store -> partitions.registry()
+                        .types()
+                        .stream()
+                        .anyMatch(type -> type.number() == store.type()
+                                || Tombstones.storedNumber(type.number()) == store.type()))
                 .flatMap(store -> store.image().parts().stream())
                 .mapToLong(ChunkPart::capacity)
                 .sum();

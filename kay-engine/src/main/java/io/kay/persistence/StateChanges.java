@@ -3,11 +3,12 @@ package io.kay.persistence;
 import io.kay.commit.CommitOutput;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Section;
+import io.kay.store.Tombstones;
 import io.kay.store.TrackingBudget;
 import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
 
-/** The part of a commit that has the instances and timers of all partitions. */
+/** The part of a commit that has the instances, timers and tombstones of all partitions. */
 public final class StateChanges implements CommitPart {
 
     private final Partitions partitions;
@@ -23,6 +24,13 @@ public final class StateChanges implements CommitPart {
             int key = Section.key(partition.type().number(), partition.mailbox().index());
             partition.store().writeChanges(out, key);
             partitions.timers().of(partition.mailbox()).writeChanges(out, key);
+            Tombstones tombstones = partition.requests().tombstones();
+            if (tombstones != null) {
+                tombstones.store()
+                        .writeChanges(out,
+                                Section.key(Tombstones.storedNumber(partition.type().number()),
+                                        partition.mailbox().index()));
+            }
         }
     }
 
@@ -31,6 +39,10 @@ public final class StateChanges implements CommitPart {
         for (Partition partition : partitions.all()) {
             partition.store().track(budget);
             partitions.timers().of(partition.mailbox()).track(budget);
+            Tombstones tombstones = partition.requests().tombstones();
+            if (tombstones != null) {
+                tombstones.store().track(budget);
+            }
         }
     }
 }

@@ -42,6 +42,7 @@ public final class StoredMessages {
     private final Set<String> discard;
     private final MessageReport report;
     private final KeptAnswers answers;
+    private @Nullable JournaledRequests journaled;
     private final Map<Short, Manifest.MessageEntry> entries = new HashMap<>();
     /** The classes of this file that {@link #discard} names. */
     private final Set<String> discarded = new HashSet<>();
@@ -95,7 +96,9 @@ public final class StoredMessages {
 
     /** The messages of a journal file that follows this snapshot. */
     StoredMessages ofJournal(List<Manifest.MessageEntry> written) {
-        return new StoredMessages("journal", written, keys.ofJournal(written), discard, report);
+        StoredMessages messages = new StoredMessages("journal", written, keys.ofJournal(written), discard, report);
+        messages.journaled = new JournaledRequests(written);
+        return messages;
     }
 
     /** The entries for a file that this build writes: its message classes, its keys, and the answers it keeps. */
@@ -112,6 +115,7 @@ public final class StoredMessages {
                         KeptAnswers.ANSWER_TO + question.type().getName(), question.answerSchema()));
             }
         }
+        RequestRule.addEntries(messages, entries);
         return entries;
     }
 
@@ -194,6 +198,9 @@ public final class StoredMessages {
             return null;
         }
         keyCheck.requirePartition(letter.block(), letter.offset());
+        if (journaled != null) {
+            journaled.requireSameRule(stored);
+        }
         if (changed) {
             report.converted(stored, MessageReport.Kind.MESSAGES);
         }

@@ -4,6 +4,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -30,11 +31,20 @@ public final class RequestTable {
     /** The name of the hidden field. */
     public static final String FIELD = "#requests";
 
+    /** The name of the hidden alarm that calls for {@link #compact}. */
+    public static final String ALARM = "#forget";
+
+    /** In the place of an expiry if there is no entry, or all have expired. */
+    public static final long NOTHING_LEFT = Long.MAX_VALUE;
+
     /** The ticket of a request that is not answered later. */
     public static final int NO_TICKET = -1;
 
-    /** No request is added beyond it. The rest of a tail is for the answers of those that are under way. */
+    /** New questions are refused beyond it. */
     public static final int MAX_BYTES = Tails.MAX_BYTES / 4 * 3;
+
+    /** No request is added beyond it. The rest of a tail is for the answers of those that are under way. */
+    public static final int MAX_BYTES_OF_SENT = Tails.MAX_BYTES / 8 * 7;
 
     private static final int BUCKETS = 0;
     private static final int ENTRIES = 4;
@@ -126,13 +136,9 @@ public final class RequestTable {
                 outcome == NONE ? null : log.outcome(outcome));
     }
 
-    /** The first ticket from a number on that no request has. */
-    public int freeTicket(int from) {
-        int ticket = from & Integer.MAX_VALUE;
-        while (isAwaited(ticket) || first(SETTLED, 0, ticket) != NONE) {
-            ticket = (ticket + 1) & Integer.MAX_VALUE;
-        }
-        return ticket;
+    /** Whether a request has this ticket. */
+    public boolean hasTicket(int ticket) {
+        return isAwaited(ticket) || first(SETTLED, 0, ticket) != NONE;
     }
 
     /** Whether a request has this ticket and no answer yet. */
@@ -189,19 +195,58 @@ public final class RequestTable {
         return waiters;
     }
 
-    /** All who wait, in the order of their asks. Reads the whole table. */
-    public List<Waiter> waiters() {
-        List<Waiter> waiters = new ArrayList<>();
-        int end = bytes();
-        if (end > 0) {
+    /**
+     * Adds the entries of a table in another store that have not expired. Each is a call of its own, so no undo data piles
+     * up.
+     */
+    public void addAll(RequestTable other) {
+        for (int from = other.nextLive(NONE); from != NONE; from = other.nextLive(from)) {
+            Log source = other.log();
+            tails.enter();
+            int at = append(source.kind(from), source.getLong(from + HIGH), source.getLong(from + LOW),
+                    source.getLong(from + EXPIRY), source.length(from));
             Log log = log();
-            for (int at = log.start(); at < end; at += log.length(at)) {
-                if (log.kind(at) == WAITER && log.getLong(at + EXPIRY) > now) {
-                    waiters.add(log.waiter(at));
-                }
+            MemorySegment.copy(source.bytes, source.base + from + BODY, log.bytes, log.base + at + BODY,
+                    source.length(from) - BODY);
+        }
+    }
+
+    /** When the oldest entry that has not expired will, or {@link #NOTHING_LEFT}. */
+    public long firstExpiry() {
+        int at = nextLive(NONE);
+        return at == NONE ? NOTHING_LEFT : log().getLong(at + EXPIRY);
+    }
+
+    /** When all entries will have expired, or {@link #NOTHING_LEFT}. Reads the whole table. */
+    public long lastExpiry() {
+        long last = now;
+        for (int at = nextLive(NONE); at != NONE; at = nextLive(at)) {
+            last = Math.max(last, log().getLong(at + EXPIRY));
+        }
+        return last == now ? NOTHING_LEFT : last;
+    }
+
+    /** Adds the requests that have not expired to counts by {@link Request#question}. Reads the whole table. */
+    public void count(Map<Integer, Long> counts) {
+        for (int at = nextLive(NONE); at != NONE; at = nextLive(at)) {
+            if (log().kind(at) == REQUEST) {
+                counts.merge(log().getInt(at + BODY), 1L, Long::sum);
             }
         }
-        return waiters;
+    }
+
+    /** The next entry that has not expired, in the order in which they were added. Begins and ends with {@link #NONE}. */
+    private int nextLive(int entry) {
+        int end = bytes();
+        if (end == 0) {
+            return NONE;
+        }
+        Log log = log();
+        int at = entry == NONE ? log.start() : entry + log.length(entry);
+        while (at < end && log.getLong(at + EXPIRY) <= now) {
+            at += log.length(at);
+        }
+        return at < end ? at : NONE;
     }
 
     private int first(byte kind, long high, long low) {
@@ -247,12 +292,12 @@ public final class RequestTable {
      * Drops expired entries, and gives each of the others a bucket. Works in place and is not undone, so it must be the
      * first change of a call.
      *
-     * @return when about a quarter of the rest will have expired; {@link Long#MAX_VALUE} if nothing is left
+     * @return when about a quarter of the rest will have expired; else {@link #NOTHING_LEFT}
      */
     public long compact() {
         int end = bytes();
         if (end == 0) {
-            return Long.MAX_VALUE;
+            return NOTHING_LEFT;
         }
         Log log = log();
         int live = 0;
@@ -270,7 +315,7 @@ public final class RequestTable {
         }
         if (live == 0) {
             tails.rewrite(chunk, row, field, 0);
-            return Long.MAX_VALUE;
+            return NOTHING_LEFT;
         }
         int size = HEADER + live * Integer.BYTES + liveBytes;
         tails.rewrite(chunk, row, field, Math.max(end, size)); // first: if there is no memory, nothing has changed

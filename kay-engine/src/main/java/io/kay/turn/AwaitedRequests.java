@@ -1,9 +1,8 @@
 package io.kay.turn;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.Answer;
 import io.kay.Id;
@@ -28,21 +27,20 @@ final class AwaitedRequests {
     private static final int PARTITION_BITS = 6;
     private static final int PARTITIONS = (1 << PARTITION_BITS) - 1;
     private static final int VERSION_BITS = Integer.bitCount(Id.MAX_VERSION);
-    private static final int MAX_ORPHANS = 1 << 16;
 
     private final TurnState turn;
     private final InstanceStore store;
     private final RequestTables tables;
     private final HandleAnswers answers;
-    /** Who waited when the instance died, oldest first. It may have answered or passed the handle on just before. */
-    private final SequencedMap<Ticket, List<Waiter>> orphans = new LinkedHashMap<>();
+    private final @Nullable DeadRequests dead;
 
     private record Ticket(long instance, int number) {}
 
-    AwaitedRequests(TurnState turn, RequestTables tables, HandleAnswers answers) {
+    AwaitedRequests(TurnState turn, RequestTables tables, @Nullable DeadRequests dead, HandleAnswers answers) {
         this.turn = turn;
         this.store = turn.store();
         this.tables = tables;
+        this.dead = dead;
         this.answers = answers;
     }
 
@@ -53,24 +51,43 @@ final class AwaitedRequests {
         return Id.bits(Id.domain(instance), Id.type(instance), slot, Id.MAX_VERSION);
     }
 
-    /** The handle for a new request. */
-    Answer<?> handle(int row, Request request) {
+    /**
+     * The handle for a new request.
+     *
+     * @param content its hash {@linkplain RequestHash#asWritten as written}
+     */
+    Answer<?> handle(int row, Request request, long content) {
         KeyedRows keys = store.keys();
-        int seed = (int) RequestHash.then(request.content(), keys == null ? 0 : keys.keyHash(row));
-        return AnswerHandles.toRecord(request.question(), name(row),
-                tables.of(row).freeTicket(seed ^ request.question()));
+        long keyHash = keys == null ? 0 : keys.keyHash(row);
+        long name = keys == null ? store.id(row) : name(turn, store.id(row), keyHash);
+        int ticket = ((int) RequestHash.then(content, keyHash) ^ request.question()) & Integer.MAX_VALUE;
+        while (tables.of(row).hasTicket(ticket) || isOfDead(new Ticket(name, ticket))) {
+            ticket = (ticket + 1) & Integer.MAX_VALUE;
+        }
+        return AnswerHandles.toRecord(request.question(), name, ticket);
     }
 
-    /** The id, or the same form with the partition and the upper half of the key's hash for slot and version. */
-    private long name(int row) {
-        long id = store.id(row);
-        KeyedRows keys = store.keys();
-        if (keys == null) {
-            return id;
+    private boolean isOfDead(Ticket ticket) {
+        if (dead != null) {
+            for (int row : dead.named(ticket.instance)) {
+                if (dead.tables().of(row).hasTicket(ticket.number)) {
+                    return true;
+                }
+            }
         }
-        int hash = (int) (keys.keyHash(row) >>> Integer.SIZE);
-        return Id.bits(Id.domain(id), Id.type(id), ((hash >>> VERSION_BITS) << PARTITION_BITS) | turn.mailbox().index(),
-                hash & Id.MAX_VERSION);
+        return false;
+    }
+
+    /**
+     * What names an instance with a key: an id with the partition and the upper half of the key's hash for slot and
+     * version.
+     *
+     * @param address has the domain and the type
+     */
+    static long name(TurnState turn, long address, long keyHash) {
+        int hash = (int) (keyHash >>> Integer.SIZE);
+        return Id.bits(Id.domain(address), Id.type(address),
+                ((hash >>> VERSION_BITS) << PARTITION_BITS) | turn.mailbox().index(), hash & Id.MAX_VERSION);
     }
 
     /** The row that waits for an answer; {@link InstanceStore#NONE} if it has one, has forgotten, or is dead. */
@@ -90,7 +107,6 @@ final class AwaitedRequests {
     /** Handles a {@link LateAnswer}. */
     void settle(Block block, int offset) {
         LateAnswer late = LateAnswer.CODEC.read(block, offset + Envelope.size(Envelope.MESSAGE));
-        KeptOutcome outcome = KeptOutcome.read(late.outcome());
         Ticket ticket = new Ticket(late.handle().high(), AnswerHandles.ticket(late.handle()));
         int row = row(ticket);
         if (row != InstanceStore.NONE) {
@@ -98,31 +114,21 @@ final class AwaitedRequests {
                 turn.deferred().add(store.id(row), block, offset);
                 return;
             }
-            tables.beginChange(row);
-            tell(tables.of(row).settle(ticket.number, late.outcome()).reversed(), outcome);
-        }
-        List<Waiter> orphaned = orphans.remove(ticket);
-        if (orphaned != null) {
-            tell(orphaned, outcome);
-        }
-    }
-
-    private void tell(List<Waiter> waiters, KeptOutcome outcome) {
-        for (Waiter waiter : waiters) {
-            answers.tell(waiter.asker(), outcome);
-        }
-    }
-
-    /** The instance in a row is about to be removed. */
-    void dies(int row) {
-        for (Waiter waiter : tables.of(row).waiters()) {
-            if (!AnswerHandles.leadsNowhere(waiter.asker())) {
-                orphans.computeIfAbsent(new Ticket(name(row), waiter.ticket()), _ -> new ArrayList<>()).add(waiter);
+            settle(tables, row, ticket, late);
+        } else if (dead != null) {
+            for (int tombstone : dead.named(ticket.instance)) {
+                if (dead.tables().of(tombstone).isAwaited(ticket.number)) {
+                    settle(dead.tables(), tombstone, ticket, late);
+                }
             }
         }
-        while (orphans.size() > MAX_ORPHANS
-                || (!orphans.isEmpty() && orphans.firstEntry().getValue().getLast().expiry() <= tables.now())) {
-            orphans.pollFirstEntry();
+    }
+
+    private void settle(RequestTables in, int row, Ticket ticket, LateAnswer late) {
+        KeptOutcome outcome = KeptOutcome.read(late.outcome());
+        in.beginChange(row);
+        for (Waiter waiter : in.of(row).settle(ticket.number, late.outcome()).reversed()) {
+            answers.tell(waiter.asker(), outcome);
         }
     }
 }

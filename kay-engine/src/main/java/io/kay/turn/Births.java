@@ -38,9 +38,10 @@ final class Births {
     private final DeadLetters deadLetters;
     private final Panics panics;
     private final RefusalLog refusals;
+    private final Requests requests;
 
     Births(TurnState turn, BirthWaitlist waitlist, Answers answers, KeyForwarder forwarder, RefusalLog refusals,
-            PartitionServices services) {
+            Requests requests, PartitionServices services) {
         this.turn = turn;
         this.store = turn.store();
         this.keys = store.keys();
@@ -51,6 +52,7 @@ final class Births {
         this.deadLetters = services.deadLetters();
         this.panics = services.panics();
         this.refusals = refusals;
+        this.requests = requests;
     }
 
     /** Creates the recipient of the message at an offset. Returns its row, {@link InstanceStore#NONE} if it was not born. */
@@ -68,7 +70,8 @@ final class Births {
             return InstanceStore.NONE;
         } else if (keys != null && defer(keys, block, offset)) {
             return InstanceStore.NONE;
-        } else if (keys != null && (isTaken(keys, block, offset) || forwarder.pass(block, offset))) {
+        } else if (keys != null
+                && (isTaken(keys, block, offset) || isRepeated(block, offset) || forwarder.pass(block, offset))) {
             store.decline(id);
             return InstanceStore.NONE;
         } else {
@@ -136,6 +139,16 @@ final class Births {
                     store.id(row));
         }
         return true;
+    }
+
+    /** Whether a birth comes with a request that a dead instance with its key has had. Then it has taken place too. */
+    private boolean isRepeated(Block block, int offset) {
+        boolean repeated = requests.tombstones() != null && BirthPair.isAt(block, offset)
+                && requests.isKnownToDead(block, offset + Envelope.length(block, offset));
+        if (repeated) {
+            turn.counters().handled++;
+        }
+        return repeated;
     }
 
     private MessageType type(Block block, int offset) {

@@ -14,7 +14,6 @@ import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.InboxReader;
-import io.kay.message.AnswerHandles;
 import io.kay.message.MessageKind;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
@@ -332,7 +331,7 @@ public final class BroadcastPass {
 
     private Fate request(int row, Object handled) {
         if (answers == null) {
-            return passes.requests().handle(row, message.type(), handled, AnswerHandles.unasked());
+            return passes.requests().handleSent(row, message.type(), handled);
         }
         taken(answers).accept(passes.requests().collect(row, message.type(), handled));
         return Fate.LIVE;

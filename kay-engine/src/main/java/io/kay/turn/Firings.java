@@ -12,15 +12,17 @@ final class Firings {
 
     private final TurnState turn;
     private final AlarmPass alarms;
+    private final Requests requests;
     private final Ticker ticker;
     private final DueTimers due;
     /** What the ticker knows. */
     private long alarmDue = SystemTime.NEVER;
 
-    Firings(TurnState turn, AlarmPass alarms, Timers timers, PartitionTimers own) {
+    Firings(TurnState turn, AlarmPass alarms, Requests requests, Timers timers, PartitionTimers own) {
         this.due = new DueTimers(own, turn.user(), turn.time());
         this.turn = turn;
         this.alarms = alarms;
+        this.requests = requests;
         this.ticker = timers.ticks().of(turn.mailbox());
     }
 
@@ -30,7 +32,7 @@ final class Firings {
         if (!fireTimers(tick)) {
             return false;
         }
-        if (!tick.paused() && !alarms.fire(tick.now() / 1000)) {
+        if (!tick.paused() && !(requests.forget() && alarms.fire(tick.now() / 1000))) {
             return false;
         }
         due.done();
@@ -57,7 +59,7 @@ final class Firings {
 
     /** Tells the clock when the next alarm is due. */
     void announceAlarms() {
-        long due = turn.alarms().nextDue();
+        long due = Math.min(turn.alarms().nextDue(), requests.nextDue());
         if (due != alarmDue) {
             alarmDue = due;
             ticker.alarmDue(due);

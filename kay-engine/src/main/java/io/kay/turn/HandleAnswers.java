@@ -99,6 +99,14 @@ public final class HandleAnswers {
         }
     }
 
+    /** Fails an ask without remembering it. */
+    void fail(Answer<?> asker, RefusedException refusal) {
+        MessageType asked = question(asker);
+        if (asked != null) {
+            answers.refused(asked, asker(asker), asker.high(), refusal);
+        }
+    }
+
     private void send(Answer<?> handle, KeptOutcome outcome) {
         LateAnswer late = new LateAnswer(handle, outcome.bytes());
         Outbox outbox = turn.runner().outbox();

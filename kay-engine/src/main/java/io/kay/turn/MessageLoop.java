@@ -9,7 +9,6 @@ import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.InboxReader;
-import io.kay.message.AnswerHandles;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.LateAnswer;
@@ -98,7 +97,7 @@ final class MessageLoop {
         this.guests = new GuestFailures(type, services.time());
         this.forwarder = new KeyForwarder(turn, routing.registry());
         this.refusals = new RefusalLog(turn, services.timers());
-        this.births = new Births(turn, waitlist, answers, forwarder, refusals, services);
+        this.births = new Births(turn, waitlist, answers, forwarder, refusals, requests, services);
     }
 
     private boolean paused(InboxReader from) {
@@ -311,8 +310,8 @@ final class MessageLoop {
         turn.dispatcher().at(store.chunk(row), store.offset(row));
         Fate fate;
         try {
-            fate = requests.handle(row, sent, sent.untyped().read(block, batch.payloads[message]),
-                    AnswerHandles.unasked());
+            fate = requests.handleSent(row, sent,
+                    checked(sent, sent.untyped().read(block, batch.payloads[message]), block, offset));
         } finally {
             reached(block, offset, batch.end(message), 1);
         }
@@ -321,6 +320,14 @@ final class MessageLoop {
             batch.died(message, store.count());
         }
         return message + 1;
+    }
+
+    /** What a page sends has not passed the checks for external senders. */
+    private static Object checked(MessageType type, Object message, Block block, int offset) {
+        if (Envelope.isFromGuest(block, offset)) {
+            RequestLimits.requireId(type, message);
+        }
+        return message;
     }
 
     private void handled(int row, Block block, int offset, Fate fate) {
@@ -380,13 +387,19 @@ final class MessageLoop {
             requests.awaited().settle(block, offset);
         } else if (isDeferred(from, Envelope.recipient(block, offset))) { // its birth failed before it got a row
             turn.deferred().add(Envelope.recipient(block, offset), block, offset);
-        } else if (!awaitBirth(from, block, offset) && !forwarder.passIfByKey(block, offset)) {
+        } else if (isUndeliverable(from, block, offset)) {
             counters.dead++;
             dead(block, offset);
             if (Envelope.kind(block, offset) == Envelope.TIMED) {
                 timers.cancel(Envelope.number(block, offset));
             }
         }
+    }
+
+    /** Tries what is left for a message whose recipient is not alive here. Returns whether nothing has taken it. */
+    private boolean isUndeliverable(InboxReader from, Block block, int offset) {
+        return !requests.handleForDead(block, offset) && !awaitBirth(from, block, offset)
+                && !forwarder.passIfByKey(block, offset);
     }
 
     private void spawn(InboxReader from, Block block, int offset) {
@@ -419,7 +432,7 @@ final class MessageLoop {
         MessageType asked = messages.of(Envelope.tag(block, offset));
         int row = named.row(block, offset);
         if (row == InstanceStore.NONE) {
-            if (!awaitBirth(from, block, offset) && !forwarder.passIfByKey(block, offset)) {
+            if (isUndeliverable(from, block, offset)) {
                 counters.dead++;
                 noInstance(asked, block, offset);
             }
@@ -447,7 +460,7 @@ final class MessageLoop {
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));
         turn.beforeCalls(MessageKind.QUESTION, asked.tag(), row);
         if (requests.takes(handler)) {
-            handled(row, block, offset, requests.handle(row, asked, question,
+            handled(row, block, offset, requests.handleAsked(row, asked, checked(asked, question, block, offset),
                     requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset))));
             return;
         }

@@ -104,7 +104,7 @@ public final class Partition implements Asker {
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
                 new ExceededLimits(turn, services));
-        this.requests = new Requests(turn, new HandleAnswers(turn, services));
+        this.requests = new Requests(turn, services);
         this.passes = new Passes(turn, panics, requests, blocks, time, execution);
         this.hasAlarms = !type.definition().alarms().isEmpty();
         this.ownTimers = timers.of(mailbox);
@@ -114,7 +114,7 @@ public final class Partition implements Asker {
         this.orphans = new OrphanSweep(ownTimers, store);
         this.leftovers = new Leftovers(store);
         this.deadLetters = services.deadLetters();
-        this.firings = new Firings(turn, alarmPass, timers, ownTimers);
+        this.firings = new Firings(turn, alarmPass, requests, timers, ownTimers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);
         this.uuids = new Uuids(turn, loop, services);
     }
@@ -228,12 +228,13 @@ public final class Partition implements Asker {
             runner.waits();
         }
         counters.turnNanos += nanos;
-        counters.publish(store.count(), store.bytes());
+        counters.publish(store.count(), store.bytes() + requests.bytes());
     }
 
     private void tidyTimersAndAlarms() {
         untidy |= orphans.step();
         untidy |= ownTimers.compact();
+        untidy |= requests.tidy();
         untidy |= turn.alarms().indexLoaded();
         firings.announceAlarms();
     }
@@ -438,7 +439,8 @@ public final class Partition implements Asker {
             turn.essential().retain(ofEssential);
             String name = type().number() + "-" + mailbox.index();
             PartitionImage image = new PartitionImage(mailbox,
-                    store.image(name, sink).with(ownTimers.image(name, sink)), store.freed(), ofUsers, ofEssential,
+                    store.image(name, sink).with(ownTimers.image(name, sink)), requests.image(name, sink),
+                    store.freed(), ofUsers, ofEssential,
                     underWay.stream().map(BroadcastPass::image).toList(), replies.unanswered());
             taken = true;
             return image;
@@ -465,7 +467,7 @@ public final class Partition implements Asker {
 
     /** Gives the current snapshot one more chunk of the image. Returns whether there was one. */
     public boolean saveNext() {
-        return store.saveNext() || ownTimers.saveNext();
+        return store.saveNext() || ownTimers.saveNext() || requests.saveNext();
     }
 
     // After all workers have ended

@@ -3,6 +3,8 @@ package io.kay.turn;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.inbox.RetainedBlock;
 import io.kay.reply.PendingReply;
 import io.kay.route.Mailbox;
@@ -13,6 +15,7 @@ import io.kay.store.StoreImage;
  *
  * @param mailbox the partition
  * @param store its instances
+ * @param tombstones the requests of its dead instances; null if its type has no request ids
  * @param freed ids that can be reused
  * @param ofUsers unread user messages in reading order
  * @param ofEssential unread essential messages
@@ -20,7 +23,8 @@ import io.kay.store.StoreImage;
  * @param replies replies that handlers wait for
  */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
-public record PartitionImage(Mailbox mailbox, StoreImage store, long[] freed, List<RetainedBlock> ofUsers,
+public record PartitionImage(Mailbox mailbox, StoreImage store, @Nullable StoreImage tombstones, long[] freed,
+        List<RetainedBlock> ofUsers,
         List<RetainedBlock> ofEssential, List<BroadcastPassImage> passes, List<PendingReply.Unanswered> replies) {
 
     /** All retained blocks. */

@@ -8,12 +8,11 @@ import io.kay.state.StateLayout;
 import io.kay.store.InstanceStore;
 
 /**
- * The request tables in the rows of one partition. A hidden alarm compacts each, so that an instance which hears nothing
+ * The request tables in the instances of one partition, or in its tombstones. A hidden alarm compacts each, so that an instance which hears nothing
  * more still gives its memory back. Owner only.
  */
 final class RequestTables {
 
-    private static final String ALARM = "#forget";
     private static final int ABSENT = -1;
 
     /** Delays the alarm, so that requests with a short keep do not have a large table compacted all the time. */
@@ -27,10 +26,14 @@ final class RequestTables {
     private final int alarmNumber;
 
     RequestTables(TurnState turn) {
+        this(turn, turn.store());
+    }
+
+    RequestTables(TurnState turn, InstanceStore store) {
         this.turn = turn;
-        this.store = turn.store();
+        this.store = store;
         this.table = offset(store.layout(), RequestTable.FIELD);
-        this.alarm = offset(store.layout(), ALARM);
+        this.alarm = offset(store.layout(), RequestTable.ALARM);
         this.alarmNumber = alarm == ABSENT ? ABSENT : turn.type().definition().alarms().size() - 1;
     }
 
@@ -43,9 +46,19 @@ final class RequestTables {
                 .orElse(ABSENT);
     }
 
+    /** Whether the rows have tables. */
+    boolean exist() {
+        return table != ABSENT;
+    }
+
     /** The time of the running or next handler, in microseconds of the expiry clock. */
     long now() {
         return turn.time().expiryMicros();
+    }
+
+    /** Reads no clock: during a restore, that would give a replay the present time. */
+    boolean isEmpty(int row) {
+        return new RequestTable(store.tails(), store.chunk(row), store.offset(row), table, 0).bytes() == 0;
     }
 
     RequestTable of(int row) {
@@ -54,8 +67,15 @@ final class RequestTables {
 
     /** Begins a new call on a row: an undo goes back no further than this. */
     void beginChange(int row) {
-        store.touch(row);
-        turn.dispatcher().at(store.chunk(row), store.offset(row));
+        if (store.equals(turn.store())) {
+            store.touch(row);
+            turn.dispatcher().at(store.chunk(row), store.offset(row));
+        } else {
+            store.settle();
+            store.touch(row);
+            store.tails().enter();
+            turn.mark().raise(); // it notices only changes of instances by itself
+        }
     }
 
     /** A touched row is about to get an entry that expires at a time. */
@@ -71,11 +91,12 @@ final class RequestTables {
         return number == alarmNumber;
     }
 
-    /** Drops the expired requests of a row. */
-    void compact(int row) {
+    /** Drops the expired requests of a row. Returns whether any remain. */
+    boolean compact(int row) {
         beginChange(row);
         long due = of(row).compact();
-        setAlarm(row, due == RowAlarm.NEVER ? RowAlarm.UNSET : due);
+        setAlarm(row, due == RequestTable.NOTHING_LEFT ? RowAlarm.UNSET : due);
+        return due != RequestTable.NOTHING_LEFT;
     }
 
     private void setAlarm(int row, long due) {

@@ -8,21 +8,28 @@ import io.kay.LimitExceededException;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.guard.UserCode;
 import io.kay.message.AnswerHandles;
-import io.kay.message.LateAnswer;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
+import io.kay.message.MessageTypes;
 import io.kay.reply.KeptOutcome;
 import io.kay.route.RegisteredType;
 import io.kay.state.RequestTable;
 import io.kay.state.RequestTable.Known;
 import io.kay.state.RequestTable.Request;
 import io.kay.state.RequestTable.Waiter;
+import io.kay.state.RowAlarm;
+import io.kay.store.ChunkSink;
 import io.kay.store.InstanceStore;
+import io.kay.store.StoreImage;
+import io.kay.store.Tombstones;
 
 /**
  * Calls the handlers of one partition that take an answer handle, or whose message has a request id, unless the instance
- * remembers the request. The record is written after the handler has returned, so a panic keeps nothing. What a handler
+ * remembers the request, or a dead one with its key. The record is written after the handler has returned, so a panic keeps nothing. What a handler
  * throws is passed on, as from the dispatcher. Owner only.
  */
 public final class Requests {
@@ -34,17 +41,27 @@ public final class Requests {
     private final ActorTypeDefinition<?> definition;
     private final HandleAnswers answers;
     private final RequestTables tables;
+    private final MessageTypes messages;
+    private final RequestLimits limits;
+    /** Null if the type has no request ids. */
+    private final @Nullable DeadRequests dead;
     private final AwaitedRequests awaited;
     /** By handler. */
     private final boolean[] taken;
 
-    Requests(TurnState turn, HandleAnswers answers) {
+    /** The record of a request, and the row that has it. */
+    private record Found(RequestTables tables, int row, Known known) {}
+
+    Requests(TurnState turn, PartitionServices services) {
         this.turn = turn;
         this.store = turn.store();
         this.definition = turn.type().definition();
-        this.answers = answers;
+        this.answers = new HandleAnswers(turn, services);
         this.tables = new RequestTables(turn);
-        this.awaited = new AwaitedRequests(turn, tables, answers);
+        this.messages = services.routing().registry().messages();
+        this.limits = new RequestLimits(turn, services.time());
+        this.dead = tables.exist() ? new DeadRequests(turn, tables, services) : null;
+        this.awaited = new AwaitedRequests(turn, tables, dead, answers);
         this.taken = new boolean[definition.handled().size()];
         for (int handler = 0; handler < taken.length; handler++) {
             MessageCodec<?> codec = definition.handled().get(handler);
@@ -53,8 +70,8 @@ public final class Requests {
                 answers.requireDistinct(codec);
             }
         }
-        if (definition.handled().contains(LateAnswer.CODEC)) {
-            store.beforeRemoval(awaited::dies);
+        if (dead != null) {
+            store.beforeRemoval(dead::dies);
         }
     }
 
@@ -71,17 +88,66 @@ public final class Requests {
         return awaited;
     }
 
+    /** What dead instances have left; null if the type has no request ids. */
+    public @Nullable Tombstones tombstones() {
+        return dead == null ? null : dead.tombstones();
+    }
+
+    /** The memory of the tombstones, in bytes. */
+    public long bytes() {
+        return dead == null ? 0 : dead.tombstones().store().bytes();
+    }
+
+    /** As {@link InstanceStore#tidy}, for the tombstones. */
+    boolean tidy() {
+        return dead != null && dead.tombstones().store().tidy();
+    }
+
+    /** As {@link InstanceStore#image}, for the tombstones; null if the type has no request ids. */
+    @Nullable
+    StoreImage image(String name, ChunkSink snapshot) {
+        return dead == null ? null : dead.tombstones().store().image("dead-" + name, snapshot);
+    }
+
+    /** As {@link InstanceStore#saveNext}, for the tombstones. */
+    boolean saveNext() {
+        return dead != null && dead.tombstones().store().saveNext();
+    }
+
+    /** When {@link #forget} has work, in microseconds since 1970. */
+    long nextDue() {
+        return dead == null ? RowAlarm.NEVER : dead.nextDue();
+    }
+
+    /** Drops some of the requests of dead instances that have expired. Returns whether that were all. */
+    boolean forget() {
+        return dead == null || dead.forget();
+    }
+
+    /** Handles a message or question that was sent. Its sender may have been told that it will be handled. */
+    Fate handleSent(int row, MessageType type, Object message) {
+        limits.warnOfBlankId(type, message);
+        return handle(row, type, message, AnswerHandles.unasked(), false);
+    }
+
     /**
-     * Handles a message or question.
+     * Handles a question that was asked.
      *
-     * @param asker gets the answer, now or later; {@link AnswerHandles#unasked} if nobody asked
+     * @param asker gets the answer, now or later; {@link AnswerHandles#unasked} in a replay
      */
-    Fate handle(int row, MessageType type, Object message, Answer<?> asker) {
+    Fate handleAsked(int row, MessageType type, Object question, Answer<?> asker) {
+        if (!AnswerHandles.leadsNowhere(asker)) { // a journal has a blank id only if an older kay has handled it
+            RequestLimits.requireId(type, question);
+        }
+        return handle(row, type, question, asker, true);
+    }
+
+    private Fate handle(int row, MessageType type, Object message, Answer<?> asker, boolean asked) {
         tables.beginChange(row);
         Request request = RequestHash.of(type.untyped(), message);
-        Known known = request == null ? null : find(row, type, request);
-        if (known != null) {
-            repeat(row, known, asker);
+        Found found = request == null ? null : find(row, type, message, request, asked);
+        if (found != null) {
+            repeat(found, asker);
             return Fate.LIVE;
         }
         if (type.codec().kind() != MessageCodec.Kind.QUESTION) {
@@ -100,12 +166,13 @@ public final class Requests {
         if (definition.answersLater(handler(type))) {
             throw new RefusedException(uncollectable(turn.type().name(), type));
         }
+        RequestLimits.requireId(type, question);
         Request request = RequestHash.of(type.untyped(), question);
-        Known known = request == null ? null : find(row, type, request);
-        if (known == null) {
+        Found found = request == null ? null : find(row, type, question, request, true);
+        if (found == null) {
             return ask(row, type, question, request);
         }
-        KeptOutcome outcome = outcome(known);
+        KeptOutcome outcome = outcome(found.known);
         if (outcome != null && outcome.isAnswerTo(type)) {
             return outcome.answer(type);
         }
@@ -120,46 +187,123 @@ public final class Requests {
     }
 
     /** The record of a request; null if it is new, and there is room for it. */
-    private @Nullable Known find(int row, MessageType type, Request request) {
-        RequestTable table = tables.of(row);
-        if (table.isCrowded()) {
-            tables.compact(row);
+    private @Nullable Found find(int row, MessageType type, Object message, Request request, boolean asked) {
+        if (tables.of(row).isCrowded()) {
+            var _ = tables.compact(row);
         }
-        Known known = table.find(request);
-        if (known != null && !isSame(known.request(), request, type)) {
-            throw new RequestConflictException(
-                    idPath(type) + " was used before for a request with other content; repeat"
-                            + " that one unchanged, or use a new id");
+        Found found = find(tables, row, request);
+        int predecessors = found != null || dead == null ? InstanceStore.NONE : dead.predecessors(row);
+        if (dead != null && predecessors != InstanceStore.NONE) {
+            found = find(dead.tables(), predecessors, request);
         }
-        if (known == null && table.bytes() > RequestTable.MAX_BYTES) {
-            throw new LimitExceededException(idPath(type) + ": this " + turn.type().name() + " remembers "
-                    + (RequestTable.MAX_BYTES >> 20)
-                    + " MiB of requests and takes no more; try again later, lower keep,"
-                    + " or spread the requests over more instances");
+        if (found == null) {
+            requireRoom(row, predecessors, type, asked);
+        } else if (!isSame(found.known.request(), request, type, message)) {
+            throw conflict(found.known.request(), type);
         }
-        return known;
+        return found;
     }
 
-    private static String idPath(MessageType type) {
-        return type.codec().type().getSimpleName() + "." + type.codec().requestIdName();
+    private static @Nullable Found find(RequestTables in, int row, Request request) {
+        Known known = in.of(row).find(request);
+        return known == null ? null : new Found(in, row, known);
+    }
+
+    /** The tombstone counts too, as the instance's death adds its table to it. */
+    private void requireRoom(int row, int predecessors, MessageType type, boolean asked) {
+        int left = dead == null || predecessors == InstanceStore.NONE ? 0 : dead.tables().of(predecessors).bytes();
+        if (!asked && tables.of(row).bytes() + left > RequestTable.MAX_BYTES_OF_SENT) { // better slow than a panic
+            var _ = tables.compact(row);
+            left = dead != null && left > 0 && dead.compact(predecessors) ? dead.tables().of(predecessors).bytes() : 0;
+        }
+        limits.requireRoom(row, type, tables.of(row).bytes() + left, asked);
+    }
+
+    /** Names no other id as a way out: the sender may be repeating a request that has taken effect. */
+    private RequestConflictException conflict(Request first, MessageType type) {
+        boolean known = definition.handled().stream().anyMatch(codec -> codec.hasNameHash(first.question()));
+        return new RequestConflictException(RequestLimits.idPath(type) + " was used before " + (known
+                ? "for a request with other content, which keeps its outcome. To retry that one, send it unchanged"
+                : "by a class that " + turn.type().name() + " no longer handles, and that request keeps its outcome."
+                        + " If the class was renamed, annotate it with @Formerly"));
     }
 
     /** Contents cannot be compared if an upgrade has changed the components in between. */
-    private static boolean isSame(Request first, Request again, MessageType type) {
-        return type.codec().hasNameHash(first.question())
-                && (first.schema() != again.schema() || first.content() == again.content());
+    private static boolean isSame(Request first, Request again, MessageType type, Object message) {
+        return type.codec().hasNameHash(first.question()) && (first.schema() != again.schema()
+                || first.content() == again.content()
+                || RequestHash.isOfSpelling(first.content(), type.codec(), message));
     }
 
-    private void repeat(int row, Known known, Answer<?> asker) {
+    private void repeat(Found found, Answer<?> asker) {
         if (AnswerHandles.leadsNowhere(asker)) {
             return;
         }
-        if (known.outcome() != null) {
-            answers.tell(asker, outcome(known));
-        } else if (tables.of(row).bytes() <= RequestTable.MAX_BYTES) { // else it times out: a refusal would be untrue
-            tables.of(row).add(new Waiter(known.ticket(), asker, known.expiry()));
+        RequestTable table = found.tables.of(found.row);
+        if (found.known.outcome() != null) {
+            answers.tell(asker, outcome(found.known));
+        } else if (table.bytes() <= RequestTable.MAX_BYTES_OF_SENT) { // else it times out: a refusal would be untrue
+            found.tables.beginChange(found.row);
+            table.add(new Waiter(found.known.ticket(), asker, found.known.expiry()));
         }
     }
+
+    // Recipients that are dead
+
+    /** A message whose id a tombstone has, and what the tombstone knows of it. */
+    private record Repetition(Found found, boolean isSame) {}
+
+    /** Whether the recipient of the message at an offset, which is not alive, has had a request with its id. */
+    boolean isKnownToDead(Block block, int offset) {
+        return repetition(block, offset) != null;
+    }
+
+    /**
+     * Handles the message or question at an offset in the place of its recipient, which is not alive, if that has had its
+     * id. Returns whether it did. A message with other content is left to become a dead letter.
+     */
+    boolean handleForDead(Block block, int offset) {
+        Repetition repetition = repetition(block, offset);
+        boolean asked = Envelope.kind(block, offset) == Envelope.QUESTION;
+        if (repetition == null || !(asked || repetition.isSame)) {
+            return false;
+        }
+        turn.counters().handled++;
+        if (asked) {
+            MessageType type = messages.of(Envelope.tag(block, offset));
+            Answer<?> asker = answers.of(type, Envelope.asker(block, offset), Envelope.number(block, offset));
+            if (repetition.isSame) {
+                repeat(repetition.found, asker);
+            } else {
+                answers.fail(asker, conflict(repetition.found.known.request(), type));
+            }
+        }
+        return true;
+    }
+
+    /** A timer's message is none: it must be seen to be dead, which ends its timer. */
+    private @Nullable Repetition repetition(Block block, int offset) {
+        if (dead == null) {
+            return null;
+        }
+        byte kind = Envelope.kind(block, offset);
+        MessageType type = messages.of(Envelope.tag(block, offset));
+        int row = kind == Envelope.TIMED || type.codec().requestIdName() == null ? InstanceStore.NONE
+                : dead.recipient(block, offset);
+        if (row == InstanceStore.NONE) {
+            return null;
+        }
+        RequestTables left = dead.tables();
+        return UserCode.call(() -> { // a record that its constructor rejects is no repetition of one that was handled
+            Object message = type.untyped().read(block, offset + Envelope.size(kind));
+            Request request = RequestHash.of(type.untyped(), message);
+            Found found = request == null ? null : find(left, row, request);
+            return request == null || found == null ? null
+                    : new Repetition(found, isSame(found.known.request(), request, type, message));
+        }).value();
+    }
+
+    // Calls of handlers
 
     /** Null if none has come, or if the class was no question then. */
     private static @Nullable KeptOutcome outcome(Known known) {
@@ -168,14 +312,13 @@ public final class Requests {
     }
 
     private Fate receive(int row, MessageType type, Object message, @Nullable Request request) {
-        if (turn.dispatcher().broadcast(handler(type), message, store.chunk(row), store.offset(row), 1, turn.world())
-                == 0) {
-            return Fate.DIE;
-        }
+        int survivors =
+                turn.dispatcher()
+                        .broadcast(handler(type), message, store.chunk(row), store.offset(row), 1, turn.world());
         if (request != null) {
             remember(row, type, request, NO_OUTCOME);
         }
-        return Fate.LIVE;
+        return survivors == 0 ? Fate.DIE : Fate.LIVE;
     }
 
     private Object ask(int row, MessageType type, Object question, @Nullable Request request) {
@@ -193,7 +336,8 @@ public final class Requests {
     }
 
     private Fate askForLater(int row, MessageType type, Object question, @Nullable Request request, Answer<?> asker) {
-        Answer<?> handle = request == null ? asker : awaited.handle(row, request);
+        Answer<?> handle =
+                request == null ? asker : awaited.handle(row, request, RequestHash.asWritten(type.codec(), question));
         try {
             Fate fate = turn.dispatcher().answerLater(handler(type), question, handle, turn.world());
             answers.owed().handled(handle, fate);

@@ -164,12 +164,12 @@ class AnswerHandlesTest {
         CompletableFuture<Long> answer = ask(order(Fate.DIE));
         assertThat(kay.count(Purse.class)).isZero();
         var _ = kay.findOrSpawn(new Purse.Open("ann"));
-        CompletableFuture<Long> ofSuccessor = kay.system().ask(Purse.of("ann"), order(Fate.LIVE));
+        CompletableFuture<Long> ofSuccessor = kay.system().ask(Purse.of("ann"), order(Fate.DIE));
         kay.run();
         tell(new Clerk.Grant(0, 7));
 
         assertThat(answer).isCompletedWithValue(7L);
-        assertThat(ofSuccessor).isNotDone();
+        assertThat(ofSuccessor).isCompletedWithValue(7L);
     }
 
     @Test

@@ -113,9 +113,8 @@ class RequestIdsTest {
     }
 
     @Test
-    void anEmptyTextIsNoId() {
-        assertThat(Stream.of("", "", "Aa", "BB", "Aa").map(id -> kay.ask(purse, note(id))))
-                .containsExactly(1L, 2L, 3L, 4L, 3L);
+    void textsWithOneHashCodeAreDifferentIds() {
+        assertThat(Stream.of("Aa", "BB", "Aa").map(id -> kay.ask(purse, note(id)))).containsExactly(1L, 2L, 1L);
     }
 
     @Test
@@ -133,12 +132,12 @@ class RequestIdsTest {
     }
 
     @Test
-    void recordsMoveWithTheirRowsAndEndWithTheirInstance() {
+    void recordsMoveWithTheirRows() {
         List<Id<Purse>> purses =
                 IntStream.range(0, 40).mapToObj(i -> kay.findOrSpawn(new Purse.Open("p" + i))).toList();
         IntStream.range(0, 80)
                 .forEach(i -> kay.send(purses.get(i % 40), new Purse.Deposit(i % 40, i % 2 == 0 ? -1 : 1)));
-        kay.system().send(new Purse.Open("p0"), new Purse.Deposit(0, 100));
+        kay.system().send(new Purse.Open("p0"), new Purse.Deposit(40, 100));
 
         assertThat(kay.collect(kay.system().all(Purse.class), new Purse.Balance(), Collectors.summingLong(it -> it)))
                 .isEqualTo(120);
@@ -220,6 +219,37 @@ class RequestIdsTest {
 
         assertThat(kay.ask(purse, new Purse.Export(1, Purse.of("bob"), 1))).containsExactly(0);
         assertThat(failure(new Purse.Export(1, Purse.of("eve"), 1))).isInstanceOf(RequestConflictException.class);
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void aFullInstanceWarnsEarlyAndDropsNothingThatWasSent() {
+        kay.allowPanics();
+        try (CapturedLog log = new CapturedLog()) {
+            IntStream.range(0, 26).forEach(this::sendLargeRequest);
+            assertThat(log.text()).containsOnlyOnce("Purse " + purse + " remembers 48 MiB of requests");
+            IntStream.range(26, 100).forEach(this::sendLargeRequest);
+            assertThat(log.text()).contains("remembers 98 MiB");
+        }
+        assertThat(failure(note("asked"))).hasMessageContaining("try again later with the same id");
+        kay.send(purse, new Purse.Deposit(-1, 10));
+        kay.send(purse, note("sent"));
+        assertThat(balance()).isEqualTo(11);
+
+        IntStream.range(100, 112).forEach(this::sendLargeRequest);
+        kay.send(purse, new Purse.Deposit(-2, 100));
+        kay.run();
+        assertThat(kay.system().panics().getFirst().cause()).hasMessageContainingAll("224 MiB", "RETRY_MESSAGE");
+        kay.advance(Duration.ofHours(25));
+        resume(ResumeAction.RETRY_MESSAGE);
+
+        assertThat(balance()).isEqualTo(111);
+        assertThat(kay.deadLetters()).isEmpty();
+    }
+
+    private void sendLargeRequest(int request) {
+        kay.send(purse, new Purse.Export(request, Purse.of("bob"), 2 << 20));
+        kay.run();
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.message.MessageCodec;
 import io.kay.message.MessageTypes;
 import io.kay.state.RequestTable.Request;
 
@@ -42,5 +43,24 @@ class RequestHashTest {
         assertThat(RequestHash.of(types.of(buy).untyped(), buy))
                 .isEqualTo(new Request(-3042373499556358441L, -1430356785447410456L, -362408178, -1047752084,
                         627970099529251473L));
+    }
+
+    private static Buy buy(String price, double weight) {
+        return new Buy("order-1", new UUID(1, 2), Map.of(Fate.LIVE, new BigDecimal(price)), Optional.empty(),
+                new double[] {weight}, 3);
+    }
+
+    /** The numbers are what kay 72ba3d1d stored for these messages. */
+    @Test
+    void aHashOfTheSpellingStillMatchesItsRetries() {
+        MessageCodec<?> codec = ActorTypeDefinitions.of(Shop.class).handled().getFirst();
+        long padded = -2268929021726873316L;
+        long negativeZero = 8491874686030912268L;
+
+        assertThat(RequestHash.asWritten(codec, buy("10.50", 0.5))).isEqualTo(padded);
+        assertThat(RequestHash.isOfSpelling(padded, codec, buy("10.50", 0.5))).isTrue();
+        assertThat(RequestHash.isOfSpelling(padded, codec, buy("10.5", 0.5))).isTrue();
+        assertThat(RequestHash.isOfSpelling(padded, codec, buy("10.501", 0.5))).isFalse();
+        assertThat(RequestHash.isOfSpelling(negativeZero, codec, buy("1E+3", -0.0))).isTrue();
     }
 }

@@ -88,7 +88,6 @@ final class RequestReader {
 
     /** Reports the handlers that an actor type cannot serve. */
     void check(TypeElement type, List<Handler> handlers, List<AlarmModel> alarms) {
-        long idle = alarms.stream().filter(AlarmModel::idle).mapToLong(AlarmModel::period).findFirst().orElse(0);
         for (Handler handler : handlers) {
             String path = Members.path(handler.method());
             boolean remembers = handler.request().isPresent() && handler.message().recipientInPages(mirrors).isEmpty();
@@ -96,11 +95,6 @@ final class RequestReader {
                 diagnostics.error(type, path + ": actors in pages neither answer later nor remember requests; remove "
                         + (remembers ? "@RequestId" : "the Answer, and return the answer"));
             }
-            handler.request()
-                    .filter(request -> idle > 0 && idle < request.keepMicros())
-                    .ifPresent(request -> diagnostics.error(type, Names.display(type) + ": an idle instance would die"
-                            + " and forget " + handler.message().name() + " before its keep = \"" + request.keep()
-                            + "\" is over; raise the time of @ExpireWhenIdle, or lower keep in @RequestId"));
         }
         if (alarms.size() == Long.SIZE && handlers.stream().anyMatch(handler -> handler.request().isPresent())) {
             diagnostics.error(type, Names.display(type) + ": request ids take one of the " + Long.SIZE

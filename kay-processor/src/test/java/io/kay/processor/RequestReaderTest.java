@@ -19,16 +19,13 @@ class RequestReaderTest extends RefusalTest {
     }
 
     @Test
-    void anInstanceOutlivesItsRecords() {
-        String cart = """
-                @ActorType @ExpireWhenIdle("30m") abstract class Cart implements Actor<Cart> { // here
-                    record Pay(@RequestId(keep = "KEEP") long id) implements Message<Cart> {}
+    void recordsMayOutliveAnIdleInstance() {
+        assertAccepted("""
+                @ActorType @ExpireWhenIdle("30m") abstract class Cart implements Actor<Cart> {
+                    record Pay(@RequestId(keep = "24h") long id) implements Message<Cart> {}
                     @Receive void pay(Pay pay) {}
                 }
-                """;
-        assertRefused(cart.replace("KEEP", "31m"), "Cart: an idle instance would die and forget Cart.Pay before its"
-                + " keep = \"31m\" is over; raise the time of @ExpireWhenIdle, or lower keep in @RequestId");
-        assertAccepted(cart.replace("KEEP", "30m"));
+                """);
     }
 
     @Test

@@ -82,6 +82,11 @@ class IdempotencyKeyTests {
             return note.id() + note.lines();
         }
 
+        @PostMapping("/notes/{till}")
+        void notes(@PathVariable Id<Till> till, @RequestBody List<Till.Note> notes) {
+            notes.forEach(note -> system.send(till, note));
+        }
+
         @PostMapping("/optional")
         String optional(@IdempotencyKey Optional<Long> number) {
             return number.toString();
@@ -125,7 +130,9 @@ class IdempotencyKeyTests {
         assertThat(post(till, "{'cents': 5}", KEY).body()).isEqualTo("5");
         assertThat(post(till, "{'cents': 5}", OTHER).body()).isEqualTo("10");
         assertThat(post(till, "{'cents': 5}", "\"" + KEY + "\"").body()).isEqualTo("5");
-        assertProblem(post(till, "{'cents': 6}", KEY), 422, "already used for another request");
+        HttpResponse<String> conflict = post(till, "{'cents': 6}", KEY);
+        assertProblem(conflict, 422, "already used for another request");
+        assertThat(conflict.body()).contains("send it unchanged").doesNotContain("new");
     }
 
     @ParameterizedTest
@@ -150,6 +157,25 @@ class IdempotencyKeyTests {
         assertThat(post("/note", "{'lines': {}, 'id': 'a'}", "a").body()).isEqualTo("a{}");
         assertThat(post("/note", " {'lines': {'id': 'ä'}, 'id' : null }", "a").body()).isEqualTo("a{id=ä}");
         assertProblem(post("/note", "{'lines': {}, 'id': 'mrkr'}", "MRKR"), 400, "differs from id");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " ", "\\t\\u2003"})
+    void aBlankIdInTheBodyIsRefused(String id) throws Exception {
+        Id<Till> till = shop.system().spawn(new Till.Open());
+
+        assertProblem(post("/note", "{'lines': {}, 'id': '" + id + "'}"), 400, "body, id, is empty or blank");
+        assertProblem(post("/note", "{'lines': {}, 'id': '" + id + "'}", "a"), 400, "empty or blank");
+        assertProblem(post("/routed", "{'number': '" + id + "'}"), 400, "empty or blank");
+        assertProblem(post("/body/" + till, "{'request_id': '" + id + "', 'cents': 5}"), 400, "empty or blank");
+        assertProblem(post("/notes/" + till, "[{'lines': {}, 'id': '" + id + "'}]"), 400, "Note.id is empty or blank");
+    }
+
+    @Test
+    void aBlankHeaderIsRefused() throws Exception {
+        assertProblem(post("/note", "{'lines': {}}", "\"  \""), 400, "Idempotency-Key is blank");
+        assertProblem(post("/note", "{'lines': {}}", ""), 400, "Idempotency-Key");
+        assertProblem(post("/optional", "", ""), 400, "Idempotency-Key");
     }
 
     @Test

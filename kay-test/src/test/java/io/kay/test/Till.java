@@ -14,7 +14,9 @@ abstract class Till implements Actor<Till> {
 
     record Open() implements Spawning<Till> {}
 
-    /** An empty text is no request id. */
+    /** As {@link Sell}, without a request id. */
+    record Ring() implements Question<Till, Integer> {}
+
     record Sell(@RequestId String request) implements Question<Till, Integer> {}
 
     protected abstract int sales();
@@ -28,6 +30,11 @@ abstract class Till implements Actor<Till> {
 
     @Receive
     int sell(Sell sell) {
+        return ring(new Ring());
+    }
+
+    @Receive
+    int ring(Ring ring) {
         sales(sales() + 1);
         return sales();
     }

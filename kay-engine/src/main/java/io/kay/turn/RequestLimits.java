@@ -1,0 +1,112 @@
+package io.kay.turn;
+
+import java.util.concurrent.TimeUnit;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Id;
+import io.kay.LimitExceededException;
+import io.kay.annotation.RequestId;
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.MessageType;
+import io.kay.state.RequestTable;
+
+/**
+ * What becomes of a request that cannot be remembered, as its id is blank or its table is full. One that was asked is
+ * refused. One that was sent is never dropped: its sender cannot be told. Owner only, except for static methods.
+ */
+public final class RequestLimits {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RequestId.class);
+
+    private static final int WARNING_BYTES = RequestTable.MAX_BYTES / 4;
+    private static final long WARNING_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final int MIB = 20;
+    private static final String REMEDY = "lower keep in @RequestId, or spread the requests over more instances";
+
+    private final TurnState turn;
+    private final TimeSource time;
+    private final ReportLimit blankIds;
+    private long nextWarning;
+    /** The size of the table in the last warning. One that has doubled since does not wait for the pause to end. */
+    private int warnedBytes;
+
+    RequestLimits(TurnState turn, TimeSource time) {
+        this.turn = turn;
+        this.time = time;
+        this.blankIds = new ReportLimit(time);
+        this.nextWarning = time.nanoTime();
+    }
+
+    static String idPath(MessageType type) {
+        return type.codec().type().getSimpleName() + "." + type.codec().requestIdName();
+    }
+
+    /** Whether a message has a request id that is empty or white space. Runs its accessor. */
+    public static boolean hasBlankId(MessageType type, Object message) {
+        return type.codec().requestIdName() != null && type.untyped().requestId(message) instanceof String id
+                && id.isBlank();
+    }
+
+    /** Why a message with a blank id is refused. */
+    public static String blankId(MessageType type) {
+        return idPath(type) + " is empty or blank, so a retry could take effect twice. Give each request an id of its"
+                + " own, and repeat that id with every retry";
+    }
+
+    static void requireId(MessageType type, Object message) {
+        if (hasBlankId(type, message)) {
+            throw new LimitExceededException(blankId(type));
+        }
+    }
+
+    /** Such a message comes from a handler, or was stored before its class had the id. */
+    void warnOfBlankId(MessageType type, Object message) {
+        if (hasBlankId(type, message)) {
+            blankIds.report(others -> LOG.warn("{} got a message without a usable request id, and {} others since the"
+                    + " last report: {}", turn.type().name(), others, blankId(type)));
+        }
+    }
+
+    /**
+     * Lets a new request in.
+     *
+     * @param bytes what its instance remembers so far
+     * @throws LimitExceededException to refuse a question that was asked
+     * @throws IllegalStateException for a panic, which keeps a message that was sent
+     */
+    void requireRoom(int row, MessageType type, int bytes, boolean asked) {
+        if (bytes <= WARNING_BYTES) {
+            return;
+        }
+        warn(row, bytes);
+        if (asked && bytes > RequestTable.MAX_BYTES) {
+            throw new LimitExceededException(full(type, RequestTable.MAX_BYTES) + "; try again later with the same id, "
+                    + REMEDY);
+        }
+        if (bytes > RequestTable.MAX_BYTES_OF_SENT) {
+            throw new IllegalStateException(full(type, RequestTable.MAX_BYTES_OF_SENT) + ". This message is not handled"
+                    + " yet; resume with RETRY_MESSAGE when older requests have expired. To prevent this, " + REMEDY);
+        }
+    }
+
+    private String full(MessageType type, int bytes) {
+        return idPath(type) + ": this " + turn.type().name() + " remembers " + (bytes >> MIB)
+                + " MiB of requests and takes no more";
+    }
+
+    private void warn(int row, int bytes) {
+        long now = time.nanoTime();
+        if (now - nextWarning >= 0 || bytes / 2 >= warnedBytes) {
+            nextWarning = now + WARNING_PAUSE_NANOS;
+            warnedBytes = bytes;
+            UserCode.log(() -> LOG.warn(
+                    "{} {} remembers {} MiB of requests. At {} MiB it refuses new questions, and at {}"
+                            + " MiB a new message is a panic; {}",
+                    turn.type().name(), new Id<>(turn.store().id(row)),
+                    bytes >> MIB, RequestTable.MAX_BYTES >> MIB, RequestTable.MAX_BYTES_OF_SENT >> MIB, REMEDY));
+        }
+    }
+}

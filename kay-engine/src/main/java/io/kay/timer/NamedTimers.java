@@ -95,7 +95,7 @@ final class NamedTimers {
         TimerHandle added = null;
         if (command.kind() == Envelope.SET_NAMED_TIMER) {
             TimerSpec before = former == null ? null : former.home().spec(former);
-            if (before != null && before.isSameAs(command.spec())) {
+            if (before != null && before.isSameAs(command.spec(), registry.messages())) {
                 return null;
             }
             added = homes.homeOf(command.spec().to(), null).add(command.spec(), command.due(), journal);

@@ -254,7 +254,8 @@ public final class PartitionTimers {
         for (int step = 0; step <= (exact ? 0 : 2 * rows.count()); step++) {
             int row = step % 2 == 0 ? expected + step / 2 : expected - step / 2 - 1;
             if (row >= 0 && row < rows.count() && !rows.isFree(row) && rows.to(row) == spec.to()
-                    && (exact ? rows.number(row) == number : rows.spec(row).isSameAs(spec))) {
+                    && (exact ? rows.number(row) == number
+                            : rows.spec(row).isSameAs(spec, system.registry.messages()))) {
                 cancel(new TimerHandle(this, rows.number(row), row), true);
                 return;
             }

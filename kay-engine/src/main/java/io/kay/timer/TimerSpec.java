@@ -1,11 +1,11 @@
 package io.kay.timer;
 
-import java.util.Arrays;
-
 import org.jspecify.annotations.Nullable;
 
 import io.kay.message.Envelope;
+import io.kay.message.MessageTypes;
 import io.kay.route.EncodedMessage;
+import io.kay.snapshot.MessageValues;
 
 /**
  * The arguments with which a timer was set.
@@ -18,9 +18,10 @@ import io.kay.route.EncodedMessage;
 @SuppressWarnings("ArrayRecordComponent") // compared by isSameAs
 public record TimerSpec(@Nullable String name, Repeat repeat, long interval, long to, short tag, byte[] payload) {
 
-    boolean isSameAs(TimerSpec other) {
+    /** Compares the messages by value: the order of a {@code Map.of} differs from process to process. */
+    boolean isSameAs(TimerSpec other, MessageTypes messages) {
         return repeat == other.repeat && interval == other.interval && to == other.to && tag == other.tag
-                && Arrays.equals(payload, other.payload);
+                && MessageValues.areEqual(messages.of(tag).codec().declaredSchema(), payload, other.payload);
     }
 
     /** Its message with an envelope. */

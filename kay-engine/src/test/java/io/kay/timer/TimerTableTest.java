@@ -51,7 +51,10 @@ class TimerTableTest {
                     Expected other = byTime.floor(new Expected(random.nextInt(-20, 20), number / 2, EIGHT_BYTES));
                     Expected ended = other == null ? byTime.first() : other;
                     int row = table.find(ended.number);
-                    assertThat(table.rows.spec(row).isSameAs(ended.spec)).isTrue();
+                    TimerSpec stored = table.rows.spec(row);
+                    assertThat(stored.letter()).isEqualTo(ended.spec.letter());
+                    assertThat(stored.repeat()).isEqualTo(ended.spec.repeat());
+                    assertThat(stored.interval()).isEqualTo(ended.spec.interval());
                     String name = "ä" + ended.number;
                     assertThat(table.find(name, (int) TimerNames.hash(name))).isEqualTo(named ? row : TimerTable.NONE);
                     table.remove(row);

@@ -13,8 +13,7 @@ import java.lang.annotation.Target;
  *
  * <p>Each instance has one set of ids for all its messages. A known id with other content or in another class fails a
  * question with a {@code RequestConflictException}, and makes a message a dead letter. Content is compared by value, so 10.50 is 10.5.
- * An empty or blank {@code String} is refused: the system's {@code send} and {@code ask} throw an
- * {@code InvalidIdException}.
+ * An empty {@code String} is no id: such a message is handled each time. In JSON and over HTTP it is refused.
  */
 @Documented
 @Target(ElementType.RECORD_COMPONENT)

@@ -4,7 +4,6 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.InvalidIdException;
 import io.kay.LimitExceededException;
 import io.kay.MessageTooLargeException;
 import io.kay.dispatch.TextLimit;
@@ -14,7 +13,6 @@ import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.route.MessageFinder;
 import io.kay.route.Registry;
-import io.kay.turn.RequestLimits;
 
 /**
  * Refuses a message from outside that exceeds a limit, while its sender can still be told. Runs accessors of users, so
@@ -27,8 +25,6 @@ final class MessageLimits {
     private final int maxBytes;
     /** By tag, the limits of each actor type that handles the message; empty if one of them has none. */
     private final TextLimit<?>[][][] texts;
-    /** By tag. */
-    private final boolean[] hasRequestId;
 
     MessageLimits(Registry registry, Ingress ingress, int maxBytes) {
         this.finder = registry.finder();
@@ -39,8 +35,6 @@ final class MessageLimits {
                 .stream()
                 .map(type -> textLimits(registry, type))
                 .toArray(TextLimit<?>[][][]::new);
-        this.hasRequestId = new boolean[texts.length];
-        registry.messages().all().forEach(type -> hasRequestId[type.tag()] = type.codec().requestIdName() != null);
     }
 
     private static TextLimit<?>[][] textLimits(Registry registry, MessageType message) {
@@ -68,16 +62,12 @@ final class MessageLimits {
     /**
      * Checks a message.
      *
-     * @throws InvalidIdException if its request id is a blank text
      * @throws LimitExceededException if no actor type that handles it could store its texts
      * @throws MessageTooLargeException if it is larger than the system allows
      */
     void check(MessageType type, Object message) {
         if (type.size() != MessageCodec.VARIABLE) {
             return;
-        }
-        if (hasRequestId[type.tag()] && RequestLimits.hasBlankId(type, message)) {
-            throw new InvalidIdException(RequestLimits.blankId(type));
         }
         if (texts[type.tag()].length > 0) {
             checkTexts(texts[type.tag()], message);

@@ -310,8 +310,7 @@ final class MessageLoop {
         turn.dispatcher().at(store.chunk(row), store.offset(row));
         Fate fate;
         try {
-            fate = requests.handleSent(row, sent,
-                    checked(sent, sent.untyped().read(block, batch.payloads[message]), block, offset));
+            fate = requests.handleSent(row, sent, sent.untyped().read(block, batch.payloads[message]));
         } finally {
             reached(block, offset, batch.end(message), 1);
         }
@@ -320,14 +319,6 @@ final class MessageLoop {
             batch.died(message, store.count());
         }
         return message + 1;
-    }
-
-    /** What a page sends has not passed the checks for external senders. */
-    private static Object checked(MessageType type, Object message, Block block, int offset) {
-        if (Envelope.isFromGuest(block, offset)) {
-            RequestLimits.requireId(type, message);
-        }
-        return message;
     }
 
     private void handled(int row, Block block, int offset, Fate fate) {
@@ -460,7 +451,7 @@ final class MessageLoop {
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));
         turn.beforeCalls(MessageKind.QUESTION, asked.tag(), row);
         if (requests.takes(handler)) {
-            handled(row, block, offset, requests.handleAsked(row, asked, checked(asked, question, block, offset),
+            handled(row, block, offset, requests.handleAsked(row, asked, question,
                     requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset))));
             return;
         }

@@ -14,10 +14,10 @@ import io.kay.message.MessageType;
 import io.kay.state.RequestTable;
 
 /**
- * What becomes of a request that cannot be remembered, as its id is blank or its table is full. One that was asked is
- * refused. One that was sent is never dropped: its sender cannot be told. Owner only, except for static methods.
+ * What becomes of a request that cannot be remembered, as its id is empty or its table is full. A full table refuses
+ * one that was asked. One that was sent is never dropped: its sender cannot be told. Owner only.
  */
-public final class RequestLimits {
+final class RequestLimits {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestId.class);
 
@@ -28,7 +28,7 @@ public final class RequestLimits {
 
     private final TurnState turn;
     private final TimeSource time;
-    private final ReportLimit blankIds;
+    private boolean warnedOfEmptyId;
     private long nextWarning;
     /** The size of the table in the last warning. One that has doubled since does not wait for the pause to end. */
     private int warnedBytes;
@@ -36,7 +36,6 @@ public final class RequestLimits {
     RequestLimits(TurnState turn, TimeSource time) {
         this.turn = turn;
         this.time = time;
-        this.blankIds = new ReportLimit(time);
         this.nextWarning = time.nanoTime();
     }
 
@@ -44,29 +43,13 @@ public final class RequestLimits {
         return type.codec().type().getSimpleName() + "." + type.codec().requestIdName();
     }
 
-    /** Whether a message has a request id that is empty or white space. Runs its accessor. */
-    public static boolean hasBlankId(MessageType type, Object message) {
-        return type.codec().requestIdName() != null && type.untyped().requestId(message) instanceof String id
-                && id.isBlank();
-    }
-
-    /** Why a message with a blank id is refused. */
-    public static String blankId(MessageType type) {
-        return idPath(type) + " is empty or blank, so a retry could take effect twice. Give each request an id of its"
-                + " own, and repeat that id with every retry";
-    }
-
-    static void requireId(MessageType type, Object message) {
-        if (hasBlankId(type, message)) {
-            throw new LimitExceededException(blankId(type));
-        }
-    }
-
-    /** Such a message comes from a handler, or was stored before its class had the id. */
-    void warnOfBlankId(MessageType type, Object message) {
-        if (hasBlankId(type, message)) {
-            blankIds.report(others -> LOG.warn("{} got a message without a usable request id, and {} others since the"
-                    + " last report: {}", turn.type().name(), others, blankId(type)));
+    /** An empty text is no id. That may be meant, but more often a client has left it out. */
+    void warnOfEmptyId(MessageType type) {
+        if (!warnedOfEmptyId && type.codec().requestIdName() != null) {
+            warnedOfEmptyId = true;
+            UserCode.log(() -> LOG.warn("{} got a message whose request id {} is empty, so a retry takes effect again."
+                    + " Give each request an id of its own. Not logged again for this partition", turn.type().name(),
+                    idPath(type)));
         }
     }
 

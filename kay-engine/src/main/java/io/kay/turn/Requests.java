@@ -126,7 +126,6 @@ public final class Requests {
 
     /** Handles a message or question that was sent. Its sender may have been told that it will be handled. */
     Fate handleSent(int row, MessageType type, Object message) {
-        limits.warnOfBlankId(type, message);
         return handle(row, type, message, AnswerHandles.unasked(), false);
     }
 
@@ -136,15 +135,15 @@ public final class Requests {
      * @param asker gets the answer, now or later; {@link AnswerHandles#unasked} in a replay
      */
     Fate handleAsked(int row, MessageType type, Object question, Answer<?> asker) {
-        if (!AnswerHandles.leadsNowhere(asker)) { // a journal has a blank id only if an older kay has handled it
-            RequestLimits.requireId(type, question);
-        }
         return handle(row, type, question, asker, true);
     }
 
     private Fate handle(int row, MessageType type, Object message, Answer<?> asker, boolean asked) {
         tables.beginChange(row);
         Request request = RequestHash.of(type.untyped(), message);
+        if (request == null) {
+            limits.warnOfEmptyId(type);
+        }
         Found found = request == null ? null : find(row, type, message, request, asked);
         if (found != null) {
             repeat(found, asker);
@@ -166,7 +165,6 @@ public final class Requests {
         if (definition.answersLater(handler(type))) {
             throw new RefusedException(uncollectable(turn.type().name(), type));
         }
-        RequestLimits.requireId(type, question);
         Request request = RequestHash.of(type.untyped(), question);
         Found found = request == null ? null : find(row, type, question, request, true);
         if (found == null) {

@@ -112,11 +112,6 @@ final class Sales {
         record Quote(@RequestId String request, Map<String, Line> lines, double[] rates)
                 implements Question<Voucher, Integer> {}
 
-        /** Has a handler send and ask a {@link Quote} with this id. */
-        record Relay(String request) implements Message<Voucher> {}
-
-        record Told(boolean refused) implements Message<Voucher> {}
-
         abstract int quotes();
 
         abstract void quotes(int value);
@@ -135,18 +130,6 @@ final class Sales {
             quotes(quotes() + 1);
             return quotes();
         }
-
-        @Receive
-        void relay(Relay relay, World world) {
-            Quote quote = new Quote(relay.request(), Map.of(), new double[0]);
-            world.send(id(), quote);
-            world.ask(id(), quote)
-                    .thenSend(id(), _ -> new Told(false))
-                    .orElseSend(id(), thrown -> new Told(thrown instanceof RefusedException));
-        }
-
-        @Receive
-        void told(Told told) {}
     }
 
     @ActorType(name = "Ledger", partitions = 1)

@@ -13,11 +13,8 @@ import java.util.TreeMap;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
-import io.kay.InvalidIdException;
 import io.kay.RequestConflictException;
 import io.kay.requests.Sales.Voucher;
 import io.kay.requests.Sales.Voucher.Line;
@@ -71,28 +68,15 @@ class SameMessageTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", " \t"})
-    void aBlankIdIsRefusedWhereTheSenderCanBeTold(String id) {
-        Quote quote = new Quote(id, Map.of(), new double[0]);
-
-        assertThatThrownBy(() -> kay.send(voucher, quote)).isInstanceOf(InvalidIdException.class)
-                .hasMessageStartingWith("Quote.request is empty or blank");
-        assertThatThrownBy(() -> kay.ask(voucher, quote)).isInstanceOf(InvalidIdException.class);
-        assertThatThrownBy(() -> setTimer(quote)).isInstanceOf(InvalidIdException.class);
-        assertThat(kay.state(voucher)).containsEntry("quotes", 0);
-    }
-
     @Test
-    void aHandlersBlankIdFailsItsAskButLosesNoMessage() {
+    void anEmptyIdIsHandledEachTimeAndWarnedOfOnce() {
         try (CapturedLog log = new CapturedLog()) {
-            kay.send(voucher, new Voucher.Relay(""));
-            kay.send(voucher, new Voucher.Relay(""));
+            kay.send(voucher, new Quote("", Map.of(), new double[0]));
+            kay.send(voucher, new Quote("", Map.of(), new double[0]));
             kay.run();
 
-            assertThat(log.warnings()).anyMatch(line -> line.contains("without a usable request id"));
+            assertThat(log.text()).containsOnlyOnce("request id Quote.request is empty");
         }
-        kay.expect(new Voucher.Told(true));
         assertThat(kay.state(voucher)).containsEntry("quotes", 2);
     }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.KeyedSpawning;
 import io.kay.annotation.MaxLength;
+import io.kay.annotation.RequestId;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
@@ -56,6 +57,10 @@ final class MessageCheck {
                 String part = part(path, component.getName());
                 Object value = valueOf(accessor, group);
                 require(part, value, depth);
+                if (value instanceof String id && id.isBlank() && component.isAnnotationPresent(RequestId.class)) {
+                    throw new InvalidMessageException(part + " is empty or blank, so a retry could take effect twice."
+                            + " Give each request an id of its own, and repeat that id with every retry");
+                }
                 MaxLength limit = component.getAnnotation(MaxLength.class);
                 if (limit != null) {
                     requireLength(part, value, limit.value());

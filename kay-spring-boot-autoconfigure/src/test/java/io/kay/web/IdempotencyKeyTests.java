@@ -168,7 +168,7 @@ class IdempotencyKeyTests {
         assertProblem(post("/note", "{'lines': {}, 'id': '" + id + "'}", "a"), 400, "empty or blank");
         assertProblem(post("/routed", "{'number': '" + id + "'}"), 400, "empty or blank");
         assertProblem(post("/body/" + till, "{'request_id': '" + id + "', 'cents': 5}"), 400, "empty or blank");
-        assertProblem(post("/notes/" + till, "[{'lines': {}, 'id': '" + id + "'}]"), 400, "Note.id is empty or blank");
+        assertProblem(post("/notes/" + till, "[{'lines': {}, 'id': '" + id + "'}]"), 400, "id is empty or blank");
     }
 
     @Test

@@ -24,7 +24,7 @@ import io.kay.engine.Engine;
 /** Crashes as a user's test sees them. */
 class CrashesTest {
 
-    private static final Till.Ring SELL = new Till.Ring();
+    private static final Till.Sell SELL = new Till.Sell("");
 
     private final ActorTestKitBuilder tills = ActorTestKit.of(Till.class).commits();
 

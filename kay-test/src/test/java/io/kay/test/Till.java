@@ -14,9 +14,7 @@ abstract class Till implements Actor<Till> {
 
     record Open() implements Spawning<Till> {}
 
-    /** As {@link Sell}, without a request id. */
-    record Ring() implements Question<Till, Integer> {}
-
+    /** An empty text is no request id. */
     record Sell(@RequestId String request) implements Question<Till, Integer> {}
 
     protected abstract int sales();
@@ -30,11 +28,6 @@ abstract class Till implements Actor<Till> {
 
     @Receive
     int sell(Sell sell) {
-        return ring(new Ring());
-    }
-
-    @Receive
-    int ring(Ring ring) {
         sales(sales() + 1);
         return sales();
     }

@@ -2,6 +2,7 @@ package io.kay.browser;
 
 import java.util.UUID;
 
+import io.kay.api.Internal;
 import io.kay.message.Block;
 
 /** What a {@link BrowserWorld} needs of the page around it. */
@@ -24,6 +25,7 @@ public interface PagePort {
     }
 
     /** {@return a random UUID of version 4} {@code World.newUuid()} returns it. */
+    @Internal
     default UUID randomUuid() {
         return UUID.randomUUID();
     }

@@ -68,6 +68,7 @@ public final class ActorTypeDefinitions {
      * @param definition generated code
      * @throws StaleDefinitionException if it was generated for other versions of them
      */
+    @Internal
     public static void requireCurrent(ActorTypeDefinition<?> definition) {
         DefinitionCheck.require(definition);
     }

@@ -1,6 +1,6 @@
 package io.kay.persistence;
 
-/** Internal: the cause of a refusal to drop values that may only have a new name. Spring's failure analysis finds it. */
+/** The cause of a refusal to drop values that may only have a new name. Spring's failure analysis finds it. */
 public final class AmbiguousUpgrade extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -138,7 +138,9 @@ public final class IngressJournal implements AtCut {
         ByteBuffer section = ByteBuffer.allocate(Long.BYTES + 1);
         section.putLong(file).put((byte) (journal == null ? 0 : 1));
         writer.section(SECTION, section.array(), section.capacity());
-        times.write(writer, journal != null);
+        if (journal != null) {
+            times.write(writer);
+        }
     }
 
     @Override

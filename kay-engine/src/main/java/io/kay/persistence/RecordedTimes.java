@@ -16,7 +16,6 @@ import io.kay.message.Moment;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.snapshot.SnapshotWriter;
-import io.kay.timer.ClockEpoch;
 import io.kay.timer.ClockJumps;
 import io.kay.timer.SystemTime;
 import io.kay.timer.Ticks;
@@ -31,8 +30,6 @@ import io.kay.turn.Partitions;
 public final class RecordedTimes {
 
     private static final String SECTION = "times";
-    /** Has the lag of the expiry clock, if there is one. Versions that would misread the deadlines refuse the section. */
-    private static final String JUMPS = "jumps";
 
     private final Partitions partitions;
     private final Ticks ticks;
@@ -43,7 +40,6 @@ public final class RecordedTimes {
     /** Only the thread that takes a snapshot, as are the next. */
     private final ByteBuffer taken;
     private byte[] takenJumps = {};
-    private ClockEpoch takenEpoch;
 
     /** The times of a system whose snapshot, if it has one, is about to be restored. */
     public RecordedTimes(Partitions partitions, @Nullable SnapshotReader snapshot, JournalContents journal) {
@@ -52,7 +48,6 @@ public final class RecordedTimes {
         this.snapshot = snapshot;
         this.journal = journal;
         this.jumps = ticks.time().jumps();
-        this.takenEpoch = jumps.latest();
         this.started = ticks.time().now();
         this.taken = ByteBuffer.allocate(Moment.BYTES + partitions.all().size() * (2 * Integer.BYTES + Moment.BYTES));
         ticks.resumed(journal.started().orElse(started));
@@ -142,7 +137,6 @@ public final class RecordedTimes {
             put(taken.putInt(each.type().number()).putInt(each.mailbox().index()), each.turn().cause().newest());
         }
         takenJumps = jumps.save(ticks.time().uptime());
-        takenEpoch = jumps.latest();
     }
 
     void writeClock(DataOutput out, long uptime) throws IOException {
@@ -150,13 +144,8 @@ public final class RecordedTimes {
         out.write(takenJumps);
     }
 
-    void write(SnapshotWriter writer, boolean journaled) {
-        if (takenEpoch.hasLargeLag()) {
-            writer.section(JUMPS, ByteBuffer.allocate(Long.BYTES).putLong(takenEpoch.lagMicros()).array(), Long.BYTES);
-        }
-        if (journaled) {
-            writer.section(SECTION, taken.array(), taken.capacity());
-        }
+    void write(SnapshotWriter writer) {
+        writer.section(SECTION, taken.array(), taken.capacity());
     }
 
     private static Moment get(ByteBuffer in) {

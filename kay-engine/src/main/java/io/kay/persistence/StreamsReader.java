@@ -55,7 +55,7 @@ public final class StreamsReader {
     private StreamsReader(DomainGate gate, SnapshotReader snapshot, StoredMessages messages) {
         this.gate = gate;
         this.snapshot = snapshot;
-        this.hasRuns = snapshot.manifest().version() > 1;
+        this.hasRuns = !snapshot.manifest().hasFirstFormat();
         this.stored = new StoredFrames(messages, answersBefore, gate.blocks());
     }
 
@@ -96,7 +96,7 @@ public final class StreamsReader {
 
     /** The section of the streams without its first value, whose size depends on the format. */
     static ByteBuffer afterRun(SnapshotReader snapshot, byte[] section) {
-        return ByteBuffer.wrap(section).position(snapshot.manifest().version() > 1 ? Long.BYTES : Integer.BYTES);
+        return ByteBuffer.wrap(section).position(snapshot.manifest().hasFirstFormat() ? Integer.BYTES : Long.BYTES);
     }
 
     /** Returns the run that took the snapshot. */

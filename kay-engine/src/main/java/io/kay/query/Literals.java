@@ -64,17 +64,17 @@ final class Literals {
 
     static String neverNull(FieldPath field) {
         return field.name() + " is never null, as only alarms and ids can be; compare it with "
-                        + switch (field.kind()) {
-                            case BOOLEAN -> "false";
-                            case CHAR -> "the character U+0000";
-                            case ENUM -> "its first constant";
-                            case INSTANT -> Instant.EPOCH;
-                            case DURATION -> Duration.ZERO;
-                            case LOCAL_DATE -> LocalDate.EPOCH;
-                            case UUID -> new UUID(0, 0);
-                            case TEXT, STRING -> "the empty text ''";
-                            default -> "0";
-                        } + ", which it is until it is set";
+                + switch (field.kind()) {
+                    case BOOLEAN -> "false";
+                    case CHAR -> "the character U+0000";
+                    case ENUM -> "its first constant";
+                    case INSTANT -> Instant.EPOCH;
+                    case DURATION -> Duration.ZERO;
+                    case LOCAL_DATE -> LocalDate.EPOCH;
+                    case UUID -> new UUID(0, 0);
+                    case TEXT, STRING -> "the empty text ''";
+                    default -> "0";
+                } + ", which it is until it is set";
     }
 
     private static Object parsed(FieldPath field, String text) {

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.api.Internal;
 
 /**
  * The right to change one domain in a {@link DomainStore}, until the next claim. Any thread.
@@ -71,6 +72,7 @@ public interface ClaimedDomain extends AutoCloseable {
     void saveLabel(String label);
 
     /** {@return the copies from before upgrades; null if the store has none, so that they stay in the cache} */
+    @Internal
     default @Nullable StateCopies copies() {
         return null;
     }

@@ -4,11 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.kay.SnapshotException;
+import io.kay.api.Internal;
 
 /**
  * The copies of one domain's state from before upgrades that dropped values. Only its owner uses them, by one thread at
  * a time. All methods block, and throw a {@link SnapshotException} if they fail. They may be repeated.
  */
+@Internal
 public interface StateCopies {
 
     /** The folder of a snapshot directory, or of an export, that has a folder for each copy. */

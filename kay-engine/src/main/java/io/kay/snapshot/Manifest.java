@@ -35,12 +35,9 @@ public record Manifest(String name, String system, int domain, Instant time, Byt
     /** The section that every snapshot has from format 3 on. */
     public static final String CLOCK = "clock";
 
-    /** The version of the format: the oldest that can hold the snapshot. */
-    public int version() {
-        if (types.stream().flatMap(type -> type.layout().fields().stream()).anyMatch(field -> field.inRow() > 0)) {
-            return 4;
-        }
-        return has(CLOCK) ? 3 : has(FORWARDING) ? 2 : 1;
+    /** Whether it has format 1, which has neither of these sections. */
+    public boolean hasFirstFormat() {
+        return !has(CLOCK) && !has(FORWARDING);
     }
 
     private boolean has(String section) {

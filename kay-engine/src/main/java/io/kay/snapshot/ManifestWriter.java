@@ -20,7 +20,7 @@ import io.kay.store.TimerTableImage;
  * Writes a manifest as lines of words that people can read too. One line of each kind, with what it says:
  *
  * <pre>
- * kay-snapshot 1                           version of the format
+ * kay-snapshot 5                           version of the format
  * name 2026-11-27T21-43-39-1
  * system bank
  * machine 0                                domain
@@ -38,7 +38,7 @@ import io.kay.store.TimerTableImage;
  * retired 3 Loan                           as trait, for a type or trait that no longer exists
  * message 4 Account$Pay (amount%0020long)  tag, class, components; %0020 is a blank. Keys follow in the same form
  * store 1 0 40 1 cleared                   type, partition, instances, first companion handle never used; whether unused
- *                                          bytes are zero. A reader may ignore the last word, and a writer leave it out
+ *                                          bytes are zero, which formats before 5 do not say
  * rows 6                                   a row's number shifted right by this is its chunk's number
  * part rows-1-0-0 2048 1920 1841 a4f25a8e  name, capacity, bytes used, offset or "own" for a file of its own, checksum
  * slots 10                                 as rows; parts follow
@@ -54,7 +54,7 @@ import io.kay.store.TimerTableImage;
 final class ManifestWriter {
 
     static final String FORMAT = "kay-snapshot";
-    static final int VERSION = 4;
+    static final int VERSION = 5;
     static final String IN_ROW = "in-row";
     static final String CHECKSUM = "crc32c ";
     /** Stands for an empty list or text. */
@@ -83,7 +83,7 @@ final class ManifestWriter {
     }
 
     private void all(Manifest manifest) {
-        line(FORMAT, manifest.version());
+        line(FORMAT, VERSION);
         line("name", word(manifest.name()));
         line("system", word(manifest.system()));
         line("machine", manifest.domain());

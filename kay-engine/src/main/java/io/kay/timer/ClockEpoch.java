@@ -40,11 +40,6 @@ public final class ClockEpoch {
         return lag / 1000;
     }
 
-    /** Whether the jumps so far do not cancel out. */
-    public boolean hasLargeLag() {
-        return Math.abs(lag) >= ClockJumps.LARGE;
-    }
-
     /** Whether the clock has gone back, so that repeating work may be due too late. */
     public boolean followsJumpBack() {
         return revoked != null;

@@ -39,7 +39,7 @@ class DeadInstancesTest {
 
     private static final Order.Open OPEN = new Order.Open("one");
     private static final Order.Pay PAY = new Order.Pay("pay", 100);
-    private static final Path STORED = Path.of("src/test/resources/stored/tombstones/format-3");
+    private static final Path STORED = Path.of("src/test/resources/stored/tombstones/format-5");
 
     @TempDir private Path directory;
 

@@ -53,7 +53,7 @@ class StoredTicketTest {
         check();
     }
 
-    /** This test wrote the stored snapshot with the section {@code jumps}. */
+    /** This test wrote the stored snapshot, whose clock has jumped. */
     @Test
     void aSnapshotAfterAJumpOfTheClockOpens() {
         Simulation simulation = Simulation.inOrder();

@@ -74,8 +74,9 @@ class StoredValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"format-3-journal", "format-3-commits", "format-4-journal", "format-4-commits"})
-    void itOpensWholeAndIsStoredInFormat4(String stored) throws IOException {
+    @ValueSource(strings = {"format-3-journal", "format-3-commits", "format-4-journal", "format-4-commits",
+            "format-5-journal", "format-5-commits"})
+    void itOpensWholeAndIsStoredInTheNewestFormat(String stored) throws IOException {
         Copies.copy(Path.of("src/test/resources/stored/values", stored), directory);
         boolean commits = stored.endsWith("commits");
         Purse.BROKEN.set(true);
@@ -93,7 +94,7 @@ class StoredValuesTest {
             } while (simulation.moveToTimer(end));
         }
         assertThat(SnapshotDirectory.snapshots(directory).getLast().resolve("manifest")).content()
-                .startsWith("kay-snapshot 4");
+                .startsWith("kay-snapshot 5");
         try (Engine system = start(directory, commits)) {
             assertThat(system.collect(system.all(Purse.class), new Purse.Show(), Collectors.toList()).join())
                     .containsExactlyInAnyOrder("10.50 0 [1, -20, -20]", "-12345678901234567890.125 0 [2, 3]");

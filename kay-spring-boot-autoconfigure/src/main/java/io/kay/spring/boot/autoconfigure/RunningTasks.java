@@ -52,10 +52,10 @@ final class RunningTasks implements SmartLifecycle {
         // Looked up here, as the thread that closes the context may hold the lock of the singletons.
         List<Object> singletons =
                 Stream.of(beans.getSingletonNames()).map(beans::getSingleton).filter(Objects::nonNull).toList();
-        List<SimpleAsyncTaskExecutor> virtual = AWAITED.keySet()
+        List<SimpleAsyncTaskExecutor> virtual = AWAITED.entrySet()
                 .stream()
-                .filter(name -> environment.getProperty(AWAITED.get(name), Boolean.class, false))
-                .map(beans::getSingleton)
+                .filter(bean -> environment.getProperty(bean.getValue(), Boolean.class, false))
+                .map(bean -> beans.getSingleton(bean.getKey()))
                 .filter(SimpleAsyncTaskExecutor.class::isInstance)
                 .map(SimpleAsyncTaskExecutor.class::cast)
                 .toList();

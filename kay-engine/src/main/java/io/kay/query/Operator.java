@@ -16,7 +16,7 @@ public enum Operator {
     BETWEEN,
     /** A text has a part, a list an element, or a map a key. */
     CONTAINS,
-    /** A text fits a pattern: {@code %} is any text, {@code _} any char, and a backslash escapes. */
+    /** A text fits a pattern: {@code %} is any text, {@code _} any code point, and a backslash escapes. */
     LIKE,
     /** As {@link #LIKE}, ignoring case. */
     LIKE_IGNORING_CASE,

@@ -20,7 +20,7 @@ import io.kay.state.StateLayout;
 public final class Leftovers {
 
     private final InstanceStore store;
-    /** The ids of instances with an open panic, whose rollback may bring some back. Empty until all were read. */
+    /** The ids of instances with an open panic, whose rollback may need their unused bytes. They are erased later. */
     private List<Long> suspects = List.of();
 
     public Leftovers(InstanceStore store) {
@@ -56,15 +56,16 @@ public final class Leftovers {
 
     private void erase(int row, List<StateField> fields, List<Long> remaining) {
         MemorySegment chunk = store.chunk(row);
+        if (store.tails.hasKept(chunk, store.offset(row))) {
+            remaining.add(store.id(row));
+            return;
+        }
         for (StateField field : fields) {
             if (field.hasTail()) {
                 store.tails.eraseUnused(chunk, store.offset(row), field);
             } else {
                 eraseBehindText(row, field);
             }
-        }
-        if (store.tails.hasKept(chunk, store.offset(row))) {
-            remaining.add(store.id(row));
         }
     }
 

@@ -84,7 +84,7 @@ class StoredLeftoversTest {
             assertThat(Mark.in(directory)).containsExactly(Mark.STAYS);
             assertThat(Files.readAllLines(directory.resolve(last.name()).resolve("manifest")))
                     .filteredOn(line -> line.startsWith("store "))
-                    .hasSize(2)
+                    .hasSize(3) // two types, and the tombstones of one
                     .allMatch(line -> line.endsWith(" cleared"));
             assertThat(read(system, patient("stays no 00"))).isEqualTo(read(system, admit(system, "new", true)));
             assertThat(read(system, patient("shortened"))).startsWith("-".repeat(20), "-");

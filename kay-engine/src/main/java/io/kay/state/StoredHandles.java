@@ -16,8 +16,17 @@ public final class StoredHandles {
         this.layout = layout;
         this.fields = layout.fields()
                 .stream()
-                .filter(field -> isHandle(field) || field.element().stream().anyMatch(StoredHandles::isHandle))
+                .filter(field -> isHandle(field) || hasHandle(field.element()))
                 .toList();
+    }
+
+    private static boolean hasHandle(List<StateField> components) {
+        for (StateField component : components) {
+            if (isHandle(component)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isHandle(StateField field) {

@@ -7,4 +7,5 @@ import io.kay.annotation.ActorType;
 
 @ActorType
 @Scope("prototype")
+@SuppressWarnings("kay") // the start must refuse it too
 public abstract class Taxi implements Actor<Taxi> {}

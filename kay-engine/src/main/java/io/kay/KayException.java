@@ -54,7 +54,7 @@ public abstract sealed class KayException extends RuntimeException implements Cl
             copy.inDoubt = true;
             return (E) copy;
         } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException("KayException is Cloneable", e);
+            throw new IllegalStateException(e); // the class is Cloneable
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.kay.state;
 
 import java.lang.foreign.MemorySegment;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,7 +21,7 @@ public record StateLayout(List<StateField> fields, int stride, boolean columnar)
     public StateLayout {
         fields = List.copyOf(fields);
         int end = FIRST_FIELD;
-        for (StateField field : fields.stream().sorted(Comparator.comparingInt(StateField::offset)).toList()) {
+        for (StateField field : fields.stream().sorted((one, other) -> one.offset() - other.offset()).toList()) {
             if (field.offset() < end) {
                 throw new IllegalArgumentException("Field " + field.name() + " at " + field.offset()
                         + " overlaps what ends at " + end);

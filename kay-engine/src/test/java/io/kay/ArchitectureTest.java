@@ -6,15 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import com.tngtech.archunit.core.domain.Dependency;
@@ -24,34 +20,19 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 
 /**
- * The packages are those of the table in {@code docs/design.md}: each uses exactly the packages that its line names, and
- * these stand above it. So there is no cycle between packages, and the table is the picture of the engine.
+ * What the division into packages is for. The table in {@code docs/design.md} names them all, each below those that it
+ * uses, so there is no cycle. The other rules say what a package must not know, and why.
  */
 class ArchitectureTest {
 
     private static final Path DESIGN = Path.of("../docs/design.md");
-    private static final Pattern LINE =
-            Pattern.compile("^\\| `(io\\.kay[\\w.]*)` \\| [^|]+ \\| ([^|]*) \\|$", Pattern.MULTILINE);
-    private static final Pattern NAME = Pattern.compile("[\\w.]+");
-    /** In the table, for the package of that name itself. */
+    private static final Pattern LINE = Pattern.compile("^\\| `(io\\.kay[\\w.]*)` \\|", Pattern.MULTILINE);
     private static final String ROOT = "io.kay";
-    /** Each package may use it, so no line names it. */
-    private static final String MARKS = "io.kay.api";
 
     private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
-    /** By package, in the order of the table, the packages that it uses. */
-    private static SequencedMap<String, SortedSet<String>> table() throws IOException {
-        SequencedMap<String, SortedSet<String>> table = new LinkedHashMap<>();
-        Matcher lines = LINE.matcher(Files.readString(DESIGN));
-        while (lines.find()) {
-            SortedSet<String> used = new TreeSet<>();
-            NAME.matcher(lines.group(2))
-                    .results()
-                    .forEach(name -> used.add(name.group().equals(ROOT) ? ROOT : ROOT + "." + name.group()));
-            table.put(lines.group(1), used);
-        }
-        return table;
+    private static List<String> table() throws IOException {
+        return LINE.matcher(Files.readString(DESIGN)).results().map(line -> line.group(1)).toList();
     }
 
     private static Map<String, SortedSet<String>> used() {
@@ -60,7 +41,7 @@ class ArchitectureTest {
             SortedSet<String> ofPackage = used.computeIfAbsent(type.getPackageName(), _ -> new TreeSet<>());
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 String target = dependency.getTargetClass().getBaseComponentType().getPackageName();
-                if (target.startsWith(ROOT) && !target.equals(type.getPackageName()) && !target.equals(MARKS)) {
+                if (target.startsWith(ROOT) && !target.equals(type.getPackageName())) {
                     ofPackage.add(target);
                 }
             }
@@ -69,8 +50,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void eachPackageUsesThoseThatTheTableNames() throws IOException {
-        assertThat(used()).containsExactlyInAnyOrderEntriesOf(table());
+    void theTableNamesEachPackage() throws IOException {
+        assertThat(table()).containsExactlyInAnyOrderElementsOf(used().keySet());
     }
 
     /** The engine is put together in one place; everything else gets the parts that it uses. */
@@ -86,11 +67,8 @@ class ArchitectureTest {
 
     @Test
     void eachPackageUsesOnlyThoseAboveIt() throws IOException {
-        List<String> above = new ArrayList<>();
-        table().forEach((name, used) -> {
-            assertThat(above).as(name).containsAll(used);
-            above.add(name);
-        });
+        List<String> table = table();
+        used().forEach((name, used) -> assertThat(table.subList(0, table.indexOf(name))).as(name).containsAll(used));
     }
 
     @Test

@@ -3,23 +3,17 @@ package io.kay.journal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
+import io.kay.file.LogFile;
+
 /**
- * The bytes of a journal file with commits, in the native byte order. It begins as any {@link JournalFormat} does, so
- * that an older kay refuses it.
+ * The bytes of a file of the commit log, in the native byte order.
  *
  * <pre>
- * header:  0 long  magic number
- *          8 int   {@link JournalFormat#WITH_COMMITS}
- *         12 int   CRC32C of the header, with zero in this field
- *         16 long  number of the file
- *         24 int   zero
- *         28 int   size of the header
- *         32 long  random number of the run that wrote it, as in its snapshot
+ * header:  0       see {@link LogFile}
  * mark:   40       a record that is overwritten after each flush
  * record:  0 int   size of a commit; or {@link #MARK}, {@link #BASE} or {@link #NEXT}, whose body is a long
  *          4 int   CRC32C of run, file number, offset, the first four bytes and the body
@@ -31,7 +25,7 @@ import java.util.zip.CRC32C;
  */
 record CommitFormat(long run, long number) {
 
-    static final int HEADER_BYTES = JournalFormat.TABLES_AT;
+    static final int HEADER_BYTES = LogFile.HEADER_BYTES;
     static final int RECORD_HEADER = 8;
     static final int MARK_AT = HEADER_BYTES;
     static final int RECORDS_AT = MARK_AT + RECORD_HEADER + Long.BYTES;
@@ -43,20 +37,9 @@ record CommitFormat(long run, long number) {
     /** The number of the file in which the log continues. */
     static final int NEXT = -3;
 
-    private static final int NUMBER_AT = 16;
-    private static final int RUN_AT = 32;
-
     /** Empty if the file does not begin with an intact header of this format. */
     static Optional<CommitFormat> of(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            return Optional.empty();
-        }
-        ByteBuffer found = buffer(HEADER_BYTES);
-        try (var in = Files.newInputStream(file)) {
-            found.put(0, in.readNBytes(HEADER_BYTES));
-        }
-        CommitFormat format = new CommitFormat(found.getLong(RUN_AT), found.getLong(NUMBER_AT));
-        return format.header().equals(found) ? Optional.of(format) : Optional.empty();
+        return LogFile.CommitHeader.of(file).map(header -> new CommitFormat(header.run(), header.number()));
     }
 
     private static ByteBuffer buffer(int bytes) {
@@ -64,12 +47,7 @@ record CommitFormat(long run, long number) {
     }
 
     ByteBuffer header() {
-        ByteBuffer header = buffer(HEADER_BYTES).putLong(0, JournalFormat.MAGIC)
-                .putInt(JournalFormat.VERSION_AT, JournalFormat.WITH_COMMITS)
-                .putLong(NUMBER_AT, number)
-                .putInt(JournalFormat.HEADER_SIZE_AT, HEADER_BYTES)
-                .putLong(RUN_AT, run);
-        return header.putInt(JournalFormat.HEADER_CRC, JournalFormat.headerCrc(header));
+        return new LogFile.CommitHeader(run, number).bytes();
     }
 
     /** What precedes a commit. */

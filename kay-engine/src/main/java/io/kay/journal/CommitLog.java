@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.file.LogFile;
 import io.kay.file.SnapshotDirectory;
 
 /**
@@ -77,7 +78,7 @@ public final class CommitLog implements CommitSink {
     }
 
     private long unusedNumber() throws IOException {
-        for (Path file : JournalFiles.list(directory.disk(), directory.path())) {
+        for (Path file : LogFile.list(directory.disk(), directory.path())) {
             unused = Math.max(unused, SnapshotDirectory.journalNumber(file).getAsLong() + 1);
         }
         directory.look(); // after the listing, so that no file of a successor is taken for an obsolete one

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.JournalException;
 import io.kay.commit.StoredCommits;
 import io.kay.file.Disk;
+import io.kay.file.LogFile;
 import io.kay.file.Rollback;
 import io.kay.file.SnapshotDirectory;
 
@@ -142,7 +143,7 @@ public final class CommitLogReader implements AutoCloseable {
     }
 
     private void requireNoOtherLog() throws IOException {
-        for (Path path : JournalFiles.list(directory.disk(), directory.path())) {
+        for (Path path : LogFile.list(directory.disk(), directory.path())) {
             long number = SnapshotDirectory.journalNumber(path).getAsLong();
             CommitFormat format = number < nextFile ? null : CommitFormat.of(path).orElse(null);
             if (format != null) {

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.JournalException;
 import io.kay.JournalSync;
 import io.kay.file.Disk;
+import io.kay.file.LogFile;
 import io.kay.file.SnapshotDirectory;
 
 /**
@@ -80,9 +81,9 @@ public final class JournalContents implements AutoCloseable {
     private static JournalContents read(Disk disk, Path directory, long from, boolean expected) {
         List<JournalReader> files = new ArrayList<>();
         try {
-            for (Path file : JournalFiles.list(disk, directory)) {
+            for (Path file : LogFile.list(disk, directory)) {
                 long number = SnapshotDirectory.journalNumber(file).getAsLong();
-                if (number >= from && CommitFormat.of(file).isEmpty()) {
+                if (number >= from && !LogFile.hasCommits(file)) {
                     requireFile(file);
                     requireNext(directory, file, number, from + files.size());
                     files.add(JournalReader.open(disk, file, number));
@@ -194,9 +195,9 @@ public final class JournalContents implements AutoCloseable {
     public static List<JournalTables> tables(Path directory, long from) {
         List<JournalTables> tables = new ArrayList<>();
         try {
-            for (Path file : JournalFiles.list(Disk.REAL, directory)) {
+            for (Path file : LogFile.list(Disk.REAL, directory)) {
                 long number = SnapshotDirectory.journalNumber(file).getAsLong();
-                if (number >= from && CommitFormat.of(file).isEmpty()) {
+                if (number >= from && !LogFile.hasCommits(file)) {
                     try (JournalReader reader = JournalReader.open(Disk.REAL, file, number)) {
                         tables.add(reader.tables());
                     }
@@ -237,7 +238,7 @@ public final class JournalContents implements AutoCloseable {
      */
     public void repair() {
         try {
-            for (Path file : JournalFiles.list(disk, directory).reversed()) { // never leaves a gap
+            for (Path file : LogFile.list(disk, directory).reversed()) { // never leaves a gap
                 if (SnapshotDirectory.journalNumber(file).getAsLong() >= nextNumber) {
                     disk.deleteIfExists(file);
                 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -17,6 +16,7 @@ import io.kay.JournalException;
 import io.kay.JournalSettings;
 import io.kay.SnapshotException;
 import io.kay.file.Disk;
+import io.kay.file.LogFile;
 import io.kay.file.SnapshotDirectory;
 
 /**
@@ -222,23 +222,14 @@ final class JournalFiles {
 
     /** Removes the files with numbers below a limit. */
     static void removeBelow(Disk disk, Path directory, long number) throws IOException {
-        disk.deleteAll(list(disk, directory).stream()
+        disk.deleteAll(LogFile.list(disk, directory).stream()
                 .filter(file -> SnapshotDirectory.journalNumber(file).getAsLong() < number && !Files.isDirectory(file))
                 .toList());
     }
 
     /** The journal files in a directory, by number. */
     static List<Path> list(Path directory) throws IOException {
-        return list(Disk.REAL, directory);
-    }
-
-    /** Like {@link #list(Path)}, through the calls of a disk. */
-    static List<Path> list(Disk disk, Path directory) throws IOException {
-        return disk.list(directory)
-                .stream()
-                .filter(file -> SnapshotDirectory.journalNumber(file).isPresent())
-                .sorted(Comparator.comparingLong(file -> SnapshotDirectory.journalNumber(file).getAsLong()))
-                .toList();
+        return LogFile.list(Disk.REAL, directory);
     }
 
     /** Removes files created in advance, and what failed attempts left behind. */
@@ -248,7 +239,7 @@ final class JournalFiles {
             long from = ready.isEmpty() ? nextNumber : ready.getFirst().number();
             ready.forEach(JournalFile::close);
             requireOwn.run(); // otherwise they may belong to another system that got in after the lock file was removed
-            for (Path file : list(disk, directory).reversed()) { // never leaves a gap
+            for (Path file : LogFile.list(disk, directory).reversed()) { // never leaves a gap
                 if (SnapshotDirectory.journalNumber(file).getAsLong() >= from) {
                     disk.deleteIfExists(file);
                 }

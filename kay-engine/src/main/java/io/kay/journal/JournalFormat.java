@@ -6,19 +6,18 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
-import io.kay.file.Checksum;
 import io.kay.file.FileFormat;
+import io.kay.file.LogFile;
 
 /**
  * The bytes of a journal file, in the native byte order of the machine.
  *
  * <pre>
- * header:   0 long  {@link #MAGIC}
+ * header:   0 long  {@link LogFile#MAGIC}
  *           8 int   version, up to {@link #VERSION}
  *          12 int   CRC32C of the header, with zero in this field
  *          16 long  number of the file
@@ -41,19 +40,11 @@ import io.kay.file.FileFormat;
  */
 final class JournalFormat {
 
-    /** Also reveals the byte order. */
-    static final long MAGIC = ByteBuffer.wrap("kay jrnl".getBytes(StandardCharsets.US_ASCII)).getLong();
     static final int VERSION = JournalTables.TIMED;
 
-    /** The version of files that have commits instead of messages, and only share the start of the header. */
-    static final int WITH_COMMITS = 4;
+    static final FileFormat FORMAT = new FileFormat("journal", LogFile.WITH_COMMITS);
 
-    static final FileFormat FORMAT = new FileFormat("journal", WITH_COMMITS);
-
-    static final int VERSION_AT = 8;
-    static final int HEADER_CRC = 12;
-    static final int HEADER_SIZE_AT = 28;
-    static final int TABLES_AT = 40;
+    static final int TABLES_AT = LogFile.HEADER_BYTES;
     static final int RECORD_HEADER = 8;
     static final int MARK_BODY = 16;
     static final int MARK_BYTES = RECORD_HEADER + MARK_BODY;
@@ -81,7 +72,7 @@ final class JournalFormat {
 
     static ByteBuffer header(long number, int size, JournalSync sync, int version, byte[] tables) {
         ByteBuffer header = ByteBuffer.allocate(headerBytes(tables)).order(ByteOrder.nativeOrder());
-        header.putLong(MAGIC)
+        header.putLong(LogFile.MAGIC)
                 .putInt(version)
                 .putInt(0)
                 .putLong(number)
@@ -91,18 +82,12 @@ final class JournalFormat {
                 .putInt(0)
                 .put(tables)
                 .clear();
-        header.putInt(HEADER_CRC, headerCrc(header));
+        header.putInt(LogFile.HEADER_CRC, LogFile.headerCrc(header));
         return header;
     }
 
     static int headerBytes(byte[] tables) {
         return align(TABLES_AT + tables.length);
-    }
-
-    /** The checksum of a whole header, whatever its checksum field contains. */
-    static int headerCrc(ByteBuffer header) {
-        return Checksum.of(header.slice(0, HEADER_CRC), ByteBuffer.allocate(Integer.BYTES),
-                header.slice(HEADER_CRC + Integer.BYTES, header.capacity() - HEADER_CRC - Integer.BYTES));
     }
 
     /**

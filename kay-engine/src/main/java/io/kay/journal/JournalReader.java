@@ -19,6 +19,7 @@ import io.kay.JournalException;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.file.Disk;
+import io.kay.file.LogFile;
 
 /** A journal file open for reading. One thread at a time. */
 final class JournalReader implements AutoCloseable {
@@ -99,13 +100,13 @@ final class JournalReader implements AutoCloseable {
 
     /** 0 if the bytes are not the start of a journal file. */
     private static int version(ByteBuffer file) {
-        return file.capacity() >= JournalFormat.HEADER_CRC && file.getLong(0) == JournalFormat.MAGIC
-                ? file.getInt(JournalFormat.VERSION_AT)
+        return file.capacity() >= LogFile.HEADER_CRC && file.getLong(0) == LogFile.MAGIC
+                ? file.getInt(LogFile.VERSION_AT)
                 : 0;
     }
 
     private static int headerSize(ByteBuffer file) {
-        return file.capacity() < JournalFormat.TABLES_AT ? 0 : file.getInt(JournalFormat.HEADER_SIZE_AT);
+        return file.capacity() < JournalFormat.TABLES_AT ? 0 : file.getInt(LogFile.HEADER_SIZE_AT);
     }
 
     private static boolean isIntactAs(int version, ByteBuffer file) {
@@ -114,8 +115,8 @@ final class JournalReader implements AutoCloseable {
             return false;
         }
         ByteBuffer header = ByteBuffer.allocate(size).order(ByteOrder.nativeOrder()).put(0, file, 0, size);
-        header.putInt(JournalFormat.VERSION_AT, version);
-        return header.getInt(JournalFormat.HEADER_CRC) == JournalFormat.headerCrc(header);
+        header.putInt(LogFile.VERSION_AT, version);
+        return header.getInt(LogFile.HEADER_CRC) == LogFile.headerCrc(header);
     }
 
     private ByteBuffer header() {
@@ -123,15 +124,15 @@ final class JournalReader implements AutoCloseable {
         if (bytes.byteSize() < JournalFormat.TABLES_AT) {
             throw damaged(path, "it has only " + bytes.byteSize() + " bytes");
         }
-        if (view.getLong(0) != JournalFormat.MAGIC) {
+        if (view.getLong(0) != LogFile.MAGIC) {
             throw damaged(path, "it is not a journal file in this machine's byte order");
         }
-        int size = view.getInt(JournalFormat.HEADER_SIZE_AT);
+        int size = view.getInt(LogFile.HEADER_SIZE_AT);
         if (size < JournalFormat.TABLES_AT || size > bytes.byteSize() || !JournalFormat.FORMAT.reads(version(view))) {
             throw damaged(path, "it has a header of " + size + " bytes in format " + version(view));
         }
         ByteBuffer header = view.slice(0, size).order(ByteOrder.nativeOrder());
-        if (header.getInt(JournalFormat.HEADER_CRC) != JournalFormat.headerCrc(header)) {
+        if (header.getInt(LogFile.HEADER_CRC) != LogFile.headerCrc(header)) {
             throw damaged(path, "the checksum of the header is wrong");
         }
         if (header.getLong(16) != number || header.getInt(24) != bytes.byteSize()) {

@@ -46,6 +46,7 @@ import io.kay.persistence.ImageReader;
 import io.kay.persistence.ImageWriter;
 import io.kay.persistence.IngressJournal;
 import io.kay.persistence.JournalReplay;
+import io.kay.persistence.LogPosition;
 import io.kay.persistence.MemoryCheck;
 import io.kay.persistence.PanicChanges;
 import io.kay.persistence.Persistence;
@@ -331,10 +332,13 @@ final class Assembly {
         if (persistence.log().count() > 0) {
             report.add(persistence.log().count() + " commits after the snapshot were applied");
         }
-        IngressJournal journal = journal(persistence, times);
+        times.begin();
+        LogPosition position = new LogPosition(persistence.directory(),
+                Math.max(persistence.journal().nextNumber(), persistence.log().unusedFile()));
+        IngressJournal journal = journal(persistence, position, times);
         boolean complete = false;
         try {
-            Snapshots snapshots = snapshots(persistence, journal, ids, forwarding);
+            Snapshots snapshots = snapshots(persistence, position, journal, times, ids, forwarding);
             upgrade.expireBy(snapshots);
             complete = true;
             return new Stored(snapshots, journal, replay, newest, persistence.restored(),
@@ -347,16 +351,18 @@ final class Assembly {
         }
     }
 
-    private Snapshots snapshots(Persistence persistence, IngressJournal journal, IdReservations ids,
-            @Nullable ForwardingSection forwarding) {
+    private Snapshots snapshots(Persistence persistence, LogPosition position, IngressJournal journal,
+            RecordedTimes times, IdReservations ids, @Nullable ForwardingSection forwarding) {
         ImageWriter.Sections sections =
-                new ImageWriter.Sections(settings.name(), registry, blocks, journal, ids, forwarding);
+                new ImageWriter.Sections(settings.name(), registry, blocks, position, times, ids, forwarding);
         Cut cut = new Cut(routing, partitions, workers, ingress, timers, panics, gate, streams);
         Snapshots snapshots = new Snapshots(
                 new Snapshots.Services(lifeCycle, execution, execution, cut, partitions, storage, timers, panics,
                         callbacks, sections),
                 persistence.settings(), persistence.directory(), persistence.restored().orElse(null));
+        snapshots.atCut(position);
         snapshots.atCut(journal);
+        snapshots.atCut(times);
         snapshots.atCut(ids);
         if (forwarding != null) {
             snapshots.atCut(forwarding);
@@ -373,11 +379,10 @@ final class Assembly {
         return events;
     }
 
-    private IngressJournal journal(Persistence persistence, RecordedTimes times) {
+    private IngressJournal journal(Persistence persistence, LogPosition position, RecordedTimes times) {
         JournalClock clock = new JournalClock(execution, times::now, outputs, workers::isIdle);
-        IngressJournal journal = new IngressJournal(settings.name(), partitions, persistence.directory(),
-                persistence.journalSettings(), persistence.journal(), times, clock::beginsStage);
-        journal.skipTo(persistence.log().unusedFile());
+        IngressJournal journal = new IngressJournal(settings.name(), registry, persistence.directory(),
+                persistence.journalSettings(), persistence.journal(), position, times.started(), clock::beginsStage);
         ingress.confirmBy(journal.journal(), clock, streams);
         return journal;
     }

@@ -42,6 +42,13 @@ public record JournalTables(int domain, SortedMap<Integer, String> types, List<M
         messages = List.copyOf(messages);
     }
 
+    /** By name, the numbers that actor types and traits had when the journal was written, as far as tables tell. */
+    public static Map<String, Integer> numbers(List<JournalTables> tables) {
+        Map<String, Integer> numbers = new TreeMap<>();
+        tables.forEach(table -> table.types().forEach((number, name) -> numbers.put(name, number)));
+        return numbers;
+    }
+
     byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {

@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,7 +59,7 @@ public final class Committer {
     private final TimeSource time;
     private final SnapshotDirectory directory;
     private final Duration patience;
-    private final IngressJournal journal;
+    private final LogPosition position;
     private final Fallback snapshots;
     private final CommitSink log;
     /** Null if the state lies in the directory. */
@@ -116,19 +117,19 @@ public final class Committer {
     }
 
     Committer(Commits commits, List<CommitPart> parts, Cut cut, TimeSource time, Persistence found,
-            IngressJournal journal, Fallback snapshots) {
+            LogPosition position, LongSupplier stateBytes, Fallback snapshots) {
         this.commits = commits;
         this.parts = parts;
         this.cut = cut;
         this.time = time;
         this.directory = found.directory();
         this.patience = found.settings().patience();
-        this.journal = journal;
+        this.position = position;
         this.snapshots = snapshots;
         this.claim = directory.claim();
         this.log = claim == null ? new CommitLog(directory, found.journal().nextNumber())
                 : new RemoteLog(claim, Math.max(found.journal().nextNumber(), found.log().unusedFile()));
-        this.budget = new LogBudget(directory, journal::stateBytes);
+        this.budget = new LogBudget(directory, stateBytes);
         this.mode = found.needsReplay() ? Mode.REPLAYING : Mode.BUILT;
         if (claim != null) { // not on the store's thread, for which the holder of the lock may wait
             var _ = claim.lost().thenAcceptAsync(this::deposed, Thread::startVirtualThread);
@@ -451,7 +452,7 @@ public final class Committer {
             }
             SnapshotCommit commit = new SnapshotCommit(isLast ? log.prepareEnd() : log.prepare());
             snapshot = commit;
-            journal.skipTo(commit.start.file());
+            position.skipTo(commit.start.file());
             cutting.accept(() -> gather(commit));
             storeAll();
             leaveFile(isLast);

@@ -48,12 +48,13 @@ public final class ImageWriter {
      * What a snapshot contains besides the image.
      *
      * @param system name of the system
-     * @param journal says where the journal continues
+     * @param position says where the log continues
+     * @param times says what time it was at the cut
      * @param ids says which ids may have been given out
      * @param forwarding null without a cluster
      */
-    public record Sections(String system, Registry registry, BlockPool blocks, IngressJournal journal,
-            IdReservations ids, @Nullable ForwardingSection forwarding) {}
+    public record Sections(String system, Registry registry, BlockPool blocks, LogPosition position,
+            RecordedTimes times, IdReservations ids, @Nullable ForwardingSection forwarding) {}
 
     ImageWriter(Sections sections, EngineImage image, SnapshotWriter writer) {
         this.sections = sections;
@@ -80,10 +81,13 @@ public final class ImageWriter {
                 writer.section("sweeps-" + name, out -> passes(out, partition.passes()));
             }
         }
-        sections.journal().write(writer);
+        sections.position().write(writer);
+        if (sections.position().afterCut().expected()) { // only a journal's replay needs them
+            sections.times().write(writer);
+        }
         sections.ids().write(writer);
         writer.section("replies", out -> replies(out, isLast));
-        writer.section(Manifest.CLOCK, out -> sections.journal().times().writeClock(out, image.uptime()));
+        writer.section(Manifest.CLOCK, out -> sections.times().writeClock(out, image.uptime()));
         writer.section("panics", this::panics);
         PanicChanges.writeRestored(image.panics(), writer);
         image.ids().forEach(this::ids);

@@ -1,8 +1,6 @@
 package io.kay.persistence;
 
-import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -18,67 +16,33 @@ import io.kay.journal.JournalTables;
 import io.kay.journal.JournalTables.MessageSchema;
 import io.kay.route.Registry;
 import io.kay.route.TypeNumbers;
-import io.kay.snapshot.SnapshotReader;
-import io.kay.snapshot.SnapshotWriter;
-import io.kay.turn.Partitions;
 
-/**
- * Keeps the messages from outside between the snapshots of a system. Without a journal it only removes the journal
- * files of earlier processes once a snapshot contains them.
- */
+/** Keeps the messages from outside between the snapshots of a system, if it has a journal. */
 public final class IngressJournal implements AtCut {
 
-    private static final String SECTION = "journal";
-
-    private final Partitions partitions;
-    private final SnapshotDirectory directory;
+    private final LogPosition position;
     /** Volatile: cleared by the thread that starts a system with commits, read by any thread. */
     private volatile @Nullable Journal journal;
-    private final RecordedTimes times;
-    /** Only the thread that takes a snapshot, once the system is built. */
-    private long unwritten;
-    /** The journal file that continues after the snapshot being taken. Only the thread that takes it. */
-    private long file;
-
-    /**
-     * Where the journal continues after a snapshot.
-     *
-     * @param file number of the first file after the snapshot
-     * @param expected whether that file must exist
-     */
-    record Start(long file, boolean expected) {
-
-        /** Without a snapshot: at the beginning. */
-        static final Start FIRST = new Start(1, false);
-
-        static Start of(SnapshotReader snapshot) {
-            ByteBuffer section = ByteBuffer.wrap(snapshot.section(SECTION).orElseThrow());
-            return new Start(section.getLong(), section.get() != 0);
-        }
-    }
 
     /**
      * Continues after the journal that was read, if settings are given.
      *
      * @param causes as for {@link Journal#begin}
      */
-    public IngressJournal(String system, Partitions partitions, SnapshotDirectory directory,
-            @Nullable JournalSettings settings, JournalContents before, RecordedTimes times, BooleanSupplier causes) {
-        this.times = times;
-        times.begin();
-        this.partitions = partitions;
-        this.directory = directory;
-        this.unwritten = before.nextNumber();
+    public IngressJournal(String system, Registry registry, SnapshotDirectory directory,
+            @Nullable JournalSettings settings, JournalContents before, LogPosition position, long started,
+            BooleanSupplier causes) {
+        this.position = position;
         if (settings == null) {
             journal = null;
         } else {
             before.repair();
-            journal = Journal.begin(directory, settings, tables(partitions.registry()), before, this::stateBytes,
+            journal = Journal.begin(directory, settings, tables(registry, started), before, registry::storeBytes,
                     causes, system + "-journal");
         }
     }
 
-    private JournalTables tables(Registry all) {
+    private static JournalTables tables(Registry all, long started) {
         TreeMap<Integer, String> names = new TreeMap<>();
         all.types().forEach(type -> names.put(type.number(), type.name()));
         all.traits().forEach((name, number) -> names.put(number, name));
@@ -89,20 +53,7 @@ public final class IngressJournal implements AtCut {
                 .stream()
                 .map(entry -> new MessageSchema(entry.className(), entry.schema()))
                 .toList();
-        return new JournalTables(all.domain(), names, messages, JournalTables.TIMED, times.started());
-    }
-
-    RecordedTimes times() {
-        return times;
-    }
-
-    long stateBytes() {
-        return partitions.registry().mailboxes().stream().mapToLong(mailbox -> mailbox.counters().storeBytes()).sum();
-    }
-
-    /** Without a journal, the next snapshot makes all files below this one obsolete. */
-    public void skipTo(long number) {
-        unwritten = Math.max(unwritten, number);
+        return new JournalTables(all.domain(), names, messages, JournalTables.TIMED, started);
     }
 
     /** Whether messages from outside are kept. */
@@ -129,26 +80,15 @@ public final class IngressJournal implements AtCut {
 
     @Override
     public void cut(long snapshot) {
-        file = journal == null ? unwritten : journal.cut();
-        times.cut();
-    }
-
-    /** Records in a snapshot where the journal continues after it. */
-    void write(SnapshotWriter writer) {
-        ByteBuffer section = ByteBuffer.allocate(Long.BYTES + 1);
-        section.putLong(file).put((byte) (journal == null ? 0 : 1));
-        writer.section(SECTION, section.array(), section.capacity());
         if (journal != null) {
-            times.write(writer);
+            position.journalContinuesIn(journal.cut());
         }
     }
 
     @Override
     public void complete(long snapshot) {
-        if (journal == null) {
-            JournalContents.remove(directory, file);
-        } else {
-            journal.completed(file);
+        if (journal != null) {
+            journal.completed(position.afterCut().file());
         }
     }
 
@@ -162,12 +102,5 @@ public final class IngressJournal implements AtCut {
         if (journal != null) {
             journal.close();
         }
-    }
-
-    /** By name, the numbers that actor types and traits had when the journal was written, as far as tables tell. */
-    static Map<String, Integer> numbers(List<JournalTables> tables) {
-        Map<String, Integer> numbers = new TreeMap<>();
-        tables.forEach(table -> table.types().forEach((number, name) -> numbers.put(name, number)));
-        return numbers;
     }
 }

@@ -20,6 +20,7 @@ import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
 import io.kay.journal.CommitLogReader;
 import io.kay.journal.JournalContents;
+import io.kay.journal.JournalTables;
 import io.kay.route.TypeNumbers;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
@@ -36,7 +37,7 @@ import io.kay.snapshot.SnapshotReader;
  * @param log what was committed since the snapshot
  */
 public record Persistence(SnapshotSettings settings, SnapshotDirectory directory, @Nullable SnapshotReader newest,
-        @Nullable JournalSettings journalSettings, IngressJournal.Start start, JournalContents journal,
+        @Nullable JournalSettings journalSettings, LogPosition.Start start, JournalContents journal,
         IdFile ids, CommitLogReader log) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
@@ -62,7 +63,7 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
                     newest.verify(known);
                 }
             }
-            IngressJournal.Start start = newest == null ? IngressJournal.Start.FIRST : IngressJournal.Start.of(newest);
+            LogPosition.Start start = newest == null ? LogPosition.Start.FIRST : LogPosition.Start.of(newest);
             IdFile ids = IdFile.open(directory);
             log = new CommitLogReader(directory, newest == null ? null : newest.path(), start.file());
             SnapshotCommit.read(newest, log);
@@ -124,7 +125,7 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
             manifest.traits().forEach(trait -> numbers.trait(trait.name(), trait.number()));
             manifest.retired().forEach(gone -> numbers.retired(gone.name(), gone.number()));
         }
-        numbers.also(IngressJournal.numbers(journal.tables()));
+        numbers.also(JournalTables.numbers(journal.tables()));
         return numbers;
     }
 

@@ -27,7 +27,7 @@ import io.kay.turn.Partitions;
  * partition the number of its type, its index and its time. In each snapshot, the {@link ClockJumps} follow the
  * uptime in the section {@code clock}.
  */
-public final class RecordedTimes {
+public final class RecordedTimes implements AtCut {
 
     private static final String SECTION = "times";
 
@@ -60,7 +60,7 @@ public final class RecordedTimes {
     }
 
     /** When this system was built. */
-    long started() {
+    public long started() {
         return started;
     }
 
@@ -74,7 +74,7 @@ public final class RecordedTimes {
     }
 
     /** All stored times are restored: compares the clock with them. A second call changes nothing. */
-    void begin() {
+    public void begin() {
         jumps.begin(new Moment(started, ticks.time().uptime()));
         ticks.time().observeJumps(!ticks.isRecorded());
     }
@@ -130,14 +130,17 @@ public final class RecordedTimes {
         }
     }
 
-    /** Notes the times at a cut. */
-    void cut() {
+    @Override
+    public void cut(long number) {
         put(taken.clear(), now());
         for (Partition each : partitions.all()) {
             put(taken.putInt(each.type().number()).putInt(each.mailbox().index()), each.turn().cause().newest());
         }
         takenJumps = jumps.save(ticks.time().uptime());
     }
+
+    @Override
+    public void complete(long number) {}
 
     void writeClock(DataOutput out, long uptime) throws IOException {
         out.writeLong(uptime);

@@ -147,7 +147,8 @@ public final class Snapshots {
     /** Makes the cut of each snapshot a commit. Call once, while the system is built. */
     @Internal
     public Committer withCommits(List<CommitPart> parts, Persistence found) {
-        committer = new Committer(lifeCycle.commits(), parts, cut, time, found, sections.journal(), this::forCommits);
+        committer = new Committer(lifeCycle.commits(), parts, cut, time, found, sections.position(),
+                sections.registry()::storeBytes, this::forCommits);
         return committer;
     }
 

@@ -32,14 +32,14 @@ public record StoredNumbers(int domain, Map<String, Integer> numbers, Set<Intege
     public static Optional<StoredNumbers> read(Path directory) {
         List<Path> snapshots = SnapshotDirectory.snapshots(directory);
         if (snapshots.isEmpty()) {
-            List<JournalTables> journal = JournalContents.tables(directory, IngressJournal.Start.FIRST.file());
+            List<JournalTables> journal = JournalContents.tables(directory, LogPosition.Start.FIRST.file());
             return journal.stream()
                     .findFirst()
                     .map(first -> new StoredNumbers(first.domain(), Map.of(), Set.of()).with(journal));
         }
         SnapshotReader newest = SnapshotReader.open(snapshots.getLast());
         return Optional.of(
-                of(newest.manifest()).with(JournalContents.tables(directory, IngressJournal.Start.of(newest).file())));
+                of(newest.manifest()).with(JournalContents.tables(directory, LogPosition.Start.of(newest).file())));
     }
 
     private static StoredNumbers of(Manifest manifest) {
@@ -54,7 +54,7 @@ public record StoredNumbers(int domain, Map<String, Integer> numbers, Set<Intege
     /** A journal knows more than the snapshot if the application was upgraded in between. */
     private StoredNumbers with(List<JournalTables> journal) {
         Map<String, Integer> all = new TreeMap<>(numbers);
-        IngressJournal.numbers(journal).forEach((name, number) -> {
+        JournalTables.numbers(journal).forEach((name, number) -> {
             if (!retired.contains(number) && !all.containsValue(number)) {
                 all.putIfAbsent(name, number);
             }

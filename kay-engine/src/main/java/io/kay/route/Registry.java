@@ -212,6 +212,11 @@ public final class Registry {
         return mailboxes;
     }
 
+    /** The memory that the instances of all types take. Any thread. */
+    public long storeBytes() {
+        return mailboxes.stream().mapToLong(mailbox -> mailbox.counters().storeBytes()).sum();
+    }
+
     /** The external outboxes that hold messages, by partition. */
     public PendingOutboxes pending() {
         return pending;

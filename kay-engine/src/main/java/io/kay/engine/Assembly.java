@@ -207,7 +207,7 @@ final class Assembly {
         // No question gets the number of one that this domain asked before a restart; 0 means that nobody asked.
         long firstAsk = ((identity == null ? 0 : identity.start())
                 ^ (persistence == null ? 0
-                        : orReturnMemory(() -> IdReservations.ofStart(persistence, execution.now()))))
+                        : orReturnMemory(() -> IdReservations.ofStart(persistence.ids(), persistence.newest(), execution.now()))))
                 >>> 2;
         pendingAsks = new PendingAsks(results, callbacks, firstAsk);
         domainAnswers = pendingAsks.ofMany();
@@ -339,7 +339,7 @@ final class Assembly {
         boolean complete = false;
         try {
             Snapshots snapshots = snapshots(persistence, position, journal, times, ids, forwarding);
-            upgrade.expireBy(snapshots);
+            snapshots.expire(upgrade.retention());
             complete = true;
             return new Stored(snapshots, journal, replay, newest, persistence.restored(),
                     reader == null ? List.of() : reader.busy(),

@@ -28,7 +28,7 @@ import io.kay.remote.StateCopies;
  * <p>The time that this process has had a copy is measured without the wall clock. Only the age of a copy from an earlier
  * process depends on it, and then only while the clock is steady: not at the start, and not soon after a jump.
  */
-final class CopyRetention {
+public final class CopyRetention {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 

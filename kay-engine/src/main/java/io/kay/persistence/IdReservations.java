@@ -67,9 +67,8 @@ public final class IdReservations implements AtCut {
      * Random-looking bits that differ for each start from a directory, so that a stored answer handle fits no ask of a
      * later one. The count of starts alone would repeat after a backup is restored, the time alone in a simulation.
      */
-    public static long ofStart(Persistence persistence, Instant now) {
-        SnapshotReader newest = persistence.newest();
-        long starts = Math.max(persistence.ids().starts(), newest == null ? 0 : read(newest).starts + 1);
+    public static long ofStart(IdFile ids, @Nullable SnapshotReader newest, Instant now) {
+        long starts = Math.max(ids.starts(), newest == null ? 0 : read(newest).starts + 1);
         return KeyFormat.mixed(KeyFormat.mixed(starts) + now.toEpochMilli());
     }
 

@@ -282,7 +282,8 @@ public final class Snapshots {
     }
 
     /** Has copies from before upgrades deleted when their time is over, even if no snapshot is ever taken. */
-    void expire(@Nullable CopyRetention retention) {
+    @Internal
+    public void expire(@Nullable CopyRetention retention) {
         copies = retention;
     }
 

@@ -102,8 +102,8 @@ public final class Upgrade {
                 : time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
     }
 
-    /** Has the copies deleted when their time is over. Call it after {@link #accept}, before the system starts. */
-    public void expireBy(Snapshots snapshots) {
-        snapshots.expire(retention);
+    /** Knows when the copies are to be deleted; null for a dry run. Call it after {@link #accept}. */
+    public @Nullable CopyRetention retention() {
+        return retention;
     }
 }

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import io.kay.SnapshotException;
 import io.kay.message.Block;
 import io.kay.message.Decimals;
+import io.kay.schema.Schema;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.StateField;

@@ -16,14 +16,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
-import io.kay.snapshot.Schema.Component;
-import io.kay.snapshot.Schema.Composite;
-import io.kay.snapshot.Schema.Enumeration;
-import io.kay.snapshot.Schema.Fixed;
-import io.kay.snapshot.Schema.Mapping;
-import io.kay.snapshot.Schema.Option;
-import io.kay.snapshot.Schema.Recursion;
-import io.kay.snapshot.Schema.Sequence;
+import io.kay.schema.Schema;
+import io.kay.schema.Schema.Component;
+import io.kay.schema.Schema.Composite;
+import io.kay.schema.Schema.Enumeration;
+import io.kay.schema.Schema.Fixed;
+import io.kay.schema.Schema.Mapping;
+import io.kay.schema.Schema.Option;
+import io.kay.schema.Schema.Recursion;
+import io.kay.schema.Schema.Sequence;
+import io.kay.schema.SchemaParser;
 
 /**
  * Maps the stored schema of a message or an answer to its current one, by the rules of {@link LayoutMigration}: components

@@ -7,16 +7,17 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
 import java.lang.foreign.MemorySegment;
 
 import io.kay.SnapshotException;
-import io.kay.snapshot.Schema.Component;
-import io.kay.snapshot.Schema.Composite;
-import io.kay.snapshot.Schema.Decimal;
-import io.kay.snapshot.Schema.Enumeration;
-import io.kay.snapshot.Schema.Fixed;
-import io.kay.snapshot.Schema.Mapping;
-import io.kay.snapshot.Schema.Option;
-import io.kay.snapshot.Schema.Recursion;
-import io.kay.snapshot.Schema.Sequence;
-import io.kay.snapshot.Schema.Text;
+import io.kay.schema.Schema;
+import io.kay.schema.Schema.Component;
+import io.kay.schema.Schema.Composite;
+import io.kay.schema.Schema.Decimal;
+import io.kay.schema.Schema.Enumeration;
+import io.kay.schema.Schema.Fixed;
+import io.kay.schema.Schema.Mapping;
+import io.kay.schema.Schema.Option;
+import io.kay.schema.Schema.Recursion;
+import io.kay.schema.Schema.Sequence;
+import io.kay.schema.Schema.Text;
 
 /** Rewrites the bytes of one value as a {@link SchemaMigration} says. Used once. */
 final class ValueConverter {

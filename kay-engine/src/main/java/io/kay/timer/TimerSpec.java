@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.message.Envelope;
 import io.kay.message.MessageTypes;
 import io.kay.route.EncodedMessage;
-import io.kay.snapshot.MessageValues;
+import io.kay.schema.MessageValues;
 
 /**
  * The arguments with which a timer was set.

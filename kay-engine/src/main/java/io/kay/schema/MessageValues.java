@@ -1,4 +1,4 @@
-package io.kay.snapshot;
+package io.kay.schema;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,4 +1,4 @@
-package io.kay.snapshot;
+package io.kay.schema;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import io.kay.state.FieldKind;
  *
  * <p>Files contain neither classes nor former names; only the running build knows those.
  */
-final class SchemaParser {
+public final class SchemaParser {
 
     private final String text;
     private final List<Schema.Composite> enclosing = new ArrayList<>();
@@ -29,7 +29,7 @@ final class SchemaParser {
     }
 
     /** Parses a text, and throws a {@link SnapshotException} if it is no schema. */
-    static Schema parse(String text) {
+    public static Schema parse(String text) {
         SchemaParser parser = new SchemaParser(text);
         Schema schema = parser.schema();
         parser.require(parser.at == text.length());

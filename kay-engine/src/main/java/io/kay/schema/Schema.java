@@ -1,4 +1,4 @@
-package io.kay.snapshot;
+package io.kay.schema;
 
 import java.util.List;
 import java.util.Locale;
@@ -6,7 +6,7 @@ import java.util.Locale;
 import io.kay.state.FieldKind;
 
 /** The type of a message, an answer or a part of one, as far as its bytes depend on it. {@link SchemaParser} makes it. */
-sealed interface Schema {
+public sealed interface Schema {
 
     /** What an error calls the type. */
     default String show() {
@@ -31,7 +31,7 @@ sealed interface Schema {
     /** A value of constant size, whose default is all zeros. */
     record Fixed(FieldKind kind) implements Schema {
 
-        int bytes() {
+        public int bytes() {
             return kind.size();
         }
     }
@@ -63,8 +63,8 @@ sealed interface Schema {
     /** A record inside itself: one of those that enclose it. Equal only to itself, as it closes a cycle. */
     final class Recursion implements Schema {
 
-        final String name;
-        final List<Composite> enclosing;
+        public final String name;
+        public final List<Composite> enclosing;
 
         Recursion(String name, List<Composite> enclosing) {
             this.name = name;

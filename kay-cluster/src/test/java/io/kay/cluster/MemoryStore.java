@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.SnapshotException;
+import io.kay.commit.log.CommitLogCopy;
 import io.kay.file.CacheDisk;
 import io.kay.file.IdFile;
-import io.kay.journal.CommitLogCopy;
 import io.kay.persistence.DomainFiles;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;

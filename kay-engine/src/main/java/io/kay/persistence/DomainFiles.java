@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.commit.log.CommitLog;
+import io.kay.commit.log.CommitLogCopy;
 import io.kay.file.Disk;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
-import io.kay.journal.CommitLog;
-import io.kay.journal.CommitLogCopy;
 import io.kay.journal.JournalContents;
 import io.kay.journal.JournalTables;
 import io.kay.snapshot.SnapshotReader;

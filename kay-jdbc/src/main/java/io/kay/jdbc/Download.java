@@ -13,9 +13,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.commit.log.CommitLogCopy;
 import io.kay.file.Disk;
 import io.kay.file.IdFile;
-import io.kay.journal.CommitLogCopy;
 import io.kay.persistence.DomainFiles;
 
 /** Writes the stored state of a domain as a snapshot directory. Use it within {@link Sql#consistently}. */

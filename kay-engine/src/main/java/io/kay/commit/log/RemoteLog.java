@@ -1,4 +1,4 @@
-package io.kay.journal;
+package io.kay.commit.log;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,4 +1,4 @@
-package io.kay.journal;
+package io.kay.commit.log;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
+import io.kay.convert.StoredMessages;
 import io.kay.guard.UserCode;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.RetainedBlock;

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.JournalSettings;
 import io.kay.JournalStatistics;
+import io.kay.convert.StoredMessages;
 import io.kay.file.SnapshotDirectory;
 import io.kay.journal.Journal;
 import io.kay.journal.JournalContents;

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.convert.StoredMessages;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;

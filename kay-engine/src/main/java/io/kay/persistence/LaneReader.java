@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.convert.LetterCursor;
+import io.kay.convert.StoredMessages;
 import io.kay.inbox.BlockFiller;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.TimeSource;

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.convert.StoredMessages;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;

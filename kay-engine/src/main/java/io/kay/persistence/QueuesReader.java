@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
 import io.kay.commit.StoredQueues;
+import io.kay.convert.LetterCursor;
+import io.kay.convert.StoredMessages;
 import io.kay.inbox.InboxReader;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;

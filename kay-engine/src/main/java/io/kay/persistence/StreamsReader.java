@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.SnapshotException;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
+import io.kay.convert.StoredFrames;
+import io.kay.convert.StoredMessages;
 import io.kay.ingress.DomainGate;
 import io.kay.link.Channel;
 import io.kay.link.DomainStreams;

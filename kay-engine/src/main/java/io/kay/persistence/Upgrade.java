@@ -13,6 +13,8 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.convert.Losses;
+import io.kay.convert.StoredMessages;
 import io.kay.file.FileProblems;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;

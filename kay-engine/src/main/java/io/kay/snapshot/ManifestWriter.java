@@ -51,7 +51,7 @@ import io.kay.store.TimerTableImage;
  * crc32c 47634d09                          checksum of the lines before it
  * </pre>
  */
-final class ManifestWriter {
+public final class ManifestWriter {
 
     static final String FORMAT = "kay-snapshot";
     static final int VERSION = 5;
@@ -75,7 +75,7 @@ final class ManifestWriter {
     }
 
     /** A layout as the manifest shows it. Layouts that store the same fields in the same way are equal. */
-    static String layout(StateLayout layout) {
+    public static String layout(StateLayout layout) {
         ManifestWriter writer = new ManifestWriter();
         writer.fields(layout);
         writer.line("stride", layout.stride());

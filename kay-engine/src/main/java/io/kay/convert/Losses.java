@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,10 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.kay.SnapshotException;
-import io.kay.snapshot.FieldChanges;
 
 /** What one start drops of the stored state, in all its files. One thread. */
-final class Losses {
+public final class Losses {
 
     /** By the name of an actor type or message class, and the prefix of its fields. */
     private final Map<Owner, Fields> owners = new LinkedHashMap<>();
@@ -60,7 +59,7 @@ final class Losses {
     }
 
     /** Includes what the conversion of an actor type or a message class drops, also from now on. */
-    void follow(String owner, FieldChanges changes) {
+    public void follow(String owner, FieldChanges changes) {
         follow(new Owner(owner.replace('$', '.'), ""), changes);
     }
 
@@ -74,16 +73,16 @@ final class Losses {
     }
 
     /** Notes that something else is lost, such as whole instances or messages. The caller warns. */
-    void discarded() {
+    public void discarded() {
         discards = true;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return !discards && lines().isEmpty();
     }
 
     /** A line for each field that loses values. */
-    List<String> lines() {
+    public List<String> lines() {
         List<String> lines = new ArrayList<>();
         owners.forEach((owner, fields) -> fields.dropped()
                 .forEach((path, count) -> lines.add(owner.nameOf(path) + ": " + values(count) + " dropped")));
@@ -100,7 +99,7 @@ final class Losses {
      * @param discardFields as written in the settings
      * @throws SnapshotException with all such fields, so that the user need not retry for each
      */
-    void requireUnambiguous(Set<String> discardFields) {
+    public void requireUnambiguous(Set<String> discardFields) {
         StringBuilder findings = new StringBuilder();
         List<String> open = new ArrayList<>();
         String annotation = "";

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.util.Arrays;
 import java.util.Set;

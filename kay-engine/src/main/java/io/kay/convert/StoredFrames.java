@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +15,7 @@ import io.kay.route.EncodedMessage;
  * Gives the unconfirmed frames of a snapshot the tags and payloads of this build, which is the one that their receiver
  * hears of. A frame keeps its number of messages, as both ends of a stream count them. One thread.
  */
-final class StoredFrames {
+public final class StoredFrames {
 
     private static final int OUTCOME = Envelope.size(Envelope.ANSWER);
     /** Every build has it, and nobody looks at it in an answer without a value. */
@@ -38,14 +38,14 @@ final class StoredFrames {
      *
      * @param answers by class of the question, the schema that its answers had
      */
-    StoredFrames(StoredMessages messages, Map<String, String> answers, BlockPool blocks) {
+    public StoredFrames(StoredMessages messages, Map<String, String> answers, BlockPool blocks) {
         this.messages = messages;
         this.answers = answers;
         this.blocks = blocks;
     }
 
     /** The frame that begins at an offset, in a block of the pool. */
-    Block read(Block stored, int offset, int count, int length, int receiver) {
+    public Block read(Block stored, int offset, int count, int length, int receiver) {
         String place = "an unconfirmed frame to domain " + receiver;
         List<Part> parts = new ArrayList<>();
         for (int at = offset; at < offset + length; at += Envelope.length(stored, at)) {

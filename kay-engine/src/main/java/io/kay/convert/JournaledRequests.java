@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +15,7 @@ import io.kay.route.EncodedMessage;
  * Goes through stored messages that lie one after the other. Only a window of them is on the heap. It has the current
  * message whole, and also its follower if it begins a {@link BirthPair}. One thread.
  */
-final class LetterCursor {
+public final class LetterCursor {
 
     private static final int ENVELOPE = Envelope.size(Envelope.MESSAGE);
 
@@ -26,12 +26,12 @@ final class LetterCursor {
     private int length;
 
     /** A cursor before the first message of a stream that knows how many bytes it has left. */
-    LetterCursor(InputStream in) {
+    public LetterCursor(InputStream in) {
         this.in = in;
     }
 
     /** Moves to the next message. Returns false if there is none. */
-    boolean next() {
+    public boolean next() {
         offset += length;
         length = 0;
         if (!reach(1)) {
@@ -46,16 +46,16 @@ final class LetterCursor {
     }
 
     /** Has the next move also pass the follower of the current birth. */
-    void skipFollower() {
+    public void skipFollower() {
         length += Envelope.length(block, offset + length);
     }
 
     /** Contains the current message, until the cursor moves. */
-    Block block() {
+    public Block block() {
         return block;
     }
 
-    int offset() {
+    public int offset() {
         return offset;
     }
 

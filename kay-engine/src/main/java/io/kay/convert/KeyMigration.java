@@ -1,14 +1,13 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
 import io.kay.route.KeySchema;
-import io.kay.snapshot.LayoutMigration;
 
 /** Decides what becomes of the stored instances of an actor type whose key may have changed. Immutable. */
-final class KeyMigration {
+public final class KeyMigration {
 
     private static final String NEW_TYPE =
             "Keep the key as it was, or declare a new actor type and move the instances there";
@@ -19,7 +18,7 @@ final class KeyMigration {
     private final LayoutMigration layout;
     private final Map<String, String> sources;
 
-    KeyMigration(String type, KeySchema old, KeySchema now, LayoutMigration layout) {
+    public KeyMigration(String type, KeySchema old, KeySchema now, LayoutMigration layout) {
         this.type = type;
         this.old = old;
         this.now = now;
@@ -28,12 +27,12 @@ final class KeyMigration {
     }
 
     /** Whether the key consists of other values, or of the same ones in another order. A new name changes nothing. */
-    boolean isChanged() {
+    public boolean isChanged() {
         return !now.fields().stream().map(field -> sources.getOrDefault(field, "")).toList().equals(old.fields());
     }
 
     /** The change, as a line of a report. */
-    String change() {
+    public String change() {
         return type + ": the key was " + old + " and is now " + now;
     }
 
@@ -42,7 +41,7 @@ final class KeyMigration {
      *
      * @param clustered whether other domains share the keys
      */
-    String refusal(boolean clustered) {
+    public String refusal(boolean clustered) {
         if (!now.fields().stream().allMatch(layout::converts)) {
             return layout.refusal("A key cannot change its type. " + NEW_TYPE);
         }

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -33,7 +33,7 @@ import io.kay.turn.Partitions;
  * Restores the tombstones of a snapshot, and warns of each change that keeps this build from recognising the retry of a
  * request from before it. One thread.
  */
-final class StoredRequests {
+public final class StoredRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
     private static final String AGAIN = "A retry of one of them takes effect again";
@@ -51,7 +51,7 @@ final class StoredRequests {
      *
      * @param report gets a line for each change
      */
-    StoredRequests(Manifest manifest, StoredCommits commits, ChunkLoader loader, Partitions partitions,
+    public StoredRequests(Manifest manifest, StoredCommits commits, ChunkLoader loader, Partitions partitions,
             KeptAnswers answers, List<String> report) {
         this.manifest = manifest;
         this.commits = commits;
@@ -63,14 +63,14 @@ final class StoredRequests {
     }
 
     /** This build does not have an actor type. */
-    void gone(Manifest.Type old) {
+    public void gone(Manifest.Type old) {
         if (count(Tombstones.storedNumber(old.number())) > 0) {
             warn(old.name() + " is no longer an actor type, so the request ids of its dead instances are forgotten");
         }
     }
 
     /** Call when the instances of a type are restored. */
-    void restore(Manifest.Type old, RegisteredType<?> type, boolean keyChanged) {
+    public void restore(Manifest.Type old, RegisteredType<?> type, boolean keyChanged) {
         boolean hadIds = table(old.layout()).isPresent();
         boolean hasTombstones = count(Tombstones.storedNumber(old.number())) > 0;
         boolean used = hasTombstones || count(old.number()) > 0;

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
@@ -14,7 +14,6 @@ import io.kay.message.LateAnswer;
 import io.kay.message.MessageType;
 import io.kay.reply.KeptOutcome;
 import io.kay.route.EncodedMessage;
-import io.kay.snapshot.SchemaMigration;
 import io.kay.state.RequestTable;
 import io.kay.state.RowAccess;
 import io.kay.state.StateField;
@@ -25,7 +24,7 @@ import io.kay.store.InstanceStore;
  *
  * <p>A discarded answer stays as it is, and is never decoded. So its request is still not handled a second time.
  */
-final class KeptAnswers {
+public final class KeptAnswers {
 
     /** Begins the name of an entry in a file's list of messages that has the schema of a question's answers. */
     static final String ANSWER_TO = "answer to ";
@@ -52,7 +51,7 @@ final class KeptAnswers {
     }
 
     /** Converts what the instances of a partition keep. Reads no row unless a question has changed. */
-    void convert(InstanceStore store, String type) {
+    public void convert(InstanceStore store, String type) {
         for (StateField field : store.layout().fields()) {
             if (field.name().equals(RequestTable.FIELD) && !questions.isEmpty()) {
                 for (int row = 0; row < store.count(); row++) {

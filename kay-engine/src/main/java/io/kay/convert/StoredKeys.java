@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ public final class StoredKeys {
     }
 
     /** The key that a type had; {@link KeySchema#NONE} if nothing shows that it had one. */
-    KeySchema of(RegisteredType<?> type) {
+    public KeySchema of(RegisteredType<?> type) {
         return listed.getOrDefault(type, inferred.getOrDefault(type, KeySchema.NONE));
     }
 

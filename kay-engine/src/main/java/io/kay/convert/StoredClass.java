@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -13,15 +13,13 @@ import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.message.QuestionCodec;
-import io.kay.snapshot.Backfills;
-import io.kay.snapshot.SchemaMigration;
 
 /**
  * A message class as a file describes it, and the class of this build that takes its place. One thread.
  *
  * <p>The text of each {@link SnapshotException} from here is a clause that follows the name of the class.
  */
-final class StoredClass {
+public final class StoredClass {
 
     private static final String KEYED = " with a key";
 
@@ -58,7 +56,7 @@ final class StoredClass {
     }
 
     /** Whether this build has the class with the same name and components. */
-    boolean isUnchanged() {
+    public boolean isUnchanged() {
         return sameBytes && name(type()).equals(name);
     }
 

@@ -1,4 +1,4 @@
-package io.kay.snapshot;
+package io.kay.convert;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;

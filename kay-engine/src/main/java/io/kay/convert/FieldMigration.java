@@ -1,4 +1,4 @@
-package io.kay.snapshot;
+package io.kay.convert;
 
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;

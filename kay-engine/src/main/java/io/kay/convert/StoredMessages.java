@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -23,7 +23,6 @@ import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
 import io.kay.snapshot.Manifest;
-import io.kay.snapshot.SchemaMigration;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.timer.TimerCommand;
 
@@ -56,9 +55,9 @@ public final class StoredMessages {
      * @param offset of the envelope in the block
      * @param place where it is stored
      */
-    record Letter(MessageType type, Block block, int offset, String place) {
+    public record Letter(MessageType type, Block block, int offset, String place) {
 
-        EncodedMessage message() {
+        public EncodedMessage message() {
             return EncodedMessage.at(type, block, offset);
         }
     }
@@ -95,14 +94,14 @@ public final class StoredMessages {
     }
 
     /** The messages of a journal file that follows this snapshot. */
-    StoredMessages ofJournal(List<Manifest.MessageEntry> written) {
+    public StoredMessages ofJournal(List<Manifest.MessageEntry> written) {
         StoredMessages messages = new StoredMessages("journal", written, keys.ofJournal(written), discard, report);
         messages.journaled = new JournaledRequests(written);
         return messages;
     }
 
     /** The entries for a file that this build writes: its message classes, its keys, and the answers it keeps. */
-    static List<Manifest.MessageEntry> entries(MessageTypes messages) {
+    public static List<Manifest.MessageEntry> entries(MessageTypes messages) {
         List<Manifest.MessageEntry> entries = new ArrayList<>();
         for (MessageType type : messages.all()) {
             entries.add(new Manifest.MessageEntry(type.tag(), type.codec().type().getName(), type.codec().schema()));
@@ -134,16 +133,16 @@ public final class StoredMessages {
         return exact.isEmpty() ? found : exact;
     }
 
-    KeptAnswers answers() {
+    public KeptAnswers answers() {
         return answers;
     }
 
     /** What the start drops, in the snapshot and its journal. */
-    Losses losses() {
+    public Losses losses() {
         return report.losses;
     }
 
-    StoredKeys keys() {
+    public StoredKeys keys() {
         return keys;
     }
 
@@ -153,7 +152,7 @@ public final class StoredMessages {
     }
 
     /** The class with a tag of the file. */
-    StoredClass storedClass(short tag) {
+    public StoredClass storedClass(short tag) {
         StoredClass stored = tag >= 0 && tag < classes.length ? classes[tag] : null;
         if (stored == null) {
             Manifest.MessageEntry entry = entries.get(tag);
@@ -174,7 +173,7 @@ public final class StoredMessages {
      * @throws SnapshotException if it cannot be converted, or if its key has changed its meaning
      */
     @Nullable
-    Letter read(Block block, int offset, String place) {
+    public Letter read(Block block, int offset, String place) {
         StoredClass stored = storedClass(Envelope.tag(block, offset));
         boolean changed = !stored.isUnchanged();
         if (changed && discards(stored)) {
@@ -217,7 +216,7 @@ public final class StoredMessages {
 
     /** As {@link #read}, for a message that an actor type must handle. */
     @Nullable
-    Letter readFor(RegisteredType<?> recipient, Block block, int offset, String place) {
+    public Letter readFor(RegisteredType<?> recipient, Block block, int offset, String place) {
         Letter letter = read(block, offset, place);
         return letter == null || recipient.handler(letter.type().tag()) != RegisteredType.NO_HANDLER ? letter
                 : unhandled(letter);
@@ -225,7 +224,7 @@ public final class StoredMessages {
 
     /** As {@link #read}, for a message that the recipient in its envelope must handle, if that is in this domain. */
     @Nullable
-    Letter readAddressed(Block block, int offset, String place) {
+    public Letter readAddressed(Block block, int offset, String place) {
         Letter letter = read(block, offset, place);
         long to = Envelope.recipient(block, offset);
         return letter == null || keys.registry().types(to).length == 0 || keys.registry().reaches(to, letter.type())

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
@@ -12,7 +12,6 @@ import java.util.function.LongFunction;
 
 import io.kay.Id;
 import io.kay.SnapshotException;
-import io.kay.snapshot.LayoutMigration;
 import io.kay.state.InstanceBytes;
 import io.kay.state.RowImage;
 import io.kay.state.StateBefore;
@@ -26,7 +25,7 @@ import io.kay.store.InstanceStore;
  * Converts instances of any size to another layout. A {@link LayoutMigration} works on the heap, so it gets a large
  * value in {@linkplain ValuePieces pieces}. One thread.
  */
-final class InstanceConversion {
+public final class InstanceConversion {
 
     /** The source of a field that is new, or whose stored value lies in the row. */
     private static final int NO_TAIL = -1;
@@ -41,9 +40,9 @@ final class InstanceConversion {
 
     /** An earlier state of an instance in the current layout, with the growing values that may have changed since. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Rollback(byte[] row, Map<StateField, MemorySegment> values) {}
+    public record Rollback(byte[] row, Map<StateField, MemorySegment> values) {}
 
-    InstanceConversion(String type, LayoutMigration migration, StateLayout old, StateLayout now) {
+    public InstanceConversion(String type, LayoutMigration migration, StateLayout old, StateLayout now) {
         this.type = type;
         this.migration = migration;
         this.now = now;
@@ -57,12 +56,12 @@ final class InstanceConversion {
         return sources.getOrDefault(field.name(), NO_TAIL);
     }
 
-    static InstanceBytes instance(InstanceStore store, int row) {
+    public static InstanceBytes instance(InstanceStore store, int row) {
         return InstanceBytes.of(store.layout(), store.chunk(row), store.offset(row), store.tails());
     }
 
     /** Converts the instance in a row of one store into the same row of another, which is blank. */
-    void convert(InstanceStore from, InstanceStore to, int row) {
+    public void convert(InstanceStore from, InstanceStore to, int row) {
         long id = from.id(row);
         InstanceBytes stored = instance(from, row);
         MemorySegment chunk = to.chunk(row);
@@ -83,7 +82,7 @@ final class InstanceConversion {
      *
      * @param memory gives room for the values that the handler has changed
      */
-    Rollback rollback(InstanceStore from, int row, StateBefore.Image before, LongFunction<MemorySegment> memory) {
+    public Rollback rollback(InstanceStore from, int row, StateBefore.Image before, LongFunction<MemorySegment> memory) {
         long id = from.id(row);
         InstanceBytes stored = instance(from, row).earlier(before, memory);
         RowImage beginning = migration.isIdentity() ? beginning(stored) : convertBeginning(id, stored);

@@ -1,4 +1,4 @@
-package io.kay.snapshot;
+package io.kay.convert;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.GenericArrayType;

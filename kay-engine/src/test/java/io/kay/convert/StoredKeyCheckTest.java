@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.convert;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,4 @@
-package io.kay.snapshot;
+package io.kay.convert;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -11,6 +11,7 @@ import java.util.Objects;
 
 import io.kay.Id;
 import io.kay.SnapshotException;
+import io.kay.snapshot.ManifestWriter;
 import io.kay.state.FieldKind;
 import io.kay.state.InstanceBytes;
 import io.kay.state.ListWords;

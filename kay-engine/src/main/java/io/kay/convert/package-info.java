@@ -1,0 +1,8 @@
+/** Reads the instances, keys and messages that another version of the application has stored. */
+@Internal
+@NullMarked
+package io.kay.convert;
+
+import org.jspecify.annotations.NullMarked;
+
+import io.kay.api.Internal;

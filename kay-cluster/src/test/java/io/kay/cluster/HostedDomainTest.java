@@ -31,8 +31,8 @@ import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.image.AtCut;
 import io.kay.link.DomainIdentity;
-import io.kay.persistence.AtCut;
 
 /** What real systems report when they stop or fail to start. Machine a is the only voter. */
 @FromTier(Tier.CI)

@@ -19,6 +19,7 @@ import io.kay.commit.log.CommitLogCopy;
 import io.kay.file.Disk;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
+import io.kay.image.SnapshotCommit;
 import io.kay.journal.JournalContents;
 import io.kay.journal.JournalTables;
 import io.kay.snapshot.SnapshotReader;

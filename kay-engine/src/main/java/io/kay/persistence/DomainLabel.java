@@ -13,6 +13,8 @@ import java.util.TreeSet;
 import io.kay.SnapshotException;
 import io.kay.file.FileFormat;
 import io.kay.file.SnapshotDirectory;
+import io.kay.image.StreamsReader;
+import io.kay.image.StreamsWriter;
 import io.kay.snapshot.SnapshotReader;
 
 /**

@@ -11,6 +11,8 @@ import io.kay.JournalSettings;
 import io.kay.JournalStatistics;
 import io.kay.convert.StoredMessages;
 import io.kay.file.SnapshotDirectory;
+import io.kay.image.AtCut;
+import io.kay.image.LogPosition;
 import io.kay.journal.Journal;
 import io.kay.journal.JournalContents;
 import io.kay.journal.JournalTables;

@@ -19,6 +19,8 @@ import io.kay.convert.StoredMessages;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
+import io.kay.image.DomainAdvice;
+import io.kay.image.IdReservations;
 import io.kay.ingress.ArrivalRecord;
 import io.kay.ingress.Forwarding;
 import io.kay.ingress.SuccessorLog;

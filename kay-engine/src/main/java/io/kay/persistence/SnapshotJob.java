@@ -18,6 +18,10 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.image.AtCut;
+import io.kay.image.Cut;
+import io.kay.image.EngineImage;
+import io.kay.image.ImageWriter;
 import io.kay.inbox.BlockPool;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotWriter;

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.kay.file.SnapshotDirectory;
+import io.kay.image.LogPosition;
 import io.kay.journal.JournalContents;
 import io.kay.journal.JournalTables;
 import io.kay.snapshot.Manifest;

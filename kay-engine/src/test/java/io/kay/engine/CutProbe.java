@@ -1,6 +1,6 @@
 package io.kay.engine;
 
-import io.kay.persistence.AtCut;
+import io.kay.image.AtCut;
 import io.kay.turn.Partition;
 
 /** Lets tests of other packages know the moment of a cut. */

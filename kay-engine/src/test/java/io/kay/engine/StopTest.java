@@ -40,9 +40,9 @@ import io.kay.engine.Clerk.Total;
 import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.image.AtCut;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.LifeCycle.Phase;
-import io.kay.persistence.AtCut;
 
 /** Whoever stops a system, from which thread, in which state: the last snapshot is taken, and everything ends. */
 @Timeout(120)

@@ -20,7 +20,7 @@ import io.kay.engine.Engine;
 import io.kay.file.Disk;
 import io.kay.file.FaultyDisk;
 import io.kay.file.SnapshotDirectory;
-import io.kay.persistence.AtCut;
+import io.kay.image.AtCut;
 import io.kay.persistence.Snapshots;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;

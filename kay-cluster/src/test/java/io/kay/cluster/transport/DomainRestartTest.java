@@ -28,9 +28,9 @@ import io.kay.cluster.transport.Chatter.Report;
 import io.kay.cluster.transport.Chatter.Tell;
 import io.kay.cluster.transport.Chatter.Word;
 import io.kay.engine.Engine;
+import io.kay.image.AtCut;
 import io.kay.link.Channel;
 import io.kay.link.StreamsImage.Receiving;
-import io.kay.persistence.AtCut;
 
 /** What domains have sent to each other survives their restarts: streams, inboxes and state in a snapshot fit each other. */
 class DomainRestartTest {

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -57,14 +57,14 @@ public final class ImageWriter {
     public record Sections(String system, Registry registry, BlockPool blocks, LogPosition position,
             RecordedTimes times, IdReservations ids, @Nullable ForwardingSection forwarding) {}
 
-    ImageWriter(Sections sections, EngineImage image, SnapshotWriter writer) {
+    public ImageWriter(Sections sections, EngineImage image, SnapshotWriter writer) {
         this.sections = sections;
         this.image = image;
         this.writer = writer;
     }
 
     /** Unread messages written so far. */
-    long messages() {
+    public long messages() {
         return messages;
     }
 
@@ -73,7 +73,7 @@ public final class ImageWriter {
      *
      * @param isLast whether the system stops, so that replies handlers wait for will not come
      */
-    void write(boolean isLast) {
+    public void write(boolean isLast) {
         for (PartitionImage partition : image.partitions()) {
             String name = name(partition);
             lane("user-" + name, partition.ofUsers());
@@ -105,7 +105,7 @@ public final class ImageWriter {
     }
 
     /** Whether a snapshot has anything unread. Its count of messages leaves out ticks, and alarms that threw. */
-    static boolean hasUnread(Manifest snapshot) {
+    public static boolean hasUnread(Manifest snapshot) {
         return snapshot.messages() > 0 || snapshot.sections()
                 .stream()
                 .anyMatch(section -> section.length() > 0 && section.name().matches("(user|essential)-.*|panics"));
@@ -248,7 +248,7 @@ public final class ImageWriter {
     }
 
     /** The snapshot's description of itself. */
-    Manifest manifest(String name, Instant time, long unread) {
+    public Manifest manifest(String name, Instant time, long unread) {
         Registry registry = sections.registry();
         List<Manifest.Type> types = registry.types()
                 .stream()

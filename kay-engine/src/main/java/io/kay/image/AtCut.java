@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 /** An action that must happen exactly at the cut of a snapshot. */
 public interface AtCut {

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
-package io.kay.persistence;
+package io.kay.image;
 
-import static io.kay.persistence.ShownValues.readText;
-import static io.kay.persistence.ShownValues.writeText;
+import static io.kay.image.ShownValues.readText;
+import static io.kay.image.ShownValues.writeText;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

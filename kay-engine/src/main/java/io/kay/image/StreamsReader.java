@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -92,12 +92,12 @@ public final class StreamsReader {
     }
 
     /** Whether a domain took a snapshot as it stopped. A single system does not record that. */
-    static boolean isLast(SnapshotReader snapshot) {
+    public static boolean isLast(SnapshotReader snapshot) {
         return snapshot.section(StreamsWriter.STREAMS).filter(each -> afterRun(snapshot, each).get() != 0).isPresent();
     }
 
     /** The section of the streams without its first value, whose size depends on the format. */
-    static ByteBuffer afterRun(SnapshotReader snapshot, byte[] section) {
+    public static ByteBuffer afterRun(SnapshotReader snapshot, byte[] section) {
         return ByteBuffer.wrap(section).position(snapshot.manifest().hasFirstFormat() ? Integer.BYTES : Long.BYTES);
     }
 

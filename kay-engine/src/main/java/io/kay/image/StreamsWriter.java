@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -37,9 +37,9 @@ import io.kay.snapshot.SnapshotWriter;
  *
  * <p>Snapshot format 1 has an int with the incarnation in the place of each run.
  */
-final class StreamsWriter {
+public final class StreamsWriter {
 
-    static final String STREAMS = "streams";
+    public static final String STREAMS = "streams";
 
     private StreamsWriter() {}
 

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import io.kay.commit.CommitOutput;
 import io.kay.commit.CommitPart;

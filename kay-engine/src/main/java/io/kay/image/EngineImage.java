@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ import io.kay.turn.PartitionImage;
  * @param panics the unresolved panics
  * @param domain what a domain of a cluster has in addition, null without a cluster
  */
-record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, long uptime,
+public record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, long uptime,
         List<PanicImage> panics, @Nullable DomainImage domain) {
 
     /**
@@ -52,7 +52,7 @@ record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, long 
     }
 
     /** All chunks. */
-    List<ChunkPart> parts() {
+    public List<ChunkPart> parts() {
         List<ChunkPart> parts = new ArrayList<>();
         for (PartitionImage partition : partitions) {
             StoreImage store = partition.store();
@@ -79,7 +79,7 @@ record EngineImage(List<PartitionImage> partitions, Map<Integer, Ids> ids, long 
     }
 
     /** All retained blocks. */
-    List<RetainedBlock> retained() {
+    public List<RetainedBlock> retained() {
         return Stream.concat(partitions.stream().flatMap(PartitionImage::retained),
                 domain == null ? Stream.empty() : domain.retained().stream()).toList();
     }

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.util.HashMap;
 import java.util.HashSet;

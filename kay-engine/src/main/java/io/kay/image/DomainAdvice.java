@@ -1,14 +1,14 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import io.kay.route.OtherDomains;
 
 /** The way out for a system that has found the files of another domain. */
-final class DomainAdvice {
+public final class DomainAdvice {
 
     private DomainAdvice() {}
 
     /** Names the setting that takes the stored number: {@code domain} refuses those of guests. */
-    static String toOpen(int stored) {
+    public static String toOpen(int stored) {
         String setting = stored < OtherDomains.FIRST_GUEST ? "domain" : "machine";
         return "Ids contain the number of their domain: set kay." + setting + "=" + stored + ", or " + setting + "("
                 + stored + ") of the builder";

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,27 +23,27 @@ import io.kay.snapshot.StoredSection;
  * run (8) | first file (8) | whether it exists (1) | the sections of all {@link CommitPart.Base}s
  * </pre>
  */
-final class SnapshotCommit {
+public final class SnapshotCommit {
 
     private static final String SECTION = "commits";
     private static final int START_BYTES = 2 * Long.BYTES + 1;
     private static final int MOST_ON_HEAP = 1 << 20;
 
-    final List<CommitPart.Base> bases = new ArrayList<>();
-    final CommitLog.Start start;
-    long number;
+    public final List<CommitPart.Base> bases = new ArrayList<>();
+    public final CommitLog.Start start;
+    public long number;
     /** Whether the log has it. If not, it is durable only with the snapshot. */
-    boolean logged;
+    public boolean logged;
     /** Bytes that the run had logged by then. */
-    long written;
+    public long written;
     /** Its place in the log of a remote store. */
-    long position;
+    public long position;
 
-    SnapshotCommit(CommitLog.Start start) {
+    public SnapshotCommit(CommitLog.Start start) {
         this.start = start;
     }
 
-    void write(SnapshotWriter writer) {
+    public void write(SnapshotWriter writer) {
         try (CommitOutput out = CommitOutput.ofSnapshot()) {
             out.writeLong(start.run());
             out.writeLong(start.file());
@@ -54,7 +54,7 @@ final class SnapshotCommit {
     }
 
     /** Reads the base of a snapshot, if it has one, and the log after it. */
-    static void read(@Nullable SnapshotReader snapshot, CommitLogReader log) {
+    public static void read(@Nullable SnapshotReader snapshot, CommitLogReader log) {
         ByteBuffer in = snapshot == null ? ByteBuffer.allocate(0) : load(snapshot, SECTION, log.commits());
         if (in.hasRemaining()) {
             log.commits().add(in, START_BYTES, in.limit());
@@ -75,7 +75,7 @@ final class SnapshotCommit {
     }
 
     /** Where the log continues after a snapshot that was taken with commits. */
-    static CommitLog.Start start(SnapshotReader snapshot) {
+    public static CommitLog.Start start(SnapshotReader snapshot) {
         try (StoredSection section = snapshot.openSection(SECTION)) {
             ByteBuffer in = ByteBuffer.allocate(START_BYTES);
             section.read(0, in);

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -104,7 +104,7 @@ public final class IdReservations implements AtCut {
     }
 
     /** Excludes the slots of instances that the journal spawns again. */
-    void exclude(Map<RegisteredType<?>, BitSet> born) {
+    public void exclude(Map<RegisteredType<?>, BitSet> born) {
         born.forEach((type, slots) -> type.reservations().exclude(slots));
     }
 

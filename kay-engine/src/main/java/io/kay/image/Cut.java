@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.image;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public final class Cut {
      * Before the first cut, does what a cut does, but with instances that nobody uses. Otherwise all workers would wait
      * until the classes of a cut are loaded and linked. That takes ten times as long as the cut.
      */
-    void rehearse() {
+    public void rehearse() {
         if (rehearsed) {
             return;
         }
@@ -102,7 +102,7 @@ public final class Cut {
      * @param atCut runs at the cut, when everything sent is in the image
      * @throws io.kay.SnapshotException if a handler does not return in time
      */
-    EngineImage take(Duration patience, ChunkSink sink, Runnable first, Runnable atCut) {
+    public EngineImage take(Duration patience, ChunkSink sink, Runnable first, Runnable atCut) {
         return whileStill(workers.all(), patience, NO_SNAPSHOT, () -> {
             first.run();
             return image(sink, atCut);
@@ -110,7 +110,7 @@ public final class Cut {
     }
 
     /** As {@link #take}, without an image. */
-    void commit(Duration patience, Runnable atCut) {
+    public void commit(Duration patience, Runnable atCut) {
         var _ = whileStill(workers.all(), patience, "No commit was made", () -> {
             atCut.run();
             return true;
@@ -127,12 +127,12 @@ public final class Cut {
     }
 
     /** At the cut of the last snapshot: what it contains is handled only by the system that resumes from it. */
-    void leaveTheRest() {
+    public void leaveTheRest() {
         panics.leaveTheRest();
     }
 
     /** How long no handler ran during the last cut. */
-    Duration pause() {
+    public Duration pause() {
         return workers.globalSafepoint().pause();
     }
 

@@ -20,9 +20,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.kay.SnapshotException;
 import io.kay.commit.log.CommitLogCopy;
+import io.kay.directory.DomainFiles;
 import io.kay.file.CacheDisk;
 import io.kay.file.IdFile;
-import io.kay.persistence.DomainFiles;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.JournalSettings;
-import io.kay.persistence.Persistence;
+import io.kay.directory.Persistence;
 
 /** Says in one sentence what a crash would cost with the settings of a system. */
 final class CrashCost {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.DeadLetter;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
+import io.kay.directory.UpgradeSettings;
 import io.kay.link.DomainIdentity;
-import io.kay.persistence.UpgradeSettings;
 import io.kay.route.GuestType;
 import io.kay.route.Tracing;
 

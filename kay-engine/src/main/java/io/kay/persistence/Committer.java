@@ -27,6 +27,7 @@ import io.kay.commit.Commits;
 import io.kay.commit.log.CommitLog;
 import io.kay.commit.log.CommitSink;
 import io.kay.commit.log.RemoteLog;
+import io.kay.directory.Persistence;
 import io.kay.file.FileProblems;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Interrupts;

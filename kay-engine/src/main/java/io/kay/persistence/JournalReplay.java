@@ -16,6 +16,7 @@ import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.convert.StoredMessages;
+import io.kay.directory.Persistence;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;

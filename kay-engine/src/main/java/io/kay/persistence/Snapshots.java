@@ -28,6 +28,8 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.api.Internal;
 import io.kay.commit.CommitPart;
+import io.kay.directory.CopyRetention;
+import io.kay.directory.Persistence;
 import io.kay.file.Rollback;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Interrupts;

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
+import io.kay.directory.DomainFiles;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
-import io.kay.persistence.DomainFiles;
 import io.kay.remote.StateCopies;
 
 /** Writes all domains of a store as a snapshot directory. */

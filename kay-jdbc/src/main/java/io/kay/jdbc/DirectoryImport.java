@@ -13,11 +13,11 @@ import java.util.TreeSet;
 
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
+import io.kay.directory.DomainFiles;
+import io.kay.directory.Persistence;
+import io.kay.directory.StateLocation;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
-import io.kay.persistence.DomainFiles;
-import io.kay.persistence.Persistence;
-import io.kay.persistence.StateLocation;
 
 /** Copies a snapshot directory into an empty store, file by file. The first start then reads them as it would there. */
 final class DirectoryImport {

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.commit.log.CommitLogCopy;
+import io.kay.directory.DomainFiles;
 import io.kay.file.Disk;
 import io.kay.file.IdFile;
-import io.kay.persistence.DomainFiles;
 
 /** Writes the stored state of a domain as a snapshot directory. Use it within {@link Sql#consistently}. */
 final class Download {

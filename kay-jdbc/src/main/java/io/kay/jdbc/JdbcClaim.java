@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
+import io.kay.directory.DomainFiles;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
-import io.kay.persistence.DomainFiles;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.StateCopies;
 

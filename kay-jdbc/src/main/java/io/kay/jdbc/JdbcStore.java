@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.JournalException;
 import io.kay.SnapshotException;
+import io.kay.directory.DomainFiles;
+import io.kay.directory.StateLocation;
 import io.kay.guard.Interrupts;
-import io.kay.persistence.DomainFiles;
-import io.kay.persistence.StateLocation;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
 

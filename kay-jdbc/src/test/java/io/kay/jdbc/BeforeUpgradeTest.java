@@ -18,10 +18,10 @@ import io.kay.Actor;
 import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.annotation.ActorType;
+import io.kay.directory.StateLocation;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
-import io.kay.persistence.StateLocation;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.StateCopies;
 

@@ -18,13 +18,13 @@ import io.kay.Id;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
+import io.kay.directory.StateLocation;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.persistence.StateLocation;
 import io.kay.remote.ClaimedDomain;
 
 @FromTier(Tier.CI)

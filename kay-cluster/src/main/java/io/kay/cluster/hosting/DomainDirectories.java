@@ -26,12 +26,12 @@ import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
+import io.kay.directory.StoredFormats;
 import io.kay.file.Disk;
 import io.kay.file.FileChecksum;
 import io.kay.file.ReadAhead;
 import io.kay.file.Rollback;
 import io.kay.file.SnapshotDirectory;
-import io.kay.persistence.StoredFormats;
 
 /**
  * Where domains keep their state: {@code domain-N} in one directory. If all machines reach that directory, any of them

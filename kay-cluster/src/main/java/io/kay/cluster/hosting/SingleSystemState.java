@@ -21,13 +21,13 @@ import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterException.Reason;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StoredDomain;
+import io.kay.directory.StateLocation;
+import io.kay.directory.StoredFormats;
+import io.kay.directory.StoredNumbers;
 import io.kay.file.Disk;
 import io.kay.file.FileProblems;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
-import io.kay.persistence.StateLocation;
-import io.kay.persistence.StoredFormats;
-import io.kay.persistence.StoredNumbers;
 import io.kay.remote.StateCopies;
 
 /**

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.directory;
 
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -96,17 +96,17 @@ public final class CopyRetention {
         return copies.place(name);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return known.isEmpty();
     }
 
     /** The time from the start to the first {@link #removeExpired}, and from each to the next. */
-    Duration interval() {
+    public Duration interval() {
         return Duration
                 .ofNanos(Math.clamp(Durations.nanos(keep), SHORTEST_INTERVAL.toNanos(), LONGEST_INTERVAL.toNanos()));
     }
 
-    void removeExpired() {
+    public void removeExpired() {
         Instant now = time.now();
         long nanos = time.nanoTime();
         if (Duration.between(lastTime, now).minusNanos(nanos - lastNanos).compareTo(JUMP) > 0) {

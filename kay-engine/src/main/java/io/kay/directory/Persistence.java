@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.directory;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,7 +90,7 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
     }
 
     /** Whether the start must repeat work that the last run may have done, before it takes anything new. */
-    boolean needsReplay() {
+    public boolean needsReplay() {
         return !journal.isEmpty() || mayHaveHandledUnread();
     }
 
@@ -142,7 +142,7 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
     }
 
     /** Describes a snapshot from its manifest alone, such as that of an earlier process. */
-    static Snapshot describe(SnapshotReader snapshot) {
+    public static Snapshot describe(SnapshotReader snapshot) {
         Manifest manifest = snapshot.manifest();
         return new Snapshot(manifest.name(), manifest.time(), manifest.instances(), manifest.messages(),
                 manifest.bytes(), 0, Duration.ZERO, Duration.ZERO);

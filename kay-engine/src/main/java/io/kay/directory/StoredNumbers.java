@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.directory;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.directory;
 
 import java.io.IOException;
 import java.io.Reader;

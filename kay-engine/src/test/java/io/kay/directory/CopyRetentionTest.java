@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

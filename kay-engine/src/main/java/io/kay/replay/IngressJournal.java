@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.replay;
 
 import java.util.List;
 import java.util.Optional;

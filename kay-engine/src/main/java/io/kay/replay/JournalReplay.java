@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.replay;
 
 import java.util.BitSet;
 import java.util.HashMap;
@@ -32,8 +32,6 @@ import io.kay.link.PeerMessages;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.Moment;
-import io.kay.replay.Events;
-import io.kay.replay.Pace;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;

@@ -36,6 +36,7 @@ module io.kay.engine {
     // For kay's other modules
     exports io.kay.commit to io.kay.cluster, io.kay.test;
     exports io.kay.commit.log to io.kay.jdbc;
+    exports io.kay.commit.run to io.kay.cluster, io.kay.test;
     exports io.kay.directory to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.door to io.kay.test;
     exports io.kay.file to io.kay.cluster, io.kay.jdbc, io.kay.test;

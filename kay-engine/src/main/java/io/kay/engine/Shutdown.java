@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
 import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.KayException;
+import io.kay.commit.run.Committer;
 import io.kay.guard.Durations;
 import io.kay.guest.GuestGate;
 import io.kay.ingress.DomainGate;
 import io.kay.lifecycle.LifeCycle.Phase;
-import io.kay.persistence.Committer;
 import io.kay.turn.Partition;
 import io.kay.worker.Worker;
 

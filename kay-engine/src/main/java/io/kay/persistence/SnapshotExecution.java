@@ -3,6 +3,7 @@ package io.kay.persistence;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
+import io.kay.commit.run.Committer;
 import io.kay.file.Disk;
 import io.kay.guard.UserCode;
 

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.commit.run.Committer;
 import io.kay.image.AtCut;
 import io.kay.image.Cut;
 import io.kay.image.EngineImage;

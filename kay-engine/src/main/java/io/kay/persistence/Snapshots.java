@@ -28,6 +28,7 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.api.Internal;
 import io.kay.commit.CommitPart;
+import io.kay.commit.run.Committer;
 import io.kay.directory.CopyRetention;
 import io.kay.directory.Persistence;
 import io.kay.file.Rollback;

@@ -1,7 +1,4 @@
-/**
- * Connects a running system with its files: the cut, the image taken at it, the journal of messages from outside, and
- * restoring both.
- */
+/** Takes the snapshots of a running system. */
 @Internal(except = "Snapshots")
 @NullMarked
 package io.kay.persistence;

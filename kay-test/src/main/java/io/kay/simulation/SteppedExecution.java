@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
 import io.kay.KayException;
+import io.kay.commit.run.Committer;
 import io.kay.dispatch.Dispatcher;
 import io.kay.engine.Execution;
 import io.kay.file.Disk;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
-import io.kay.persistence.Committer;
 import io.kay.persistence.SnapshotJob;
 import io.kay.reply.SystemFuture;
 import io.kay.route.Mailbox;

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.commit.run;
 
 import java.util.concurrent.locks.LockSupport;
 

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.commit.run;
 
 import java.io.IOException;
 import java.util.function.LongSupplier;

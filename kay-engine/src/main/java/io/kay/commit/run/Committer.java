@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.commit.run;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -110,7 +110,7 @@ public final class Committer {
     }
 
     /** Takes the snapshots that commits need. */
-    interface Fallback {
+    public interface Fallback {
 
         /**
          * Takes one, and completes with its failure, if any.
@@ -120,7 +120,7 @@ public final class Committer {
         CompletableFuture<Optional<Throwable>> take(boolean beforeStart);
     }
 
-    Committer(Commits commits, List<CommitPart> parts, Cut cut, TimeSource time, Persistence found,
+    public Committer(Commits commits, List<CommitPart> parts, Cut cut, TimeSource time, Persistence found,
             LogPosition position, LongSupplier stateBytes, Fallback snapshots) {
         this.commits = commits;
         this.parts = parts;
@@ -446,7 +446,7 @@ public final class Committer {
      *
      * @param cutting makes the cut, and runs its argument first thing in it
      */
-    void cutSnapshot(boolean isLast, Consumer<Runnable> cutting) {
+    public void cutSnapshot(boolean isLast, Consumer<Runnable> cutting) {
         lock.lock();
         try {
             storeAll();
@@ -486,12 +486,12 @@ public final class Committer {
     }
 
     /** Only the thread that has made the cut. */
-    void writeSnapshot(SnapshotWriter writer) {
+    public void writeSnapshot(SnapshotWriter writer) {
         Objects.requireNonNull(snapshot).write(writer);
     }
 
     /** With a remote store, a snapshot counts only once it is there. Only the thread that has made the cut. */
-    void uploadSnapshot(String name) {
+    public void uploadSnapshot(String name) {
         if (claim != null) {
             try {
                 claim.upload(directory.complete(name), Objects.requireNonNull(snapshot).position);
@@ -502,7 +502,7 @@ public final class Committer {
         }
     }
 
-    void completeSnapshot(long number) {
+    public void completeSnapshot(long number) {
         locked(() -> {
             SnapshotCommit commit = Objects.requireNonNull(snapshot);
             budget.freed(commit.written);
@@ -528,7 +528,7 @@ public final class Committer {
         }
     }
 
-    void endSnapshot() {
+    public void endSnapshot() {
         SnapshotCommit commit = snapshot;
         locked(() -> snapshot = null);
         commits.wake();

@@ -1,4 +1,4 @@
-package io.kay.persistence;
+package io.kay.commit.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

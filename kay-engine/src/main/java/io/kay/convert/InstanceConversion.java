@@ -82,7 +82,8 @@ public final class InstanceConversion {
      *
      * @param memory gives room for the values that the handler has changed
      */
-    public Rollback rollback(InstanceStore from, int row, StateBefore.Image before, LongFunction<MemorySegment> memory) {
+    public Rollback rollback(InstanceStore from, int row, StateBefore.Image before,
+            LongFunction<MemorySegment> memory) {
         long id = from.id(row);
         InstanceBytes stored = instance(from, row).earlier(before, memory);
         RowImage beginning = migration.isIdentity() ? beginning(stored) : convertBeginning(id, stored);

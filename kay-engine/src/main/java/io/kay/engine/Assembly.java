@@ -207,7 +207,8 @@ final class Assembly {
         // No question gets the number of one that this domain asked before a restart; 0 means that nobody asked.
         long firstAsk = ((identity == null ? 0 : identity.start())
                 ^ (persistence == null ? 0
-                        : orReturnMemory(() -> IdReservations.ofStart(persistence.ids(), persistence.newest(), execution.now()))))
+                        : orReturnMemory(() -> IdReservations.ofStart(persistence.ids(), persistence.newest(),
+                                execution.now()))))
                 >>> 2;
         pendingAsks = new PendingAsks(results, callbacks, firstAsk);
         domainAnswers = pendingAsks.ofMany();

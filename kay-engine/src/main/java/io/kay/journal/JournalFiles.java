@@ -222,7 +222,8 @@ final class JournalFiles {
 
     /** Removes the files with numbers below a limit. */
     static void removeBelow(Disk disk, Path directory, long number) throws IOException {
-        disk.deleteAll(LogFile.list(disk, directory).stream()
+        disk.deleteAll(LogFile.list(disk, directory)
+                .stream()
                 .filter(file -> SnapshotDirectory.journalNumber(file).getAsLong() < number && !Files.isDirectory(file))
                 .toList());
     }

@@ -26,7 +26,8 @@ import io.kay.query.QuerySource.Scope;
  *
  * <p>It reads each instance between two of its messages, but not all at the same moment. A wrong name or value throws
  * an {@link InvalidQueryException} at once. A result is whole, or fails: with a {@link io.kay.PanickedException} if
- * instances are paused, and with an {@link io.kay.InspectionException} if the time is over or a domain does not answer.
+ * the type is paused, and with an {@link io.kay.InspectionException} if the time is over or a domain does not answer.
+ * A single paused instance is read as it was before the handler that threw.
  *
  * <p>All queries of a process share a budget of heap. A query waits while others have it, and fails with an
  * {@link InvalidQueryException} if it alone needs too much.

@@ -254,8 +254,7 @@ final class Pass {
                     return;
                 }
                 attempt.lease.requireOpen();
-                requireNonePaused(partition);
-                if (slice(source, partition.mailbox())) {
+                if (slice(source, pausedRows(partition), partition.mailbox())) {
                     host.courtesy.afterSlice(partition.turn().runner());
                     schedule(partition);
                 } else {
@@ -292,19 +291,20 @@ final class Pass {
             return plan.kind() == Plan.Kind.TOP && !plan.keys().isEmpty() ? plan.limit() + Batch.ROWS / 2 : 0;
         }
 
-        /** A paused instance may be half written, and a retry would take that back. */
-        private void requireNonePaused(Partition partition) {
-            if (!plan.scope().inspecting()) {
-                PanickedException reason = partition.isPaused() ? host.panics.reason(address())
-                        : partition.turn().paused().reasonOfAny(ids);
-                if (reason != null) {
-                    throw reason;
-                }
+        /** A paused type fails the query, as messages that were sent before it are not handled. */
+        private PausedRows pausedRows(Partition partition) {
+            if (plan.scope().inspecting()) {
+                return PausedRows.NONE;
             }
+            PanickedException reason = partition.isPaused() ? host.panics.reason(address()) : null;
+            if (reason != null) {
+                throw reason;
+            }
+            return PausedRows.of(partition, host.panics);
         }
 
         /** Returns whether rows are left. */
-        private boolean slice(RowSource unread, Mailbox mailbox) {
+        private boolean slice(RowSource unread, PausedRows paused, Mailbox mailbox) {
             long now = host.time.nanoTime();
             long share = Math.min((now - waitingSince) / SHARE / host.load(), LONGEST_SLICE_NANOS);
             long batchNanos = host.courtesy.batchNanos();
@@ -319,10 +319,14 @@ final class Pass {
                 if (count == RowSource.END) {
                     return false;
                 }
-                int matching = filter.select(batch, rows, count);
-                matches += matching;
-                unread.matched(batch, rows, matching);
-                found.accept(batch, rows, matching);
+                count = paused.takeOut(batch, rows, count);
+                do {
+                    int matching = filter.select(batch, rows, count);
+                    matches += matching;
+                    unread.matched(batch, rows, matching);
+                    found.accept(batch, rows, matching);
+                    count = paused.next(batch, rows);
+                } while (count > 0);
                 long took = host.time.nanoTime() - now;
                 now += took;
                 used += Math.max(took, BATCH_NANOS);

@@ -44,7 +44,7 @@ public final class PausedInstances {
         return byId.keySet();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return byId.isEmpty();
     }
 
@@ -53,16 +53,6 @@ public final class PausedInstances {
     public PanickedException reason(long id) {
         List<PanickedException> reasons = byId.isEmpty() ? null : byId.get(id);
         return reasons == null ? null : reasons.getFirst();
-    }
-
-    /** Why one of some instances is paused, null if none is. Null stands for all instances. */
-    public @Nullable PanickedException reasonOfAny(@Nullable List<Long> ids) {
-        for (long id : byId.keySet()) {
-            if (ids == null || ids.contains(id)) {
-                return reason(id);
-            }
-        }
-        return null;
     }
 
     /** Whether an instance is paused only by panics that are being resolved. */

@@ -175,8 +175,8 @@ class QueryTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aPanicOnAnyMachineFailsAQueryButNoInspection(PanicScope scope) {
+    @EnumSource(names = {"SYSTEM", "TYPE"})
+    void aPausedTypeOnAnyMachineFailsAQueryButNoInspection(PanicScope scope) {
         try (ActorTestKit kit = ActorTestKit.of(Crate.class)
                 .machines(2)
                 .settings(builder -> builder.panicScope(scope))
@@ -192,9 +192,6 @@ class QueryTest {
             assertThatThrownBy(behind::join).hasCauseInstanceOf(PanickedException.class);
             assertThatThrownBy(crates(kit.system()).count()::join).hasCauseInstanceOf(PanickedException.class);
             assertThat(crates(kit.system()).inspecting().summary(WEIGHT).join().min()).isEqualTo(-1);
-            if (scope == PanicScope.INSTANCE) {
-                assertThat(crates(kit.system()).where(ID.is(ids.getLast())).count().join()).isOne();
-            }
             far.resume(_ -> true, ResumeAction.KILL_INSTANCE).join();
             assertThat(crates(kit.system()).count().join()).isEqualTo(2);
         }

@@ -1,0 +1,119 @@
+package io.kay.scan;
+
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.state.FieldAccess;
+import io.kay.state.RowAccess;
+import io.kay.state.StateBefore;
+import io.kay.state.StateField;
+import io.kay.state.Tails;
+import io.kay.store.InstanceStore;
+
+/**
+ * A copy of one row that is rolled back to an earlier state. It shares the growing values of the instance, and copies
+ * only those that the rollback writes to. So it is valid until the next handler runs. Owner only.
+ */
+final class EarlierRow extends Tails {
+
+    private final @Nullable HeapAccount heap;
+    /** By reference, which counts from 1. */
+    private final List<Value> values = new ArrayList<>();
+
+    private record Value(MemorySegment memory, long start, int bytes, boolean shared) {}
+
+    private EarlierRow(InstanceStore store, @Nullable HeapAccount heap) {
+        super(store.layout());
+        this.heap = heap;
+    }
+
+    /** Points a batch at the earlier state of the instance in a row, which then has the offset 0. */
+    static void show(InstanceStore store, int row, StateBefore before, Batch batch) {
+        EarlierRow earlier = new EarlierRow(store, batch.heap);
+        batch.chunk = earlier.allocate(store.layout().distance(store.layout().stride()));
+        batch.tails = earlier;
+        batch.chunk.set(RowAccess.LONG, 0, store.id(row));
+        for (StateField field : store.layout().fields()) {
+            if (field.hasTail()) {
+                earlier.share(store.tails(), store.chunk(row), store.offset(row), field, batch.chunk);
+            }
+        }
+        before.image().restore(batch.chunk, 0, earlier);
+    }
+
+    private void share(Tails current, MemorySegment chunk, long row, StateField field, MemorySegment copy) {
+        long distance = layout().distance(field.offset());
+        copy.set(RowAccess.LONG, distance, chunk.get(RowAccess.LONG, row + distance));
+        if (tailOf(chunk, row, field.offset()) != 0) {
+            values.add(new Value(FieldAccess.tail(current, chunk, row, field),
+                    FieldAccess.start(current, chunk, row, field),
+                    size(chunk, row, field.offset()) * field.elementBytes(), true));
+            ref(copy, 0, field.offset(), values.size());
+        }
+    }
+
+    /** In whole words, as filters read up to three bytes beyond a text. */
+    private MemorySegment allocate(long bytes) {
+        if (heap != null) {
+            heap.requireRoom(bytes);
+        }
+        return MemorySegment.ofArray(new long[Math.toIntExact(Math.ceilDiv(bytes, Long.BYTES))]);
+    }
+
+    private Value copy(int ref, int used, int bytes) {
+        MemorySegment memory = allocate(bytes);
+        if (used > 0) {
+            MemorySegment.copy(chunk(ref), offset(ref), memory, 0, used);
+        }
+        return new Value(memory, 0, bytes, false);
+    }
+
+    @Override
+    protected MemorySegment chunk(int ref) {
+        return values.get(ref - 1).memory();
+    }
+
+    @Override
+    protected long offset(int ref) {
+        return values.get(ref - 1).start();
+    }
+
+    @Override
+    protected void touch(int ref) {
+        if (values.get(ref - 1).shared()) {
+            values.set(ref - 1, copy(ref, capacity(ref), capacity(ref)));
+        }
+    }
+
+    /** To take back an append writes nothing, so a long list that has only grown is not copied. */
+    @Override
+    protected void touch(int ref, int at, int length) {
+        if (length > 0) {
+            touch(ref);
+        }
+    }
+
+    @Override
+    protected int capacity(int ref) {
+        return ref == 0 ? 0 : values.get(ref - 1).bytes();
+    }
+
+    @Override
+    protected int grow(MemorySegment chunk, long row, int offset, int ref, int used, int bytes) {
+        values.add(copy(ref, used, bytes));
+        return values.size();
+    }
+
+    @Override
+    protected void free(int ref) {
+        // The instance or the garbage collector owns the memory.
+    }
+
+    @Override
+    protected void shrinkLater(MemorySegment chunk, long row, int offset, int ref) {
+        // The copy lasts for one batch.
+    }
+}

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 import io.kay.api.Internal;
-import io.kay.cluster.transport.Network;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
 import io.kay.link.LinkView;
@@ -31,8 +30,6 @@ public interface ClusterProvider {
         void addDomainListener(DomainListener listener);
 
         ClusterMember member();
-
-        Network network();
 
         Engine system();
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 
 import io.kay.api.Internal;
-import io.kay.cluster.transport.Network;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
 import io.kay.link.LinkView;
@@ -123,12 +122,6 @@ public final class ClusteredSystem implements AutoCloseable {
     /** {@return the newest table that this machine knows} */
     public ClusterTable table() {
         return host.member().table();
-    }
-
-    /** {@return what carries kay's own messages between machines; not for applications} */
-    @Internal
-    public Network network() {
-        return host.network();
     }
 
     /** {@return the system of this machine's own domain, or its front} */

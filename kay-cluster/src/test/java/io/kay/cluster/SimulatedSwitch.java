@@ -2,7 +2,6 @@ package io.kay.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,7 @@ final class SimulatedSwitch {
         private final Node self;
         private final SimulatedLoop loop;
         private final long detection;
-        private final Map<Topic, BiConsumer<Node, byte[]>> receivers = new EnumMap<>(Topic.class);
+        private BiConsumer<Node, byte[]> receiver = (_, _) -> {};
         private final Map<String, Heartbeat> heard = new TreeMap<>();
         private Set<Node> view;
 
@@ -77,18 +76,18 @@ final class SimulatedSwitch {
         }
 
         @Override
-        public void listen(Topic topic, BiConsumer<Node, byte[]> receiver) {
-            receivers.put(topic, receiver);
+        public void listen(BiConsumer<Node, byte[]> receiver) {
+            this.receiver = receiver;
         }
 
         @Override
-        public void send(String machine, Topic topic, byte[] message) {
+        public void send(String machine, byte[] message) {
             Port to = ports.get(machine);
             if (to == null || !reaches(to) || strikes()) {
                 return;
             }
             do {
-                to.loop.schedule(() -> to.receivers.get(topic).accept(self, message),
+                to.loop.schedule(() -> to.receiver.accept(self, message),
                         1 + random.nextInt(strikes() ? 3_000 : 20));
             } while (strikes());
         }

@@ -12,7 +12,6 @@ import io.kay.cluster.consensus.Message.Phase;
 import io.kay.cluster.consensus.Message.Status;
 import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.Network.Node;
-import io.kay.cluster.transport.Network.Topic;
 
 /** The other machines that are connected, and the last status of each. Only the thread of the loop. */
 final class Peers {
@@ -99,7 +98,7 @@ final class Peers {
 
     void send(String name, Group group, Message message) {
         for (long incarnation : connected.getOrDefault(name, Set.of())) {
-            network.send(name, Topic.CONSENSUS, new Envelope(group.id(), incarnation, message).toBytes());
+            network.send(name, new Envelope(group.id(), incarnation, message).toBytes());
         }
     }
 }

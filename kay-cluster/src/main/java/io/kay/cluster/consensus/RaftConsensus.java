@@ -18,7 +18,6 @@ import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
 import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.Network.Node;
-import io.kay.cluster.transport.Network.Topic;
 
 /**
  * Consensus by MicroRaft. It has no thread, clock, socket or file of its own, so a simulation runs the same code as a
@@ -97,7 +96,7 @@ public final class RaftConsensus implements Consensus {
         Participant started = new Participant(settings, network, loop, random, store, proposals, replica);
         started.execute(() -> started.start(former, migrated));
         participant = Optional.of(started);
-        network.listen(Topic.CONSENSUS, this::receive);
+        network.listen(this::receive);
     }
 
     private void receive(Node from, byte[] bytes) {

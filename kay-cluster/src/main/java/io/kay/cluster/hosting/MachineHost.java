@@ -30,7 +30,6 @@ import io.kay.cluster.consensus.NetworkConsensus;
 import io.kay.cluster.rehearsal.MoveRehearsal;
 import io.kay.cluster.transport.LinkSettings;
 import io.kay.cluster.transport.Links;
-import io.kay.cluster.transport.Network;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
@@ -50,7 +49,6 @@ final class MachineHost implements ClusterProvider.Host {
     private static final int LINK_BLOCK_BYTES = 64 << 10;
 
     private final ClusterMember member;
-    private final Network network;
     private final Links links;
     private final HostDriver driver;
     private final Engine system;
@@ -78,7 +76,6 @@ final class MachineHost implements ClusterProvider.Host {
             links = links(settings, messages(types, guestTypes), incarnation, memory);
             endings.push(links::close);
             NetworkConsensus consensus = new NetworkConsensus(settings, incarnation);
-            network = consensus.network();
             member = new ClusterMember(settings, incarnation, consensus);
             endings.push(member::close); // a domain that is not released by then counts as crashed
             CompletableFuture<Void> rehearsal = // while this thread waits for the other machines
@@ -87,7 +84,7 @@ final class MachineHost implements ClusterProvider.Host {
             ClusterDomain home =
                     member.join(() -> importing.flatMap(first -> first.step(member.table())).orElseGet(arrival));
             rehearsal.join();
-            driver = new HostDriver(settings, incarnation, member, network, home,
+            driver = new HostDriver(settings, incarnation, member, consensus.network(), home,
                     wake -> new EngineRuntime(settings, member, directories, links, factory, drainTimeout, wake));
             endings.push(driver::stop);
             system = driver.awaitHome();
@@ -162,11 +159,6 @@ final class MachineHost implements ClusterProvider.Host {
     @Override
     public ClusterMember member() {
         return member;
-    }
-
-    @Override
-    public Network network() {
-        return network;
     }
 
     @Override

@@ -35,7 +35,6 @@ import io.kay.cluster.DomainListener;
 import io.kay.cluster.FixedDomains;
 import io.kay.cluster.PodEntry.Enter;
 import io.kay.cluster.transport.Links;
-import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.OwnCertificate;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
@@ -227,11 +226,6 @@ final class PodHost implements ClusterProvider.Host {
     @Override
     public ClusterMember member() {
         return member;
-    }
-
-    @Override
-    public Network network() {
-        throw new UnsupportedOperationException("With kay.cluster.domains, machines have only their links");
     }
 
     @Override

@@ -6,10 +6,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
@@ -31,18 +29,20 @@ import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.OwnCertificate;
 
 /**
- * The machines of a cluster as members of a JGroups channel. A message is {@code | topic: 1 | content |}. Only classes
- * of this name's beginning know JGroups. Any thread.
+ * The machines of a cluster as members of a JGroups channel. Only classes of this name's beginning know JGroups. Any
+ * thread.
  */
 public final class JGroupsNetwork implements Network, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JGroupsNetwork.class);
     private static final Duration RETRY = Duration.ofMillis(200);
+    /** The first byte of a message, before its content. Released versions also send others, which are dropped. */
+    private static final byte CONSENSUS = 0;
 
     private final ClusterSettings settings;
     private final Node self;
     private final NetworkProblems problems = new NetworkProblems(System::nanoTime);
-    private final Map<Byte, BiConsumer<Node, byte[]>> receivers = new ConcurrentHashMap<>();
+    private volatile BiConsumer<Node, byte[]> receiver = (_, _) -> {}; // written at the start, read by JGroups
     /** Null unless connected. Written by the threads that connect and close, read by any. */
     private volatile @Nullable JChannel channel;
     private volatile boolean closed; // written by the thread that closes, read by the one that connects
@@ -143,26 +143,29 @@ public final class JGroupsNetwork implements Network, AutoCloseable {
     }
 
     @Override
-    public void listen(Topic topic, BiConsumer<Node, byte[]> receiver) {
-        receivers.put(code(topic), receiver);
+    public void listen(BiConsumer<Node, byte[]> receiver) {
+        this.receiver = receiver;
     }
 
-    @SuppressWarnings("EnumOrdinal") // Topic promises its order
-    private static byte code(Topic topic) {
-        return (byte) topic.ordinal();
+    static byte[] framed(byte[] content) {
+        return ByteBuffer.allocate(1 + content.length).put(CONSENSUS).put(content).array();
+    }
+
+    /** Null if the message is not one of the consensus. */
+    static byte @Nullable [] content(Message message) {
+        if (!message.hasArray() || message.getLength() == 0 || message.getArray()[message.getOffset()] != CONSENSUS) {
+            return null;
+        }
+        int start = message.getOffset();
+        return Arrays.copyOfRange(message.getArray(), start + 1, start + message.getLength());
     }
 
     private void deliver(Message message) {
         Node sender = JGroupsAddresses.node(message.src());
-        if (sender == null || !message.hasArray() || message.getLength() == 0) {
-            return;
-        }
-        byte[] bytes = message.getArray();
-        int start = message.getOffset();
-        BiConsumer<Node, byte[]> receiver = receivers.get(bytes[start]);
-        if (receiver != null) {
+        byte[] content = content(message);
+        if (sender != null && content != null) {
             try {
-                receiver.accept(sender, Arrays.copyOfRange(bytes, start + 1, start + message.getLength()));
+                receiver.accept(sender, content);
             } catch (RuntimeException e) {
                 LOG.warn("A message of {} could not be handled", sender.name(), e);
             }
@@ -170,12 +173,12 @@ public final class JGroupsNetwork implements Network, AutoCloseable {
     }
 
     @Override
-    public void send(String machine, Topic topic, byte[] message) {
+    public void send(String machine, byte[] message) {
         JChannel current = channel;
         if (current == null) {
             return;
         }
-        byte[] bytes = ByteBuffer.allocate(1 + message.length).put(code(topic)).put(message).array();
+        byte[] bytes = framed(message);
         for (Address member : members()) {
             if (JGroupsAddresses.hasName(member, machine)) {
                 try {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.Network.Node;
-import io.kay.cluster.transport.Network.Topic;
 import io.kay.file.Disk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -99,12 +98,12 @@ class SlowDiskElectionsTest {
         }
 
         @Override
-        public void listen(Topic topic, BiConsumer<Node, byte[]> listener) {
+        public void listen(BiConsumer<Node, byte[]> listener) {
             receiver = listener;
         }
 
         @Override
-        public void send(String to, Topic topic, byte[] message) {
+        public void send(String to, byte[] message) {
             Optional.ofNullable(machines.get(to)).ifPresent(machine -> machine.receiver.accept(node, message));
         }
 

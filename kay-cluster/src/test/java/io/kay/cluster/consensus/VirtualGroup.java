@@ -25,7 +25,6 @@ import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Discovery;
 import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.Network.Node;
-import io.kay.cluster.transport.Network.Topic;
 
 /** Machines with real Raft on one thread, in virtual milliseconds. Each has a letter as its name: "abc" are three. */
 final class VirtualGroup {
@@ -248,12 +247,12 @@ final class VirtualGroup {
         }
 
         @Override
-        public void listen(Topic topic, BiConsumer<Node, byte[]> listener) {
+        public void listen(BiConsumer<Node, byte[]> listener) {
             receiver = listener;
         }
 
         @Override
-        public void send(String to, Topic topic, byte[] message) {
+        public void send(String to, byte[] message) {
             Packet packet = new Packet(node, to, Envelope.of(message));
             if (reaches(to) && !lost.test(packet)) {
                 deliver(packet, millis() - now + 1 + random.nextInt(maxLatency));

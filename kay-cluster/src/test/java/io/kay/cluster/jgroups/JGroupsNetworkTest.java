@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
+import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.JDBC_PING2;
 import org.jgroups.protocols.TCP;
@@ -39,7 +40,6 @@ import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Discovery;
 import io.kay.cluster.jgroups.DiscoveryTable.Row;
 import io.kay.cluster.transport.Network.Node;
-import io.kay.cluster.transport.Network.Topic;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -67,33 +67,42 @@ class JGroupsNetworkTest {
         return Networks.settings(name, FreePorts.two(), discovery);
     }
 
-    private static List<Received> listen(JGroupsNetwork network, Topic topic) {
+    private static List<Received> listen(JGroupsNetwork network) {
         List<Received> received = new CopyOnWriteArrayList<>();
-        network.listen(topic, (sender, message) -> received.add(new Received(sender, message)));
+        network.listen((sender, message) -> received.add(new Received(sender, message)));
         return received;
     }
 
     @Test
-    void messagesOfAnySizeReachTheirTopicAndNameTheirSender() {
+    void messagesOfAnySizeArriveAndNameTheirSender() {
         JGroupsNetwork a = first();
         JGroupsNetwork b = networks.connect(another("b"), -2);
         Networks.awaitMeeting(a, b);
-        List<Received> consensus = listen(a, Topic.CONSENSUS);
-        List<Received> inspection = listen(a, Topic.INSPECTION);
+        List<Received> received = listen(a);
         byte[] large = new byte[1 << 20];
         new Random(1).nextBytes(large);
 
-        b.send("nobody", Topic.CONSENSUS, new byte[1]);
-        b.send("a", Topic.CONSENSUS, large);
-        a.send("a", Topic.INSPECTION, new byte[0]);
+        b.send("nobody", new byte[1]);
+        b.send("a", large);
+        await().until(() -> received.size() == 1);
+        a.send("a", new byte[0]);
 
-        await().until(() -> !consensus.isEmpty() && !inspection.isEmpty());
-        assertThat(consensus.getFirst().sender()).isEqualTo(new Node("b", -2));
-        assertThat(consensus.getFirst().message()).isEqualTo(large);
-        assertThat(inspection.getFirst().sender()).isEqualTo(new Node("a", 1));
-        assertThat(inspection.getFirst().message()).isEmpty();
+        await().until(() -> received.size() == 2);
+        assertThat(received.getFirst().sender()).isEqualTo(new Node("b", -2));
+        assertThat(received.getFirst().message()).isEqualTo(large);
+        assertThat(received.getLast().sender()).isEqualTo(new Node("a", 1));
+        assertThat(received.getLast().message()).isEmpty();
         b.close();
         await().until(() -> a.reachable().equals(Set.of(new Node("a", 1))));
+    }
+
+    /** A released machine sends its consensus behind a 0, and may send requests of its endpoint behind a 1. */
+    @Test
+    void messagesHaveTheBytesOfReleasedVersions() {
+        assertThat(JGroupsNetwork.framed(new byte[] {7, 8})).containsExactly(0, 7, 8);
+        assertThat(JGroupsNetwork.content(new BytesMessage(null, new byte[] {9, 0, 7, 8, 9}, 1, 3)))
+                .containsExactly(7, 8);
+        assertThat(JGroupsNetwork.content(new BytesMessage(null, new byte[] {1, 7, 8}))).isNull();
     }
 
     @Test
@@ -147,10 +156,10 @@ class JGroupsNetworkTest {
         JGroupsNetwork two = networks.connect(Networks.settings("a", other, Networks.seeds(other)), 2);
         JGroupsNetwork b = networks.connect(Networks.settings("b", FreePorts.two(), Networks.seeds(port, other)), 3);
         Networks.awaitMeeting(one, two, b);
-        List<Received> ofOne = listen(one, Topic.CONSENSUS);
-        List<Received> ofTwo = listen(two, Topic.CONSENSUS);
+        List<Received> ofOne = listen(one);
+        List<Received> ofTwo = listen(two);
 
-        b.send("a", Topic.CONSENSUS, new byte[1]);
+        b.send("a", new byte[1]);
 
         await().until(() -> ofOne.size() == 1 && ofTwo.size() == 1);
     }

@@ -38,9 +38,7 @@ final class DomainViews {
     void serve(Function<ViewRequest, OperationResponseBody> server,
             Function<ChangeRequest, OperationResponseBody> changer) {
         if (ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", DomainViews.class.getClassLoader())) {
-            RemoteViews views = new RemoteViews(clustered.machine(),
-                    clustered.table().hasFronts() ? null : clustered.network(), clustered.system().gate().calls(),
-                    server);
+            RemoteViews views = new RemoteViews(clustered.system().gate().calls(), server);
             offer(RemoteViews.VIEWS, (_, request) -> views.serve(request));
             offer(RemoteViews.CHANGES, (_, request) -> RemoteViews.change(request, changer));
             remote = views;
@@ -103,8 +101,7 @@ final class DomainViews {
         Map<Asked, Supplier<OperationResponseBody>> asked = new LinkedHashMap<>();
         clustered.table().pods().fronts().forEach((number, front) -> {
             if (front.isHeld()) {
-                asked.put(new Asked(number, front.machine()),
-                        machines.ask(front.machine(), request.apply(number), BRIEFLY));
+                asked.put(new Asked(number, front.machine()), machines.ask(request.apply(number), BRIEFLY));
             }
         });
         return gather(asked);
@@ -142,7 +139,7 @@ final class DomainViews {
     private Supplier<OperationResponseBody> ask(ClusterDomain domain, ViewRequest request, Duration timeout) {
         RemoteViews machines = remote;
         if (domain.isRunning() && machines != null) {
-            return machines.ask(domain.owner(), request, timeout);
+            return machines.ask(request, timeout);
         }
         String reason = domain.isRunning() ? needsJackson(domain.owner())
                 : clustered.table().whyNotRunning(domain.number()).orElse("The domain has just changed; ask again");

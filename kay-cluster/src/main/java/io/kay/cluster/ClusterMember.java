@@ -36,6 +36,7 @@ import io.kay.cluster.OperatorEntry.Assign;
 import io.kay.cluster.OperatorEntry.ChangeVoters;
 import io.kay.cluster.OperatorEntry.Drain;
 import io.kay.cluster.OperatorEntry.GiveUp;
+import io.kay.cluster.consensus.NetworkConsensus;
 import io.kay.guard.Durations;
 
 /**
@@ -88,7 +89,7 @@ public final class ClusterMember implements Cluster, AutoCloseable {
      * @param incarnation a random number of this start of the process
      */
     public ClusterMember(ClusterSettings settings, long incarnation) {
-        this(settings, incarnation, ClusterProvider.load().consensus(settings, incarnation));
+        this(settings, incarnation, new NetworkConsensus(settings, incarnation));
     }
 
     /**

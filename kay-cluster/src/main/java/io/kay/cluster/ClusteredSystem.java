@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 import io.kay.api.Internal;
+import io.kay.cluster.hosting.Host;
+import io.kay.cluster.hosting.MachineHost;
+import io.kay.cluster.hosting.PodHost;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
 import io.kay.link.LinkView;
@@ -25,9 +28,9 @@ import io.kay.route.GuestType;
 public final class ClusteredSystem implements AutoCloseable {
 
     private final String machine;
-    private final ClusterProvider.Host host;
+    private final Host host;
 
-    private ClusteredSystem(String machine, ClusterProvider.Host host) {
+    private ClusteredSystem(String machine, Host host) {
         this.machine = machine;
         this.host = host;
     }
@@ -68,7 +71,7 @@ public final class ClusteredSystem implements AutoCloseable {
             Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory,
             String acceptLoss) {
         return new ClusteredSystem(settings.machine(),
-                ClusterProvider.load().join(settings, types, guestTypes, directory, drainTimeout, factory, acceptLoss));
+                new MachineHost(settings, types, guestTypes, directory, drainTimeout, factory, acceptLoss));
     }
 
     /**
@@ -87,7 +90,7 @@ public final class ClusteredSystem implements AutoCloseable {
     public static ClusteredSystem join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
             Collection<GuestType> guestTypes, Duration drainTimeout, FixedDomains domains) {
         return new ClusteredSystem(settings.machine(),
-                ClusterProvider.load().join(settings, types, guestTypes, drainTimeout, domains));
+                new PodHost(settings, types, guestTypes, drainTimeout, domains));
     }
 
     /**

@@ -21,7 +21,6 @@ import io.kay.cluster.AgreedNumbers;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterMember;
-import io.kay.cluster.ClusterProvider;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.DomainFactory;
 import io.kay.cluster.DomainListener;
@@ -42,7 +41,7 @@ import io.kay.route.KeySchema;
 import io.kay.store.ChunkStorage;
 
 /** Puts together the links, the membership and the domains of one machine, and ends them. Any thread. */
-final class MachineHost implements ClusterProvider.Host {
+public final class MachineHost implements Host {
 
     /** Before the first cluster. */
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
@@ -57,7 +56,7 @@ final class MachineHost implements ClusterProvider.Host {
     private boolean started;
     private boolean closed;
 
-    MachineHost(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
+    public MachineHost(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
             Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory,
             String acceptLoss) {
         DomainDirectories directories = new DomainDirectories(directory.orElse(null));

@@ -28,7 +28,6 @@ import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterMember;
-import io.kay.cluster.ClusterProvider;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.DomainListener;
@@ -46,7 +45,7 @@ import io.kay.route.GuestType;
 import io.kay.store.ChunkStorage;
 
 /** Gives a {@link Pod} its links, membership, thread and time, and ends them. Any thread. */
-final class PodHost implements ClusterProvider.Host {
+public final class PodHost implements Host {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
@@ -74,7 +73,7 @@ final class PodHost implements ClusterProvider.Host {
     /** A condition that the thread of the steps tests. */
     private record Waiter(Predicate<ClusterTable> condition, CompletableFuture<Boolean> met) {}
 
-    PodHost(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes,
+    public PodHost(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes,
             Duration drainTimeout, FixedDomains domains) {
         this.settings = settings;
         this.drainTimeout = drainTimeout;

@@ -1,0 +1,29 @@
+package io.kay.cluster.hosting;
+
+import java.util.List;
+import java.util.Optional;
+
+import io.kay.cluster.ClusterMember;
+import io.kay.cluster.DomainListener;
+import io.kay.engine.Engine;
+import io.kay.link.LinkView;
+
+/** A machine that has joined a cluster; {@link io.kay.cluster.ClusteredSystem} describes the methods. */
+public interface Host {
+
+    void start();
+
+    Optional<String> whyNotServing();
+
+    void addDomainListener(DomainListener listener);
+
+    ClusterMember member();
+
+    Engine system();
+
+    List<LinkView> links();
+
+    List<Engine> systems();
+
+    void close();
+}

@@ -140,7 +140,8 @@ public final class DomainStreams {
                         .allMatch(channel -> outgoing(new StreamId(domain(), to, channel)).isDrained()));
     }
 
-    int incarnation() {
+    /** The incarnation of the domain. */
+    public int incarnation() {
         return Runs.incarnation(run);
     }
 

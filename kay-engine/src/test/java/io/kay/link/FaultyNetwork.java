@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.ingress.DomainGate;
 import io.kay.message.Block;
+import io.kay.simulation.SteppedLinks;
 
 /** Connects the domains of one run, with one planted fault between them. One thread. */
 public final class FaultyNetwork {

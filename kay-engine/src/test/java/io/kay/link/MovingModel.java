@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.message.MessageTypes;
+import io.kay.simulation.SteppedConnection;
+import io.kay.simulation.SteppedLinks;
 
 /**
  * One domain sends messages to another one, while both stop and resume, here or there, and connections break. It consists

@@ -13,8 +13,6 @@ import io.kay.api.Internal;
 import io.kay.ingress.DomainGate;
 import io.kay.link.DomainStreams;
 import io.kay.link.Location;
-import io.kay.link.SteppedConnection;
-import io.kay.link.SteppedLinks;
 import io.kay.link.Topology;
 
 /**

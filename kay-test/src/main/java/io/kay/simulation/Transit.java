@@ -1,4 +1,4 @@
-package io.kay.link;
+package io.kay.simulation;
 
 import java.util.function.Consumer;
 
@@ -6,7 +6,7 @@ import io.kay.link.Frame.OfStream;
 
 /** How the frames of a simulated connection reach its other end: each once, in order. */
 @FunctionalInterface
-interface Transit {
+public interface Transit {
 
     /**
      * Carries a frame.

@@ -1,4 +1,4 @@
-package io.kay.link;
+package io.kay.simulation;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayDeque;
@@ -7,8 +7,11 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.link.Exchange;
+import io.kay.link.Frame;
 import io.kay.link.Frame.Messages;
 import io.kay.link.Frame.OfStream;
+import io.kay.link.Outbound;
 import io.kay.message.Block;
 
 /** One end of a connection between two simulated machines. Each of its steps moves one frame. One thread. */

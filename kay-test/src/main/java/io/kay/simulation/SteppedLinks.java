@@ -1,4 +1,4 @@
-package io.kay.link;
+package io.kay.simulation;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -7,6 +7,12 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.link.DomainCallException;
+import io.kay.link.DomainStreams;
+import io.kay.link.Domains;
+import io.kay.link.Exchange;
+import io.kay.link.PeerMessages;
+import io.kay.link.Topology;
 import io.kay.message.MessageTypes;
 
 /**
@@ -29,7 +35,8 @@ public final class SteppedLinks {
         this(machine, messages, (frame, arrival) -> arrival.accept(frame));
     }
 
-    SteppedLinks(String machine, MessageTypes messages, Transit transit) {
+    /** Links whose frames go through a transit, which may plant faults. */
+    public SteppedLinks(String machine, MessageTypes messages, Transit transit) {
         this.domains = new Domains(machine);
         this.messages = PeerMessages.same(messages);
         this.transit = transit;

@@ -243,10 +243,10 @@ final class Assembly {
                         persistence == null ? new StoredCommits() : persistence.commits(), messages));
         guests = settings.guestTypes() == null ? null : guests(settings.guestTypes(), persistence);
         hire();
-        scans = new Scans(partitions, results, timers, callbacks, lifeCycle, execution);
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
                 execution, new Courtesy(workers, pendingAsks, execution), queryBudget),
                 gate == null ? new DomainCalls() : gate.calls());
+        scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution);
         stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
         if (commits.isOn() && gate != null && streams != null) {

@@ -45,10 +45,10 @@ final class DueCensus {
         CompletableFuture<List<DueView.Group>> groups =
                 CompletableFuture.completedFuture(timers).thenApply(TimerCensus::of).thenApply(this::describe);
         for (RegisteredType<?> type : registry.types()) {
-            AlarmScan scan = new AlarmScan(type.definition(), timers.ticks().time());
-            if (scan.isNeeded()) {
-                groups = groups.thenCompose(before -> scans.start(type, scan, SCAN_TIMEOUT)
-                        .thenApply(found -> Stream.concat(before.stream(), found.stream()).toList()));
+            AlarmCounts alarms = new AlarmCounts(type.definition(), timers.ticks().time());
+            if (alarms.isNeeded()) {
+                groups = groups.thenCompose(before -> scans.start(type, scan -> scan.pass(alarms), SCAN_TIMEOUT)
+                        .thenApply(found -> Stream.concat(before.stream(), found.groups().stream()).toList()));
             }
         }
         return groups.thenApply(all -> new DueView(DueCounts.bounds(), all));

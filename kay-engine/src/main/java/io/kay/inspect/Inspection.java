@@ -23,7 +23,6 @@ import io.kay.SlowCall;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Ingress;
-import io.kay.guard.UserCode;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
@@ -35,8 +34,8 @@ import io.kay.route.DeadLetters;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.scan.BackgroundScan;
 import io.kay.scan.HeapBudget;
-import io.kay.scan.HeapBudget.Lease;
 import io.kay.scan.HeapSize;
 import io.kay.store.ChunkStorage;
 import io.kay.store.InstanceStore;
@@ -304,19 +303,16 @@ public final class Inspection {
     }
 
     /**
-     * Shows all instances of a type to a visitor, in slices between turns.
+     * Reads all instances of a type, in slices between turns.
      *
      * @param within maximum time of the scan, more than zero
-     * @return the visitor's result; cancelling it ends the scan. Fails with an {@link InspectionException} if too many
+     * @return the result of the reading; cancelling it ends the scan. Fails with an {@link InspectionException} if too many
      *     scans are under way or the time is over
      */
-    <V> CompletableFuture<V> scan(ActorTypeDefinition<?> type, ScanVisitor<V> visitor, Duration within) {
+    <V> CompletableFuture<V> scan(ActorTypeDefinition<?> type, Function<BackgroundScan, CompletableFuture<V>> reading,
+            Duration within) {
         requireNoFront();
-        RegisteredType<?> scanned = registered(type);
-        Lease lease = budget.open();
-        CompletableFuture<V> result = scans.start(scanned, new BudgetedScan<>(visitor, lease), within);
-        UserCode.whenDone(result, (_, _) -> lease.close());
-        return result;
+        return scans.start(registered(type), reading, within);
     }
 
     /**

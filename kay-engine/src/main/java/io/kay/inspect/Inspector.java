@@ -255,8 +255,8 @@ public final class Inspector {
     public CompletableFuture<FieldStatistics> statistics(String type, String field, int buckets, Duration within) {
         ActorTypeDefinition<?> definition = named(type);
         requireRange("buckets", buckets, MAX_BUCKETS);
-        return inspection.scan(definition,
-                new StatisticsScan(type, NumericField.of(definition, field), buckets), requireTime(within));
+        FieldSummary summary = new FieldSummary(type, NumericField.of(definition, field), buckets);
+        return inspection.scan(definition, summary::read, requireTime(within));
     }
 
     /**
@@ -275,7 +275,9 @@ public final class Inspector {
             Duration within) {
         ActorTypeDefinition<?> definition = named(type);
         requireRange("limit", limit, MAX_PAGE);
-        return inspection.scan(definition, new TopScan(NumericField.of(definition, field), limit, order),
+        NumericField ranked = NumericField.of(definition, field);
+        int partitions = inspection.partitions(definition).size();
+        return inspection.scan(definition, scan -> new TopInstances(scan, ranked, limit, order, partitions).read(),
                 requireTime(within));
     }
 

@@ -4,57 +4,58 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 import io.kay.InspectionException;
 import io.kay.api.Internal;
+import io.kay.guard.UserCode;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
-import io.kay.lifecycle.TimeSource;
 import io.kay.reply.Results;
 import io.kay.route.RegisteredType;
+import io.kay.scan.BackgroundScan;
+import io.kay.scan.Queries;
 import io.kay.timer.Timers;
-import io.kay.turn.Partitions;
 
-/** The scans under way in one system. Any thread. */
+/** Limits the number and the time of the inspector's scans in one system. Any thread. */
 @Internal
 public final class Scans {
 
     /** Maximum concurrent scans: more would take too much of the workers for an inspection. */
     private static final int MAX = 4;
 
-    private final Partitions partitions;
+    private final Queries queries;
     private final Results results;
     private final Timers timers;
     private final Callbacks callbacks;
     private final LifeCycle lifeCycle;
-    private final TimeSource time;
-    private final Set<Scan<?>> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
 
     /**
      * The scans of one system.
      *
-     * @param partitions its partitions
+     * @param queries read its rows
      * @param results makes the futures of scans
      * @param timers end scans in time
      * @param callbacks complete results of users
      * @param lifeCycle the phase of the system
-     * @param time the time of the system
      */
-    public Scans(Partitions partitions, Results results, Timers timers, Callbacks callbacks, LifeCycle lifeCycle,
-            TimeSource time) {
-        this.partitions = partitions;
+    public Scans(Queries queries, Results results, Timers timers, Callbacks callbacks, LifeCycle lifeCycle) {
+        this.queries = queries;
         this.results = results;
         this.timers = timers;
         this.callbacks = callbacks;
         this.lifeCycle = lifeCycle;
-        this.time = time;
     }
 
     /** Starts a scan. Its result fails after the given time, or when the system stops. */
-    <V> CompletableFuture<V> start(RegisteredType<?> type, ScanVisitor<V> visitor, Duration within) {
+    @SuppressWarnings("UndefinedEquals") // a future equals only itself
+    <V> CompletableFuture<V> start(RegisteredType<?> type, Function<BackgroundScan, CompletableFuture<V>> reading,
+            Duration within) {
         CompletableFuture<V> result = results.of("the scan of " + type.name(), type.mailboxes());
         // A full fence, as is decrementAndGet below: the next request sees a place that was released.
         if (count.incrementAndGet() > MAX) {
@@ -63,10 +64,11 @@ public final class Scans {
                     + " try again when one has ended"));
             return result;
         }
-        Scan<V> scan = new Scan<>(timers, time, partitions.of(type), visitor, result);
-        underWay.add(scan);
-        var _ = result.whenComplete((_, _) -> {
-            underWay.remove(scan);
+        BackgroundScan scan = queries.newScan(type);
+        underWay.add(result);
+        UserCode.whenDone(result, (_, _) -> {
+            scan.end();
+            underWay.remove(result);
             count.decrementAndGet();
         });
         timers
@@ -78,9 +80,13 @@ public final class Scans {
                                         + results.diagnosis().of(type.mailboxes())));
                     }
                 });
-        scan.next();
+        UserCode.whenDone(reading.apply(scan), (found, failure) -> {
+            scan.end(); // before the continuations, which may wait for the heap of a query
+            UserCode.complete(result, new UserCode.Outcome<>(found,
+                    failure instanceof CompletionException ? failure.getCause() : failure));
+        });
         if (lifeCycle.isStopped()) {
-            scan.fail(lifeCycle.stopped()); // abandonAll may have come before this scan was known
+            result.completeExceptionally(lifeCycle.stopped()); // abandonAll may have come before this scan was known
         }
         return result;
     }
@@ -92,6 +98,6 @@ public final class Scans {
      * @param abandonments receives the actions that call user continuations; the caller runs them
      */
     public void abandonAll(Throwable reason, List<Runnable> abandonments) {
-        underWay.forEach(scan -> abandonments.add(() -> scan.fail(reason)));
+        underWay.forEach(result -> abandonments.add(() -> result.completeExceptionally(reason)));
     }
 }

@@ -211,7 +211,7 @@ public final class HeapBudget {
          * @param advice how it would need fewer
          * @throws InspectionException if there are too few
          */
-        public void takeOrRefuse(long bytes, String advice) {
+        void takeOrRefuse(long bytes, String advice) {
             try {
                 take(bytes);
             } catch (Shortage shortage) {

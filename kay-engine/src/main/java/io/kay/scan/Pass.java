@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.PanickedException;
 import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
+import io.kay.lifecycle.DutyCycle;
 import io.kay.route.Mailbox;
 import io.kay.route.Operation;
 import io.kay.route.RegisteredType;
@@ -26,20 +27,23 @@ import io.kay.turn.Partition;
  *
  * <p>First a marker goes through each inbox, so that earlier messages are handled. Then one reader for each worker
  * takes partition after partition. It reads in slices, one in each turn, and ends one early when a message waits. The
- * result leaves when the commits of all that was read are durable.
+ * result leaves when the commits of all that was read are durable. A plan that inspects needs no markers and no commits.
+ *
+ * @param <S> the sink of one reader
+ * @param <R> the result
  */
-final class Pass {
+final class Pass<S extends BatchSink, R> {
 
     /** A slice for which nobody waits. */
     private static final long SLICE_NANOS = 20_000;
     private static final long LONGEST_SLICE_NANOS = 1_000_000;
+    /** A slice that a pause follows, in a job with a duty cycle. */
+    private static final long PACED_SLICE_NANOS = 250_000;
     /** Between long turns, all slices together take up to this fraction of a turn. Else they would starve. */
     private static final int SHARE = 4;
     /** Ends a slice in a simulation too, where no time passes. No batch is faster. */
     private static final long BATCH_NANOS = 250;
     private static final int FIRST_BATCH = 32;
-    /** The arrays of a reader, its filter and its empty sink. */
-    private static final int READER_BYTES = 16 << 10;
     private static final Duration START_POLL = Duration.ofMillis(20);
 
     private final QueryHost host;
@@ -47,12 +51,13 @@ final class Pass {
     private final Filters filters;
     private final Plan plan;
     private final Attempt attempt;
+    private final PassJob<S, R> job;
     private final @Nullable List<Long> ids;
     private final Map<Partition, List<Long>> idsByPartition = new HashMap<>();
     private final SlotCursor from;
     private final List<Partition> partitions;
     private final List<Reader> readers = new ArrayList<>();
-    private final CompletableFuture<Partial> result;
+    private final CompletableFuture<R> result;
 
     // Volatile updates. Whoever counts the last partition as finished sees what all readers wrote.
     private final AtomicInteger marked = new AtomicInteger();
@@ -61,12 +66,13 @@ final class Pass {
     private final AtomicLong commit = new AtomicLong(OutputGate.NO_COMMIT);
     private SlotCursor next = SlotCursor.END;
 
-    Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan, Attempt attempt) {
+    Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan, Attempt attempt, PassJob<S, R> job) {
         this.host = host;
         this.type = type;
         this.filters = filters;
         this.plan = plan;
         this.attempt = attempt;
+        this.job = job;
         this.ids = plan.ids(filters.schema()).orElse(null);
         for (long id : Objects.requireNonNullElse(ids, List.<Long>of())) {
             Partition home = host.partitions.of(id);
@@ -81,12 +87,11 @@ final class Pass {
                 : SlotCursor.START;
         this.partitions = walks ? List.of(all.get(from.partition()))
                 : all.stream().filter(partition -> ids == null || idsByPartition.containsKey(partition)).toList();
-        this.result = host.result(type, plan.scope().timeout(),
-                () -> finished.get() == partitions.size() ? "It waits for a commit"
-                        : host.results.diagnosis().of(type.mailboxes()));
+        this.result = job.newResult(() -> finished.get() == partitions.size() ? "It waits for a commit"
+                : host.results.diagnosis().of(type.mailboxes()));
     }
 
-    CompletableFuture<Partial> start() {
+    CompletableFuture<R> start() {
         Throwable failure = UserCode.attempt(() -> {
             while (readers.size() < Math.min(attempt.serial ? 1 : host.courtesy.readers(), partitions.size())) {
                 readers.add(new Reader(readers.size()));
@@ -134,10 +139,6 @@ final class Pass {
         return host.registry.here(type.type()).bits();
     }
 
-    private Sink sink() {
-        return Sink.of(filters, plan, attempt.account());
-    }
-
     /** The owner sends it, so that it follows the messages of all threads, and no caller waits for room. */
     private void sendMarker(Partition partition) {
         try {
@@ -160,20 +161,16 @@ final class Pass {
 
     /** Not on a worker: sorting may take long, and so may the continuations. */
     private void finish() {
-        List<Sink> sinks = readers.stream().map(reader -> reader.sink).filter(Objects::nonNull).toList();
+        List<S> sinks = readers.stream().map(reader -> reader.sink).filter(Objects::nonNull).toList();
         if (sinks.size() < readers.size()) {
             return; // it has failed
         }
-        UserCode.Outcome<Partial> merged = UserCode.call(() -> {
-            Sink all = sink();
-            sinks.forEach(all::absorb);
-            attempt.lease.free((long) readers.size() * READER_BYTES);
-            return new Partial(readers.stream().mapToLong(reader -> reader.matches).sum(), all, next.encoded());
-        });
+        UserCode.Outcome<R> merged =
+                UserCode.call(() -> job.merge(sinks, readers.stream().mapToLong(reader -> reader.matches).sum(), next));
         release(merged.value(), merged.failure(), commit.get());
     }
 
-    private void release(@Nullable Partial found, @Nullable Throwable failure, long needed) {
+    private void release(@Nullable R found, @Nullable Throwable failure, long needed) {
         if (plan.scope().inspecting()) {
             UserCode.complete(result, new UserCode.Outcome<>(found, failure));
         } else {
@@ -211,21 +208,20 @@ final class Pass {
         private final int number;
         private final Filter filter;
         /** Volatile: any thread sets it to null when the pass ends. */
-        private volatile @Nullable Sink sink;
+        private volatile @Nullable S sink;
         private final Batch batch = new Batch();
         private final int[] rows = new int[Batch.ROWS];
         private @Nullable RowSource source;
         private int batchRows = FIRST_BATCH;
         private long matches;
         private long waitingSince;
+        /** Before the next slice; null without a duty cycle, and before the first one. */
+        private @Nullable Duration pause;
 
         Reader(int number) {
-            attempt.lease.take(READER_BYTES);
             this.number = number;
+            this.sink = job.newSink(batch);
             this.filter = filters.of(plan.scope().where());
-            Sink own = sink();
-            this.sink = own;
-            batch.heap = own.heap;
         }
 
         void takePartition() {
@@ -240,6 +236,14 @@ final class Pass {
         }
 
         private void schedule(Partition partition) {
+            if (pause == null) {
+                enqueue(partition);
+            } else {
+                host.timers.after(pause, () -> enqueue(partition));
+            }
+        }
+
+        private void enqueue(Partition partition) {
             waitingSince = host.time.nanoTime();
             partition.mailbox().executeSoon(() -> run(partition), result::completeExceptionally);
         }
@@ -254,7 +258,7 @@ final class Pass {
                     return;
                 }
                 attempt.lease.requireOpen();
-                if (slice(source, pausedRows(partition), partition.mailbox())) {
+                if (slice(source, pausedRows(partition), partition)) {
                     host.courtesy.afterSlice(partition.turn().runner());
                     schedule(partition);
                 } else {
@@ -304,17 +308,32 @@ final class Pass {
         }
 
         /** Returns whether rows are left. */
-        private boolean slice(RowSource unread, PausedRows paused, Mailbox mailbox) {
-            long now = host.time.nanoTime();
-            long share = Math.min((now - waitingSince) / SHARE / host.load(), LONGEST_SLICE_NANOS);
-            long batchNanos = host.courtesy.batchNanos();
-            long used = 0;
-            Sink found = sink;
+        private boolean slice(RowSource unread, PausedRows paused, Partition partition) {
+            S found = sink;
             if (found == null) {
                 return true;
             }
+            long start = host.time.nanoTime();
+            DutyCycle cycle = job.dutyCycle();
+            long share = cycle != null ? PACED_SLICE_NANOS
+                    : Math.min((start - waitingSince) / SHARE / host.load(), LONGEST_SLICE_NANOS);
+            boolean more = readBatches(unread, paused, found, partition.mailbox(), start, share);
+            found.endSlice(partition);
+            if (cycle != null) {
+                pause = cycle.pauseAfter(host.time.nanoTime() - start);
+            }
+            return more;
+        }
+
+        /** Reads for a share of nanoseconds, or for a whole slice if nobody waits. Returns whether rows are left. */
+        private boolean readBatches(RowSource unread, PausedRows paused, S found, Mailbox mailbox, long start,
+                long share) {
+            long now = start;
+            long batchNanos = host.courtesy.batchNanos();
+            long used = 0;
             while (used <= share || (used < SLICE_NANOS && !host.courtesy.isAwaited(mailbox))) {
-                boolean pageIsFull = plan.kind() == Plan.Kind.WALK && found.heap.used() >= host.budget.pageBytes();
+                boolean pageIsFull = plan.kind() == Plan.Kind.WALK
+                        && Objects.requireNonNull(batch.heap).used() >= host.budget.pageBytes();
                 int count = pageIsFull ? RowSource.END : unread.next(batch, rows, batchRows);
                 if (count == RowSource.END) {
                     return false;

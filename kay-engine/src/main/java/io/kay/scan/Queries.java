@@ -39,6 +39,11 @@ public final class Queries {
         return queries(type);
     }
 
+    /** A scan that reads nothing yet. */
+    public BackgroundScan newScan(RegisteredType<?> type) {
+        return queries(type).newScan();
+    }
+
     private TypeQueries queries(RegisteredType<?> type) {
         return types.computeIfAbsent(type.name(), _ -> new TypeQueries(host, calls, type));
     }

@@ -4,8 +4,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-/** Takes the matches that one worker finds, or merges what others have found. One thread at a time. */
-abstract class Sink {
+/** Keeps the matches of a query as tuples, or merges what others have found. One thread at a time. */
+abstract class Sink extends BatchSink {
 
     /** Counts what it holds. So each method that adds something may throw a {@link Shortage}. */
     final HeapAccount heap;
@@ -23,9 +23,6 @@ abstract class Sink {
     static Sink of(Filters filters, Plan plan, HeapAccount heap) {
         return plan.kind() == Plan.Kind.GROUPS ? new GroupSink(filters, plan, heap) : new TopSink(filters, plan, heap);
     }
-
-    /** Takes some rows, and may change their array. */
-    abstract void accept(Batch batch, int[] rows, int count);
 
     /** Takes a tuple from a sink like this one. */
     abstract void add(List<@Nullable Object> tuple);

@@ -94,7 +94,11 @@ final class TypeQueries implements QuerySource {
     }
 
     CompletableFuture<Partial> runHere(Attempt attempt, Plan plan) {
-        return new Pass(host, type, filters, plan, attempt).start();
+        return new Pass<>(host, type, filters, plan, attempt, new QueryJob(host, type, filters, plan, attempt)).start();
+    }
+
+    BackgroundScan newScan() {
+        return new BackgroundScan(host, type, filters);
     }
 
     private CompletableFuture<Partial> run(Attempt attempt, Plan plan) {

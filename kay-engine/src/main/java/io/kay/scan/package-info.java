@@ -1,4 +1,4 @@
-/** Runs queries over rows: in batches, in slices between messages, on all workers and domains. */
+/** Runs queries and the inspector's scans over rows: in batches, in slices between messages, on all workers and domains. */
 @Internal
 @NullMarked
 package io.kay.scan;

@@ -29,6 +29,7 @@ import io.kay.inspect.Sensor.BreakDown;
 import io.kay.inspect.Sensor.Install;
 import io.kay.inspect.Sensor.Measure;
 import io.kay.inspect.Sensor.Remove;
+import io.kay.test.ActorTestKit;
 
 class FieldScanTest {
 
@@ -179,6 +180,34 @@ class FieldScanTest {
 
         assertThat(top(10, Order.HIGHEST)).containsExactly(3.0, 2.0, 1.0);
         assertThat(top(2, Order.LOWEST)).containsExactly(1.0, 2.0);
+    }
+
+    @Test
+    void equalValuesComeInTheOrderOfAPageAlsoAfterRowsHaveMoved() {
+        install(new double[600]);
+        IntStream.range(0, 200).forEach(i -> system.send(system.all(Sensor.class), new Remove(3 * i)));
+        settle();
+        List<Instance<?>> listed = inspector.instances("Sensor", null, 1000).join().instances();
+
+        for (Order order : Order.values()) {
+            assertThat(inspector.top("Sensor", "level", 20, order, LONG).join()).isEqualTo(listed.subList(0, 20));
+        }
+    }
+
+    @Test
+    void aScanPausesAfterEachSlice() {
+        try (ActorTestKit kit = ActorTestKit.of(Sensor.class).inOrder()) {
+            kit.system().spawn(new Install(0, 1));
+            kit.run();
+
+            CompletableFuture<FieldStatistics> scan =
+                    ((Engine) kit.system()).inspector().statistics("Sensor", "level", 2, LONG);
+            kit.run();
+            assertThat(scan).isNotDone();
+
+            kit.advance(Duration.ofSeconds(1));
+            assertThat(scan.join().count()).isOne();
+        }
     }
 
     @Test

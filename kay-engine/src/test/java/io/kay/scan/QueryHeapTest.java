@@ -28,6 +28,7 @@ import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.engine.Engine;
+import io.kay.inspect.FieldStatistics;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.InstancePage;
 import io.kay.inspect.Order;
@@ -98,12 +99,16 @@ class QueryHeapTest {
 
     /** Throws unless all of the budget is free. */
     private static void assertNothingIsHeld(ActorSystem system) {
+        takeAll(system).forEach(Lease::close);
+    }
+
+    private static List<Lease> takeAll(ActorSystem system) {
         List<Lease> all = new ArrayList<>(List.of(largeQuery(system)));
         for (int i = 0; i < 4; i++) {
             all.add(budget(system).open());
             all.getLast().take((1 << 20) / 16);
         }
-        all.forEach(Lease::close);
+        return all;
     }
 
     @ParameterizedTest
@@ -319,6 +324,30 @@ class QueryHeapTest {
             assertThat(waiting).isNotDone();
         }
         assertThatThrownBy(waiting::join).hasCauseInstanceOf(ActorSystemStoppedException.class);
+    }
+
+    @Test
+    void statisticsNeedNoHeapOfQueriesAndATopGivesItsOwnBack() {
+        try (ActorTestKit kit = kit(1)) {
+            write(kit, 1, 100, 1000);
+            Inspector inspector = ((Engine) kit.system()).inspector();
+            Duration within = Duration.ofMinutes(1);
+            List<Lease> all = takeAll(kit.system());
+            CompletableFuture<FieldStatistics> ranks = inspector.statistics("Article", "rank", 2, within);
+            CompletableFuture<?> refused = inspector.top("Article", "rank", 1, Order.HIGHEST, within);
+            kit.advance(Duration.ofSeconds(10));
+
+            assertThat(ranks.join().count()).isEqualTo(100);
+            assertThatThrownBy(refused::join).cause()
+                    .isInstanceOf(InspectionException.class)
+                    .hasMessageContaining("try again, or ask for fewer instances");
+
+            all.forEach(Lease::close);
+            CompletableFuture<?> cancelled = inspector.top("Article", "rank", 100, Order.HIGHEST, within);
+            kit.run();
+            assertThat(cancelled.cancel(false)).isTrue();
+            assertNothingIsHeld(kit.system());
+        }
     }
 
     @Test

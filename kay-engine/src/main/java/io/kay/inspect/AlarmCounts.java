@@ -2,20 +2,19 @@ package io.kay.inspect;
 
 import java.lang.foreign.MemorySegment;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.LongFunction;
 
-import io.kay.Instance;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.AlarmDefinition;
 import io.kay.sample.DueCounts;
+import io.kay.scan.RowSink;
 import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
 import io.kay.state.Tails;
 import io.kay.timer.SystemTime;
+import io.kay.turn.Partition;
 
 /** Counts the alarms of an actor type by due time. */
-final class AlarmScan implements ScanVisitor<List<DueView.Group>> {
+final class AlarmCounts extends RowSink {
 
     private static final long UNREAD = Long.MIN_VALUE;
 
@@ -28,7 +27,7 @@ final class AlarmScan implements ScanVisitor<List<DueView.Group>> {
 
     private record Counted(AlarmDefinition alarm, long distance, DueCounts counts) {}
 
-    AlarmScan(ActorTypeDefinition<?> type, SystemTime time) {
+    AlarmCounts(ActorTypeDefinition<?> type, SystemTime time) {
         this.type = type.name();
         this.time = time;
         this.alarms = type.alarms()
@@ -43,7 +42,7 @@ final class AlarmScan implements ScanVisitor<List<DueView.Group>> {
     }
 
     @Override
-    public void visit(MemorySegment chunk, long row, Tails tails) {
+    protected void accept(MemorySegment chunk, long row, Tails tails) {
         if (now == UNREAD) {
             now = time.now() / 1000;
             expiryNow = now - time.jumps().latest().lagMicros();
@@ -57,12 +56,11 @@ final class AlarmScan implements ScanVisitor<List<DueView.Group>> {
     }
 
     @Override
-    public void pause(LongFunction<Optional<Instance<?>>> pictures) {
+    protected void endSlice(Partition partition) {
         now = UNREAD;
     }
 
-    @Override
-    public List<DueView.Group> finish() {
+    List<DueView.Group> groups() {
         return alarms.stream()
                 .map(each -> DueView.Group.of(type, each.alarm().idle() ? DueView.Kind.IDLE : DueView.Kind.ALARM,
                         each.alarm().name(), each.counts()))

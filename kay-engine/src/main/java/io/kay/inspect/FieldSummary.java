@@ -3,16 +3,16 @@ package io.kay.inspect;
 import java.lang.foreign.MemorySegment;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.scan.BackgroundScan;
+import io.kay.scan.RowSink;
 import io.kay.state.Tails;
 
-/**
- * Statistics of one field. The first round over the instances finds the range of the values, the second fills the
- * histogram.
- */
-final class StatisticsScan implements ScanVisitor<FieldStatistics> {
+/** Statistics of one field. The first pass finds the range of the values, the second fills the histogram. */
+final class FieldSummary extends RowSink {
 
     private final String type;
     private final NumericField field;
@@ -24,14 +24,26 @@ final class StatisticsScan implements ScanVisitor<FieldStatistics> {
     private double highest = Double.NEGATIVE_INFINITY;
     private @Nullable Histogram histogram;
 
-    StatisticsScan(String type, NumericField field, int buckets) {
+    FieldSummary(String type, NumericField field, int buckets) {
         this.type = type;
         this.field = field;
         this.buckets = buckets;
     }
 
+    CompletableFuture<FieldStatistics> read(BackgroundScan scan) {
+        return scan.pass(this).thenCompose(_ -> fillHistogram(scan)).thenApply(FieldSummary::statistics);
+    }
+
+    private CompletableFuture<FieldSummary> fillHistogram(BackgroundScan scan) {
+        if (lowest > highest) {
+            return CompletableFuture.completedFuture(this); // no value is finite
+        }
+        histogram = new Histogram(lowest, highest, buckets);
+        return scan.pass(this);
+    }
+
     @Override
-    public void visit(MemorySegment chunk, long row, Tails tails) {
+    protected void accept(MemorySegment chunk, long row, Tails tails) {
         double value = field.read(chunk, row, tails);
         if (histogram != null) {
             if (!Double.isNaN(value)) {
@@ -48,12 +60,7 @@ final class StatisticsScan implements ScanVisitor<FieldStatistics> {
         }
     }
 
-    @Override
-    public @Nullable FieldStatistics finish() {
-        if (histogram == null && lowest <= highest) {
-            histogram = new Histogram(lowest, highest, buckets);
-            return null;
-        }
+    private FieldStatistics statistics() {
         boolean none = values.getCount() == 0;
         return new FieldStatistics(type, field.name(), values.getCount(), notNumbers,
                 none ? Double.NaN : values.getMin(), none ? Double.NaN : values.getMax(),

@@ -1,0 +1,13 @@
+package io.kay.scan;
+
+import io.kay.turn.Partition;
+
+/** Takes the matches that one reader of a {@link Pass} finds. One thread at a time. */
+abstract class BatchSink {
+
+    /** Takes some rows, and may change their array. */
+    abstract void accept(Batch batch, int[] rows, int count);
+
+    /** Called after the batches of one slice, while their rows are still as they were read. */
+    protected void endSlice(Partition partition) {}
+}

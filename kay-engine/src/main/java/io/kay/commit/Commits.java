@@ -18,7 +18,6 @@ import io.kay.JournalException;
  */
 public final class Commits {
 
-    private final boolean on;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final AtomicLong wanted = new AtomicLong();
     private final LongAdder requests = new LongAdder();
@@ -37,15 +36,6 @@ public final class Commits {
 
         /** No further commit will become durable, as the system has stopped or lost its directory. */
         default void ended(RuntimeException reason) {}
-    }
-
-    public Commits(boolean on) {
-        this.on = on;
-    }
-
-    /** Whether the system makes commits. It never changes. */
-    public boolean isOn() {
-        return on;
     }
 
     /** The commit that will contain what happens now. It advances only at a cut, after all parts have written. */

@@ -1,10 +1,13 @@
 package io.kay.door;
 
+import java.util.LinkedHashSet;
 import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.link.Channel;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -13,6 +16,7 @@ import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
+import io.kay.route.OtherDomains;
 import io.kay.route.Outbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -24,8 +28,9 @@ public final class Entry implements AutoCloseable {
     private final IngressOutbox locked;
     private final Outbox outbox;
     private final Registry registry;
-    private final IngressLog log;
-    private final Confirmations confirmations;
+    private final Durability durability;
+    private final KeyOrder keys;
+    private final Acknowledgements acknowledgements;
     private final Policy policy;
     /** What is to be confirmed: the input, its recipient in the envelope, and the journal's ticket or 0. */
     private @Nullable Input appended;
@@ -36,12 +41,14 @@ public final class Entry implements AutoCloseable {
     /** The lane to the domain that is to confirm a command, or -1. */
     private int commandLane = -1;
 
-    Entry(IngressOutbox locked, IngressLog log, Confirmations confirmations, Policy policy) {
+    Entry(IngressOutbox locked, Durability durability, KeyOrder keys, Acknowledgements acknowledgements,
+            Policy policy) {
         this.locked = locked;
         this.outbox = locked.outbox;
         this.registry = locked.registry;
-        this.log = log;
-        this.confirmations = confirmations;
+        this.durability = durability;
+        this.keys = keys;
+        this.acknowledgements = acknowledgements;
         this.policy = policy;
     }
 
@@ -50,20 +57,9 @@ public final class Entry implements AutoCloseable {
         return outbox;
     }
 
-    /** The time of arrival. Only with a journal. */
-    public Moment moment() {
-        return log.clock().last();
-    }
-
-    /**
-     * Journals something other than an input, at a moment of its own. All earlier inputs are in their inboxes then.
-     *
-     * @return the journal's ticket
-     * @throws io.kay.JournalException if the journal refuses it
-     */
-    public long appendEvent(Block record) {
-        locked.begin(log.clock().read());
-        return log.append(record, 0, Envelope.length(record, 0));
+    /** Gives all that follows in this outbox a new time. All earlier inputs are in their inboxes then. */
+    public void begin(Moment moment) {
+        locked.begin(moment);
     }
 
     /**
@@ -80,16 +76,16 @@ public final class Entry implements AutoCloseable {
             return recipient;
         }
         EncodedMessage message = withKey(input);
-        if (!log.ordersKeys() || !registry.isHere(input.to())) {
+        if (!durability.log().ordersKeys(keys) || !registry.isHere(input.to())) {
             address(input, message, number, asker);
             return recipient;
         }
-        log.lockKeys();
+        keys.lock();
         try {
-            locked.publishUnlessHeld(address(input, log.stamped(message), number, asker));
+            locked.publishUnlessHeld(address(input, keys.stamped(message), number, asker));
             return recipient;
         } finally {
-            log.unlockKeys();
+            keys.unlock();
         }
     }
 
@@ -97,18 +93,18 @@ public final class Entry implements AutoCloseable {
     public void append(Input birth, Input follower, long number) {
         EncodedMessage first = withKey(birth);
         EncodedMessage second = withKey(follower);
-        if (birth.key() == null || !log.ordersKeys() || !registry.isHere(birth.to())) {
+        if (birth.key() == null || !durability.log().ordersKeys(keys) || !registry.isHere(birth.to())) {
             writePair(birth, first, follower, second, number);
             return;
         }
-        log.lockKeys();
+        keys.lock();
         try {
-            writePair(birth, log.stamped(first), follower, log.stamped(second), number);
+            writePair(birth, keys.stamped(first), follower, keys.stamped(second), number);
         } finally {
             try {
                 locked.publishTouched();
             } finally {
-                log.unlockKeys();
+                keys.unlock();
             }
         }
     }
@@ -132,12 +128,12 @@ public final class Entry implements AutoCloseable {
 
     /** Whether a journal contains what the caller does. */
     public boolean isJournaled() {
-        return policy.journaled() && log.isOnForCaller();
+        return policy.journaled() && durability.log().recordsCaller();
     }
 
     /** Journals a command that fills a block. No inbox gets it: the caller applies it before closing this entry. */
     public void record(Block command) {
-        ticket = log.append(command, 0, command.capacity());
+        ticket = durability.log().append(command, command.capacity());
     }
 
     /** Sends a command that fills a block to another domain, on its lane for user messages. */
@@ -149,7 +145,7 @@ public final class Entry implements AutoCloseable {
     /** Gives a birth its id, unless it has one or another domain chooses it. Returns the lane that the input took. */
     private int address(Input input, Object message, long number, int asker) {
         long to = input.to();
-        if (!Envelope.isSpawn(input.kind()) || Id.version(to) != 0 || registry.fronts().isSelf()) {
+        if (!Envelope.isSpawn(input.kind()) || Id.version(to) != 0 || !registry.holdsInstances()) {
             return write(input, to, message, number, asker);
         }
         RegisteredType<?> born = registry.spawned(input.type());
@@ -159,9 +155,10 @@ public final class Entry implements AutoCloseable {
             if (!registry.isHere(to)) {
                 return write(input, to, message, number, asker);
             }
-            ids = outbox.ids().of(born, encoded, log.isOn());
+            ids = born.keyFormat() == null ? durability.log().ids(outbox, born)
+                    : durability.log().ids(outbox, born, encoded.keyHash());
         } else {
-            ids = outbox.ids().of(born, log.isOn());
+            ids = durability.log().ids(outbox, born);
         }
         long id = ids.next();
         try {
@@ -183,10 +180,8 @@ public final class Entry implements AutoCloseable {
         if (input.fromGuest()) {
             Envelope.markFromGuest(block, block.end());
         }
-        // Another domain journals what it gets. Nothing may fail after the journal has it, so a broadcast reserves.
-        if (policy.journaled() && log.isOnForCaller() && registry.isHere(to)
-                && (lane != registry.lanes() || (kind == Envelope.MESSAGE && outbox.reserve(to, type, end)))) {
-            ticket = log.append(block, block.end(), end);
+        if (policy.journaled()) {
+            ticket = Math.max(ticket, durability.log().appendInput(outbox, lane, input, to, end));
         }
         outbox.append(lane, end, Envelope.isSpawn(kind));
         locked.probe.sent(to, message);
@@ -195,33 +190,75 @@ public final class Entry implements AutoCloseable {
         return lane;
     }
 
+    // For the receipt
+
+    public Policy policy() {
+        return policy;
+    }
+
+    /** Whether the caller sends a batch, whose end acknowledges even its questions. */
+    public boolean isInBatch() {
+        return acknowledgements.isInBatch();
+    }
+
+    /** The journal's ticket for what was recorded, 0 for nothing. */
+    public long ticket() {
+        return ticket;
+    }
+
+    /** The other domains that the input or command was sent to, as far as they confirm anything. */
+    public Set<Receipt.Peer> peers() {
+        if (registry.isAlone()) {
+            return Set.of();
+        }
+        Set<Receipt.Peer> peers = new LinkedHashSet<>();
+        if (appended != null) {
+            addPeers(peers, appended.type());
+        }
+        if (birthApart != null) {
+            addPeers(peers, birthApart);
+        }
+        if (commandLane >= 0) {
+            addPeer(peers, commandLane, Channel.USER);
+        }
+        return peers;
+    }
+
+    private void addPeers(Set<Receipt.Peer> peers, MessageType type) {
+        for (int lane : registry.lanesAway(recipient, type)) {
+            addPeer(peers, lane, type.essential() ? Channel.ESSENTIAL : Channel.USER);
+        }
+    }
+
+    /** A guest confirms nothing, a front has only guests, and the lane of a domain that has ended leads here. */
+    private void addPeer(Set<Receipt.Peer> peers, int lane, Channel channel) {
+        int domain = registry.domainOf(lane);
+        if (domain != Id.HERE && !OtherDomains.isGuest(domain) && !registry.fronts().contains(domain)) {
+            peers.add(new Receipt.Peer(domain, channel));
+        }
+    }
+
     /**
-     * Publishes, releases the lock, and waits for the confirmation if the policy says so.
+     * Publishes, releases the lock, and waits for what the {@link Durability} of the system asks for.
      *
-     * @throws io.kay.JournalException if the input was sent, but is not known to be durable
+     * @throws io.kay.KayException if the input was sent, but is not known to be durable
      */
     @Override
     public void close() {
-        long commit;
+        Receipt receipt;
         try {
-            commit = confirmations.commitFor(policy); // first: a link must not take an acknowledged question for a call
+            receipt = durability.receipt(this); // first: a link must know whether a question is acknowledged
+        } finally {
+            publishAndUnlock();
+        }
+        acknowledgements.await(receipt);
+    }
+
+    private void publishAndUnlock() {
+        try {
             locked.announceAll();
         } finally {
             locked.unlock();
-        }
-        if (commit != OutputGate.NO_COMMIT) {
-            confirmations.awaitCommit(commit);
-        }
-        boolean remote = confirmations.areRemote(policy);
-        if (appended != null && policy.waits() && policy.journaled()
-                && (remote || log.isOn() || (commit != OutputGate.NO_COMMIT && !registry.isAlone()))) {
-            confirmations.await(ticket, recipient, appended.type());
-            if (birthApart != null) {
-                confirmations.await(0, recipient, birthApart);
-            }
-        } else if (policy.waits() && (ticket != 0 || commandLane >= 0)
-                && (remote || isJournaled() || commit != OutputGate.NO_COMMIT)) {
-            confirmations.awaitCommand(ticket, commandLane);
         }
     }
 }

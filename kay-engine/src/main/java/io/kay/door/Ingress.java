@@ -11,11 +11,9 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
-import io.kay.journal.Journal;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.lifecycle.TimeSource;
-import io.kay.link.DomainStreams;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.Moment;
@@ -39,11 +37,11 @@ import io.kay.route.Tracing;
  * Input input = ingress.encode(kind, to, type, message);    // encode: user code runs here, under no lock
  * try (Entry entry = ingress.admit(policy, to, type)) {     // admit: room, the lock of an outbox, the phase
  *     entry.append(input, number, asker);                   // append: to the journal and to an open block
- * }                                                         // publish, then confirm
+ * }                                                         // publish, then acknowledge
  * </pre>
  *
- * <p>Each thread always uses the same one of a few outboxes, which keeps its messages in order. With a journal,
- * which takes one message at a time anyway, all use the first: inboxes then get the order of the journal. Any thread.
+ * <p>Each thread always uses the same one of a few outboxes, which keeps its messages in order. What is recorded, and what
+ * a sender waits for, is up to the {@link Durability} of the system. Any thread.
  */
 public final class Ingress {
 
@@ -58,11 +56,10 @@ public final class Ingress {
     private final LifeCycle lifeCycle;
     private final IngressExecution execution;
     private final Scheduler workers;
-    private final IngressLog log;
-    private final Confirmations confirmations;
+    private final Durability durability;
+    private final KeyOrder keys;
+    private final Acknowledgements acknowledgements;
     private final OutputGate gate;
-    /** Whether the gate is on: one load for a plain send. */
-    private final boolean gated;
     private final @Nullable Tracing tracing;
     /** Whether even a plain send needs an {@link Entry}. */
     private final boolean needsEntry;
@@ -73,7 +70,7 @@ public final class Ingress {
 
     /** The door of one {@linkplain io.kay.link.Runs run} of a system. */
     public Ingress(Routing routing, LifeCycle lifeCycle, IngressExecution execution, Scheduler workers,
-            Backpressure backpressure, long run) {
+            Backpressure backpressure, OutputGate gate, Durability durability, long run) {
         this.routing = routing;
         this.registry = routing.registry();
         this.lifeCycle = lifeCycle;
@@ -81,12 +78,12 @@ public final class Ingress {
         this.workers = workers;
         this.backpressure = backpressure;
         this.room = backpressure.room;
-        this.log = new IngressLog(registry, workers, run);
-        this.gate = new OutputGate(lifeCycle.commits(), execution, workers, backpressure.patience);
-        this.gated = gate.isOn();
+        this.gate = gate;
+        this.durability = durability;
+        this.keys = new KeyOrder(registry, workers, run);
+        this.acknowledgements = new Acknowledgements(durability);
         this.tracing = routing.tracing();
-        this.needsEntry = gated || tracing != null;
-        this.confirmations = new Confirmations(registry, log, gate, workers, backpressure.patience);
+        this.needsEntry = !durability.allowsPlainSend() || tracing != null;
         int count = Math.min(MAX_OUTBOXES, Integer.highestOneBit(4 * Runtime.getRuntime().availableProcessors()));
         outboxes = new IngressOutbox[count + 1];
         for (int i = 0; i <= count; i++) {
@@ -143,20 +140,20 @@ public final class Ingress {
 
     /** Admits a producer with a number of its own, whose messages stay in order although its thread changes. */
     public Entry admit(Policy policy, int producer) {
-        return admit(policy, outboxOf(producer));
+        return admit(policy, outboxOf(producer, durability.log()));
     }
 
     Entry admit(Policy policy, IngressOutbox outbox) {
         // Only the application waits. The engine also writes for others than the thread that it runs on.
         TraceContext context = tracing != null && policy.waits() ? tracing.capture() : null;
-        Entry entry = new Entry(outbox, log, confirmations, policy);
+        Entry entry = new Entry(outbox, durability, keys, acknowledgements, policy);
         outbox.lock.lock();
         try {
             lifeCycle.requireBefore(policy.until());
-            if (gated && policy.waits()) {
-                gate.requireWritable();
+            if (policy.waits()) {
+                durability.requireWritable();
             }
-            if (log.isOn() && outbox == outboxes[0]) {
+            if (outbox == outboxes[0]) {
                 setMoment(policy);
             }
             if (tracing != null) {
@@ -169,21 +166,19 @@ public final class Ingress {
         }
     }
 
-    /** What a worker passes on is not new: a replay would not know its time. */
-    private void setMoment(Policy policy) {
-        boolean passedOn = policy.journaled() ? workers.isRepeated() : workers.isCurrent();
-        Moment moment = passedOn ? log.clock().last() : log.clock().arrival(holding);
-        if (!moment.equals(outboxes[0].outbox.moment())) {
+    private @Nullable Moment setMoment(Policy policy) {
+        Moment moment = durability.log().arrival(policy, holding);
+        if (moment != null && !moment.equals(outboxes[0].outbox.moment())) {
             outboxes[0].begin(moment);
         }
+        return moment;
     }
 
-    /** The time of arrival, for a producer with an outbox of its own. Only with a journal. */
-    public Moment arrival() {
+    /** The time of arrival, for a producer with an outbox of its own; null if the log records none. */
+    public @Nullable Moment arrival() {
         outboxes[0].lock.lock();
         try {
-            setMoment(Policy.USER);
-            return log.clock().last();
+            return setMoment(Policy.USER);
         } finally {
             outboxes[0].release();
         }
@@ -198,15 +193,16 @@ public final class Ingress {
 
     /** The outbox of the calling thread. */
     IngressOutbox outbox(Policy policy) {
-        return holding && (!policy.held() || workers.isRepeated()) ? outboxes[outboxes.length - 1]
-                : outboxOf(execution.sender());
+        return outbox(policy, durability.log());
     }
 
-    private IngressOutbox outboxOf(long sender) {
-        if (log.isOn()) { // who holds the first outbox may be waiting for the keys
-            return outboxes[log.holdsKeys() ? 1 : 0];
-        }
-        return outboxes[(int) (sender & (outboxes.length - 2))];
+    private IngressOutbox outbox(Policy policy, InputLog log) {
+        return holding && (!policy.held() || workers.isRepeated()) ? outboxes[outboxes.length - 1]
+                : outboxOf(execution.sender(), log);
+    }
+
+    private IngressOutbox outboxOf(long sender, InputLog log) {
+        return outboxes[(int) (log.outboxOf(sender) & (outboxes.length - 2))];
     }
 
     /** All steps after encoding, for an input whose answer nobody awaits. Returns what {@link Entry#append} does. */
@@ -224,18 +220,18 @@ public final class Ingress {
     }
 
     /**
-     * Sends a user's message. Without user code, journal and commits, the steps need no object; see {@link Outbox#find}.
+     * Sends a user's message. A plain send runs no user code and needs no entry, nor any object; see {@link Outbox#find}.
      *
      * <p>Room is then checked only at the start of a block. The inbox counts whole blocks, so nothing changes in
      * between, and its counters lie in the cache of the processor that empties it.
      */
     public void send(long to, MessageType type, Object message) {
-        if (type.runsUserCode() || log.isOn() || needsEntry) {
+        if (type.runsUserCode() || needsEntry) {
             submit(Policy.USER, encode(Envelope.MESSAGE, to, type, message));
             return;
         }
         int lane = registry.lane(to, type);
-        IngressOutbox shared = outbox(Policy.USER);
+        IngressOutbox shared = outbox(Policy.USER, InputLog.NONE);
         shared.lock.lock();
         try {
             if (!shared.isFilling(lane) && !room.isFor(type, lane)) {
@@ -256,11 +252,11 @@ public final class Ingress {
     /** The same by key. In a cluster such a message may need a stamp, which only an entry gives. */
     public void sendByKey(KeyedRecipient key, MessageType type, Object message) {
         int lane = registry.lane(key.to(), type);
-        if (type.runsUserCode() || log.isOn() || needsEntry || !registry.isAlone() || lane == registry.lanes()) {
+        if (type.runsUserCode() || needsEntry || !registry.isAlone() || lane == registry.lanes()) {
             submit(Policy.USER, encode(Envelope.MESSAGE, key, type, message));
             return;
         }
-        IngressOutbox shared = outbox(Policy.USER);
+        IngressOutbox shared = outbox(Policy.USER, InputLog.NONE);
         shared.lock.lock();
         try {
             if (!shared.isFilling(lane) && !room.isFor(type, lane)) {
@@ -304,14 +300,9 @@ public final class Ingress {
         }
     }
 
-    /** As {@link Confirmations#together}. */
+    /** As {@link Acknowledgements#together}. */
     public void together(Runnable sending) {
-        confirmations.together(sending);
-    }
-
-    /** Whether any thread is in {@link #together}, which also acknowledges its questions. */
-    public boolean hasBatches() {
-        return confirmations.hasBatches();
+        acknowledgements.together(sending);
     }
 
     /** Whether all inboxes of an address have room, or the message is essential. Does not wait. */
@@ -336,31 +327,23 @@ public final class Ingress {
         return gate;
     }
 
-    public IngressLog log() {
-        return log;
+    public Durability durability() {
+        return durability;
+    }
+
+    public KeyOrder keys() {
+        return keys;
     }
 
     public TimeSource time() {
         return execution;
     }
 
-    /** Names the journal and the streams to other domains, as far as there are any. Before the system is built. */
-    public void confirmBy(@Nullable Journal journal, JournalClock clock, @Nullable DomainStreams streams) {
-        log.begin(journal, clock);
-        confirmations.expectFrom(streams);
-    }
-
-    /** The same for a front, which only other domains confirm. */
-    public void confirmBy(DomainStreams streams) {
-        confirmations.expectFrom(streams);
-    }
-
-    /** Ends the journal while no thread appends to it. Commits acknowledge from now on. */
-    public void endJournal(Runnable closing) {
+    /** Runs an action under the lock of the first outbox, which all producers hold while they append to a journal. */
+    public void whileNobodyAppends(Runnable action) {
         outboxes[0].lock.lock();
         try {
-            closing.run();
-            log.end();
+            action.run();
         } finally {
             outboxes[0].release();
         }

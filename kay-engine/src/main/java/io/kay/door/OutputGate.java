@@ -61,17 +61,17 @@ public final class OutputGate implements Commits.Listener {
 
     private record Held(long commit, long since, Output output) {}
 
-    OutputGate(Commits commits, IngressExecution execution, Scheduler workers, Duration timeout) {
+    /**
+     * The gate of one system.
+     *
+     * @param timeout how long a sender waits for its commit
+     */
+    public OutputGate(Commits commits, IngressExecution execution, Scheduler workers, Duration timeout) {
         this.commits = commits;
         this.execution = execution;
         this.workers = workers;
         this.timeout = timeout.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : timeout;
         commits.listen(this);
-    }
-
-    /** Whether the system makes commits. Without them nothing may be held. */
-    public boolean isOn() {
-        return commits.isOn();
     }
 
     /** Whether the journal of an earlier run has yet to be replayed. The first commit comes after that. */
@@ -84,12 +84,12 @@ public final class OutputGate implements Commits.Listener {
     }
 
     /** How long a sender waits for its commit. */
-    Duration timeout() {
+    public Duration timeout() {
         return timeout;
     }
 
     /** Whether one thread runs everything, so that it must not block. */
-    boolean isSimulated() {
+    public boolean isSimulated() {
         return execution.isVirtual();
     }
 
@@ -124,7 +124,8 @@ public final class OutputGate implements Commits.Listener {
         return withQuestions > commits.durable();
     }
 
-    void acknowledgeQuestions() {
+    /** The open commit must contain all unread questions. Under the lock of an outbox. */
+    public void acknowledgeQuestions() {
         withQuestions = commits.open();
     }
 
@@ -188,7 +189,7 @@ public final class OutputGate implements Commits.Listener {
      *
      * @throws KayException that may take effect, if the commit does not come in time
      */
-    void await(long commit) {
+    public void await(long commit) {
         if (workers.isCurrent() || !execution.mayWait()) {
             return;
         }

@@ -1,4 +1,4 @@
-/** The one way into the inboxes for all that is not a turn: encode, admit, append, publish, confirm. */
+/** The one way into the inboxes for all that is not a turn: encode, admit, append, publish, acknowledge. */
 @Internal
 @NullMarked
 package io.kay.door;

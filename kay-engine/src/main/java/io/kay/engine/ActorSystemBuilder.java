@@ -537,7 +537,7 @@ public final class ActorSystemBuilder {
         requireUsableDomain();
         requireUsableCommits();
         workers(1).partitions(1).commits(false); // no handler runs there
-        return new Front(new Assembly(settings(false), execution, types, null));
+        return new Front(Assembly.ofFront(settings(false), execution, types));
     }
 
     /** Pages and other domains tell an id of a page by its number alone. */

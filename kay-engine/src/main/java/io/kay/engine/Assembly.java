@@ -1,43 +1,42 @@
 package io.kay.engine;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Snapshot;
+import io.kay.JournalSettings;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Commits;
 import io.kay.commit.StoredCommits;
+import io.kay.commit.run.CommitThread;
 import io.kay.commit.run.Committer;
 import io.kay.convert.StoredKeys;
 import io.kay.convert.StoredMessages;
 import io.kay.directory.Persistence;
-import io.kay.directory.Upgrade;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.door.Backpressure;
+import io.kay.door.Durability;
 import io.kay.door.InboxRoom;
 import io.kay.door.Ingress;
-import io.kay.door.JournalClock;
+import io.kay.door.OutputGate;
+import io.kay.durability.Committed;
+import io.kay.durability.HeldFrames;
+import io.kay.durability.JournalToCommits;
+import io.kay.durability.Journaled;
+import io.kay.durability.Peers;
+import io.kay.durability.Relayed;
+import io.kay.durability.Volatile;
 import io.kay.guest.GuestGate;
 import io.kay.guest.GuestNumbers;
 import io.kay.image.ClockChanges;
-import io.kay.image.Cut;
-import io.kay.image.ForwardingSection;
 import io.kay.image.IdReservations;
-import io.kay.image.ImageReader;
-import io.kay.image.ImageWriter;
-import io.kay.image.LogPosition;
-import io.kay.image.MemoryCheck;
 import io.kay.image.PanicChanges;
-import io.kay.image.RecordedTimes;
 import io.kay.image.StateChanges;
 import io.kay.image.StreamChanges;
 import io.kay.image.StreamsReader;
@@ -55,10 +54,6 @@ import io.kay.link.DomainIdentity;
 import io.kay.link.DomainStreams;
 import io.kay.link.Runs;
 import io.kay.panic.Panics;
-import io.kay.persistence.Snapshots;
-import io.kay.replay.Events;
-import io.kay.replay.IngressJournal;
-import io.kay.replay.JournalReplay;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
 import io.kay.reply.DomainAnswers;
@@ -102,17 +97,16 @@ import io.kay.world.TurnWorld;
 
 /**
  * The parts of one system, built in the order in which they need each other, and restored from what is on disk. Each part
- * gets the others that it uses; only the classes of this package see all of them.
+ * gets the others that it uses; only the classes of this package see all of them. The {@link Durability} is chosen here,
+ * and no other class asks which it is.
  */
 final class Assembly {
 
     final Settings settings;
-    final String crashCost;
     final Execution execution;
     final LifeCycle lifeCycle;
     final Commits commits;
-    /** In the order in which they write. Complete when the system is built. */
-    final List<CommitPart> commitParts = new ArrayList<>();
+    final Durability durability;
     final ChunkStorage storage;
     final BlockPool blocks;
     final Workers workers = new Workers();
@@ -122,7 +116,7 @@ final class Assembly {
     final Routing routing;
     final Callbacks callbacks;
     final Panics panics;
-    private final Outputs outputs = new Outputs();
+    final Outputs outputs = new Outputs();
     final Ingress ingress;
     final Timers timers;
     final Results results;
@@ -144,32 +138,28 @@ final class Assembly {
     final Queries queries;
     final Inspection inspection;
     final PanicResolver resolver;
-    /** Present if the system has a directory. */
-    final @Nullable Stored stored;
-    /** Present if the system makes commits. */
-    final @Nullable Committer committer;
+    final StoredState stored;
     private final Map<ActorTypeDefinition<?>, Dependencies> dependencies;
 
-    /**
-     * What a system with a directory has in addition.
-     *
-     * @param replay sends again what the journal contains
-     * @param newest the snapshot from which it was restored, null if there was none
-     * @param busy restored partitions with work to do
-     * @param report what was done with the snapshot, one line per item
-     */
-    record Stored(Snapshots snapshots, IngressJournal journal, JournalReplay replay, @Nullable SnapshotReader newest,
-            Optional<Snapshot> restored, Collection<Partition> busy, List<String> report) {}
-
+    /** The parts of a system that holds instances; {@code persistence} is null if it has no directory. */
     Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
             @Nullable Persistence persistence) {
+        this(settings, execution, types, persistence, false);
+    }
+
+    /** The parts of a {@code Front}. */
+    static Assembly ofFront(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types) {
+        return new Assembly(settings, execution, types, null, true);
+    }
+
+    private Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
+            @Nullable Persistence persistence, boolean front) {
         MemoryLimit.requireUsable(settings.memoryLimit());
         HeapBudget queryBudget = execution.queryBudget();
         this.settings = settings;
         this.execution = execution;
-        crashCost = CrashCost.of(persistence, settings.commits());
         String name = settings.name();
-        commits = new Commits(settings.commits());
+        commits = new Commits();
         lifeCycle = new LifeCycle(name, commits);
         execution.begin(lifeCycle);
         dependencies = Map.copyOf(types);
@@ -197,13 +187,29 @@ final class Assembly {
                 full -> diagnosis().of(full));
         DomainIdentity identity = settings.identity();
         long run = identity == null ? 0 : Runs.of(identity);
-        ingress = new Ingress(routing, lifeCycle, execution, workers, backpressure, run);
+        OutputGate outputGate = new OutputGate(commits, execution, workers, settings.inboxWait());
+        HeldFrames heldFrames = new HeldFrames(commits, outputGate);
+        Peers peers = new Peers(registry, workers);
+        JournalSettings journal = persistence == null ? null : persistence.journalSettings();
+        Journaled journaled = journal == null ? null : new Journaled(journal, peers, workers, settings.inboxWait());
+        if (front) {
+            durability = new Relayed(peers, outputGate.timeout());
+        } else if (settings.commits()) {
+            Durability committed = new Committed(outputGate, heldFrames, peers, workers, settings.inboxWait());
+            durability = journaled == null ? committed : new JournalToCommits(journaled, committed);
+        } else if (journaled != null) {
+            durability = journaled;
+        } else {
+            durability = persistence == null ? Volatile.inMemory()
+                    : Volatile.withSnapshots(persistence.settings().interval());
+        }
+        ingress = new Ingress(routing, lifeCycle, execution, workers, backpressure, outputGate, durability, run);
         if (persistence != null && persistence.directory().claim() != null) {
-            ingress.gate().fenceReads();
+            outputGate.fenceReads();
         }
         timers = new Timers(ingress, panics, lifeCycle, storage, execution.clock(name));
         results = new Results(lifeCycle, execution, workers, outputs, diagnoses,
-                new HeldResults(ingress.gate(), callbacks, timers, execution, settings.askTimeout()));
+                new HeldResults(outputGate, callbacks, timers, execution, settings.askTimeout()), durability);
         // No question gets the number of one that this domain asked before a restart; 0 means that nobody asked.
         long firstAsk = ((identity == null ? 0 : identity.start())
                 ^ (persistence == null ? 0
@@ -217,8 +223,9 @@ final class Assembly {
         partitions = new Partitions(registry, new PartitionServices(storage, routing, deadLetters, panics, timers,
                 replies, expiry, diagnoses, ingress, workers, execution, execution, firstAsk));
         partitions.all().forEach(partition -> replies.add(partition.replies()));
-        if (commits.isOn()) {
-            commitParts.addFirst(new CommitMarks(partitions));
+        List<CommitPart> commitParts = new ArrayList<>(); // in the order in which they write
+        if (settings.commits()) {
+            commitParts.add(new CommitMarks(partitions));
             commitParts.add(new StateChanges(partitions));
             partitions.all()
                     .forEach(
@@ -227,13 +234,17 @@ final class Assembly {
         }
         execution.built(partitions);
         slowCalls = new SlowCalls(workers, partitions, execution, settings.slowHandler());
-        offloaded = new BlockingTasks(execution.blockingTasks(name), ingress.gate());
+        offloaded = new BlockingTasks(execution.blockingTasks(name), outputGate, durability);
         DomainQuestions elsewhere = new DomainQuestions(routing, domainAnswers, results, callbacks);
         questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, settings.askTimeout());
         AnswerPages pages = new AnswerPages(questions, elsewhere, ingress);
         asks = new Asks(ingress, questions, expiry, pages);
         gate = identity == null ? null
-                : new DomainGate(ingress, questions, pages, pendingAsks, expiry, timers, commits);
+                : new DomainGate(ingress, questions, pages, pendingAsks, expiry, timers);
+        if (settings.commits() && gate != null) {
+            commits.listen(heldFrames);
+            gate.forwarding().listNewStamps();
+        }
         SnapshotReader newest = persistence == null ? null : persistence.newest();
         StoredMessages messages =
                 orReturnMemory(() -> StoredMessages.of(newest, StoredKeys.of(registry, newest, settings.chunkBytes()),
@@ -241,6 +252,9 @@ final class Assembly {
         streams = gate == null ? null
                 : orReturnMemory(() -> StreamsReader.resume(gate, run, newest,
                         persistence == null ? new StoredCommits() : persistence.commits(), messages));
+        if (streams != null) {
+            peers.connect(streams);
+        }
         guests = settings.guestTypes() == null ? null : guests(settings.guestTypes(), persistence);
         hire();
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
@@ -248,20 +262,22 @@ final class Assembly {
                 gate == null ? new DomainCalls() : gate.calls());
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution);
-        stored = persistence == null ? null : orReturnMemory(() -> restored(persistence, messages));
-        if (commits.isOn() && gate != null && streams != null) {
-            streams.expectGaps(); // also in an empty directory: a domain that has only seen calls stores nothing
-            commitParts.add(new StreamChanges(gate, streams)); // after all parts with state: it looks at their output
-        }
-        if (commits.isOn()) {
+        stored = persistence == null ? StoredState.none()
+                : orReturnMemory(() -> restore(persistence, messages, journaled));
+        if (settings.commits() && persistence != null) {
+            if (gate != null && streams != null) {
+                streams.expectGaps(); // also in an empty directory: a domain that was only asked stores nothing
+                // After all parts with state, as it looks at their output.
+                commitParts.add(new StreamChanges(gate, streams, heldFrames));
+            }
             commitParts.add(new ClockChanges(timers.ticks().time()));
+            Committer committer = stored.snapshots().orElseThrow().withCommits(commitParts, persistence);
+            stored.add(new StoredCommitLog(name, execution, committer, new CommitThread(committer, commits, workers),
+                    stored.restored().isPresent()));
         }
-        committer = stored == null || persistence == null || !commits.isOn() ? null
-                : stored.snapshots().withCommits(commitParts, persistence);
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
                 timers, callbacks, results, ingress, scans, queryBudget, execution,
-                stored == null ? null : stored.snapshots(),
-                stored == null ? null : stored.journal());
+                stored.snapshots().orElse(null), stored::journal);
     }
 
     private GuestGate guests(List<GuestType> guestTypes, @Nullable Persistence persistence) {
@@ -294,8 +310,6 @@ final class Assembly {
         }
     }
 
-    // From disk
-
     private <T> T orReturnMemory(Supplier<T> restoring) {
         boolean complete = false;
         try {
@@ -309,83 +323,15 @@ final class Assembly {
         }
     }
 
-    private Stored restored(Persistence persistence, StoredMessages messages) {
-        SnapshotReader newest = persistence.newest();
-        RecordedTimes times = new RecordedTimes(partitions, newest, persistence.journal());
-        ImageReader reader = newest == null ? null
-                : new ImageReader(routing, partitions, ingress, execution, storage, settings.chunkBytes(), newest,
-                        persistence.commits(), messages, persistence.settings().discardTypes());
-        List<String> report = new ArrayList<>(newest == null || reader == null ? List.of()
-                : new MemoryCheck(storage, partitions, newest.manifest()).restore(reader));
-        IdReservations ids = new IdReservations(registry, persistence.ids(), newest, !persistence.journal().isEmpty());
-        if (reader != null) {
-            reader.correctIds();
+    private StoredState restore(Persistence persistence, StoredMessages messages, @Nullable Journaled journaled) {
+        Restore restore =
+                new Restore(this, persistence, messages, journaled != null || !persistence.journal().isEmpty());
+        if (journaled != null && durability instanceof JournalToCommits handover) {
+            restore.beginJournal(journaled, handover);
+        } else if (journaled != null) {
+            restore.beginJournal(journaled);
         }
-        ForwardingSection forwarding = gate == null ? null : new ForwardingSection(registry, gate.forwarding());
-        if (forwarding != null) {
-            forwarding.restore(newest, persistence.journal());
-            forwarding.apply(persistence.commits());
-        }
-        JournalReplay replay = new JournalReplay(ingress, events(persistence, times), ids, streams,
-                gate == null ? null : gate.forwarding(), persistence, messages);
-        Upgrade upgrade = new Upgrade(settings.upgrade(), persistence, execution);
-        report.addAll(upgrade.accept(messages));
-        if (persistence.log().count() > 0) {
-            report.add(persistence.log().count() + " commits after the snapshot were applied");
-        }
-        times.begin();
-        LogPosition position = new LogPosition(persistence.directory(),
-                Math.max(persistence.journal().nextNumber(), persistence.log().unusedFile()));
-        IngressJournal journal = journal(persistence, position, times);
-        boolean complete = false;
-        try {
-            Snapshots snapshots = snapshots(persistence, position, journal, times, ids, forwarding);
-            snapshots.expire(upgrade.retention());
-            complete = true;
-            return new Stored(snapshots, journal, replay, newest, persistence.restored(),
-                    reader == null ? List.of() : reader.busy(),
-                    List.copyOf(report));
-        } finally {
-            if (!complete) {
-                journal.close(); // its thread would go on creating files in a directory that others may open
-            }
-        }
-    }
-
-    private Snapshots snapshots(Persistence persistence, LogPosition position, IngressJournal journal,
-            RecordedTimes times, IdReservations ids, @Nullable ForwardingSection forwarding) {
-        ImageWriter.Sections sections =
-                new ImageWriter.Sections(settings.name(), registry, blocks, position, times, ids, forwarding);
-        Cut cut = new Cut(routing, partitions, workers, ingress, timers, panics, gate, streams);
-        Snapshots snapshots = new Snapshots(
-                new Snapshots.Services(lifeCycle, execution, execution, cut, partitions, storage, timers, panics,
-                        callbacks, sections),
-                persistence.settings(), persistence.directory(), persistence.restored().orElse(null));
-        snapshots.atCut(position);
-        snapshots.atCut(journal);
-        snapshots.atCut(times);
-        snapshots.atCut(ids);
-        if (forwarding != null) {
-            snapshots.atCut(forwarding);
-        }
-        return snapshots;
-    }
-
-    private Events events(Persistence persistence, RecordedTimes times) {
-        Events events = new Events(ingress, partitions, panics, resolver, times.beginning());
-        if (persistence.journalSettings() != null || !persistence.journal().isEmpty()) {
-            events.connect();
-            times.restore();
-        }
-        return events;
-    }
-
-    private IngressJournal journal(Persistence persistence, LogPosition position, RecordedTimes times) {
-        JournalClock clock = new JournalClock(execution, times::now, outputs, workers::isIdle);
-        IngressJournal journal = new IngressJournal(settings.name(), registry, persistence.directory(),
-                persistence.journalSettings(), persistence.journal(), position, times.started(), clock::beginsStage);
-        ingress.confirmBy(journal.journal(), clock, streams);
-        return journal;
+        return restore.finish();
     }
 
     /** Waits until the system has nothing left to do. */
@@ -394,7 +340,7 @@ final class Assembly {
     }
 
     private boolean holdsOutputs() {
-        return commits.isOn() && commits.end() == null
+        return settings.commits() && commits.end() == null
                 && (!ingress.gate().isIdle() || (guests != null && !guests.isIdle()));
     }
 

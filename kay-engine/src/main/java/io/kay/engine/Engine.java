@@ -15,7 +15,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystem;
-import io.kay.ActorSystemStoppedException;
 import io.kay.Actors;
 import io.kay.AnswerPage;
 import io.kay.Id;
@@ -34,8 +33,7 @@ import io.kay.SnapshotException;
 import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.api.Internal;
-import io.kay.commit.run.CommitThread;
-import io.kay.commit.run.Committer;
+import io.kay.door.BulkSend;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
@@ -50,7 +48,6 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.persistence.Snapshots;
 import io.kay.remote.ClaimedDomain;
-import io.kay.replay.JournalReplay;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.MessageFinder;
 import io.kay.route.RegisteredType;
@@ -85,10 +82,7 @@ public class Engine implements ActorSystem {
         if (restored().isEmpty()) {
             var _ = parts.execution.prepare();
         }
-        if (parts.committer != null) {
-            parts.execution.runCommits(parts.settings.name(), parts.committer,
-                    new CommitThread(parts.committer, parts.commits, parts.workers));
-        }
+        parts.stored.open();
     }
 
     /**
@@ -124,59 +118,35 @@ public class Engine implements ActorSystem {
             parts.execution.prepare().join();
         }
         parts.createActors();
-        if (parts.stored != null) {
-            if (parts.commits.isOn()) {
-                ingress.endJournal(parts.stored.journal()::end);
-            }
-            parts.stored.replay().prepare();
-        }
+        parts.stored.prepare();
         if (!parts.lifeCycle.start()) {
             return;
         }
-        Committer committer = parts.committer;
-        if (committer == null) {
-            parts.workers.start();
-        } else {
-            committer.start(restored().isPresent(), parts.workers::start);
-        }
-        Clock watch = parts.slowCalls.isOn() ? parts.execution.watchClock(name()) : null;
-        if (watch != null) {
-            parts.slowCalls.start(watch);
-        }
-        Assembly.Stored stored = parts.stored;
-        if (stored != null) {
-            stored.busy().forEach(partition -> partition.mailbox().schedule(parts.execution.nanoTime()));
-            replay(stored.replay());
-        }
+        parts.stored.start(this::startWorkers);
         if (parts.lifeCycle.run(parts.execution.now())) {
             parts.execution.started(domain(), name());
-            if (committer != null) {
-                committer.replayed();
-            }
+            parts.stored.replayed();
             parts.timers.start();
             if (parts.guests != null) {
                 parts.guests.forgetEarlier();
             }
-            if (stored != null) {
-                stored.snapshots().start(stored.newest());
-            }
+            parts.stored.running();
             var _ = parts.execution.prepare(); // concurrently with the first messages
+        }
+    }
+
+    private void startWorkers() {
+        parts.workers.start();
+        Clock watch = parts.slowCalls.isOn() ? parts.execution.watchClock(name()) : null;
+        if (watch != null) {
+            parts.slowCalls.start(watch);
         }
     }
 
     /** {@return what a crash would cost with the settings of this system, as a sentence for the log} */
     @Internal
     public String crashCost() {
-        return parts.crashCost;
-    }
-
-    private void replay(JournalReplay journal) {
-        Drain drain = parts.drain();
-        try (journal) {
-            journal.run(drain.pace(parts.lifeCycle::accepting));
-        } catch (ActorSystemStoppedException e) {
-            LOG.info("{} is stopped while it replays the journal; the next start replays all of it", name());
-        }
+        return parts.durability.crashCost();
     }
 
     /** Returns when a {@link #start} under way has started everything; immediately if there is none. */
@@ -196,33 +166,53 @@ public class Engine implements ActorSystem {
     @Override
     public <T, A> void sendAll(Iterable<T> items, Function<? super T, Id<A>> to,
             Function<? super T, ? extends Message<? super A>> message) {
-        boolean[] begun = {false};
+        AllItems<T, A> all = new AllItems<>(items, to, message);
         try {
-            if (ingress.log().isOn() || (parts.commits.isOn() && !parts.registry.isAlone())
-                    || parts.registry.fronts().isSelf()) {
-                together(() -> items.forEach(item -> {
-                    send(to.apply(item), message.apply(item));
-                    begun[0] = true;
-                }));
-                return;
-            }
-            ingress.gate().requireWritable();
-            Runnable sending = () -> parts.lifeCycle.whileRunning(() -> {
+            parts.durability.sendAll(all);
+        } catch (KayException e) {
+            throw all.begun ? KayException.inDoubt(e) : e;
+        }
+    }
+
+    private final class AllItems<T, A> implements BulkSend {
+
+        private final Iterable<T> items;
+        private final Function<? super T, Id<A>> to;
+        private final Function<? super T, ? extends Message<? super A>> message;
+        /** Whether any message was sent. */
+        private boolean begun;
+
+        AllItems(Iterable<T> items, Function<? super T, Id<A>> to,
+                Function<? super T, ? extends Message<? super A>> message) {
+            this.items = items;
+            this.to = to;
+            this.message = message;
+        }
+
+        @Override
+        public void oneByOne() {
+            items.forEach(item -> {
+                send(to.apply(item), message.apply(item));
+                begun = true;
+            });
+        }
+
+        @Override
+        public void inBlocks() {
+            var _ = parts.lifeCycle.whileRunning(() -> {
                 try (SendBatch batch = new SendBatch(ingress)) {
                     for (T item : items) {
                         add(batch, to.apply(item), message.apply(item));
-                        begun[0] = true;
+                        begun = true;
                     }
                     return batch;
                 }
             });
-            if (parts.commits.isOn()) {
-                together(sending);
-            } else {
-                sending.run();
-            }
-        } catch (KayException e) {
-            throw begun[0] ? KayException.inDoubt(e) : e;
+        }
+
+        @Override
+        public void together(Runnable sending) {
+            Engine.this.together(sending);
         }
     }
 
@@ -467,7 +457,7 @@ public class Engine implements ActorSystem {
 
     /** {@return its right to the state in a store; empty if it has a directory, or no state} */
     public Optional<ClaimedDomain> claim() {
-        return Optional.ofNullable(parts.committer).map(Committer::claim);
+        return parts.stored.claim();
     }
 
     /** {@return where pages of browsers join this system; empty if it was built without guests} */
@@ -512,30 +502,30 @@ public class Engine implements ActorSystem {
 
     @Override
     public CompletableFuture<Snapshot> snapshot() {
-        return parts.stored == null
-                ? CompletableFuture.failedFuture(new SnapshotException(name()
-                        + " has no snapshot directory; set kay.snapshot.directory, or snapshots of the builder"))
-                : parts.stored.snapshots().take();
+        return parts.stored.snapshots()
+                .map(Snapshots::take)
+                .orElseGet(() -> CompletableFuture.failedFuture(new SnapshotException(name()
+                        + " has no snapshot directory; set kay.snapshot.directory, or snapshots of the builder")));
     }
 
     @Override
     public Optional<Snapshot> restored() {
-        return parts.stored == null ? Optional.empty() : parts.stored.restored();
+        return parts.stored.restored();
     }
 
     /** {@return what was done with the snapshot from which this system was restored, one line per item} */
     public List<String> restoreReport() {
-        return parts.stored == null ? List.of() : parts.stored.report();
+        return parts.stored.report();
     }
 
     /** {@return the statistics of the journal, empty if there is none} */
     public Optional<JournalStatistics> journal() {
-        return parts.stored == null ? Optional.empty() : parts.stored.journal().statistics();
+        return parts.stored.journal();
     }
 
     /** {@return the snapshots of this system, empty if it has no directory for them} */
     public Optional<Snapshots> snapshots() {
-        return Optional.ofNullable(parts.stored).map(Assembly.Stored::snapshots);
+        return parts.stored.snapshots();
     }
 
     // Shutdown

@@ -67,15 +67,8 @@ public final class Front extends Engine {
         super(parts);
         timers = new FrontTimers(parts.timers, localTimers);
         parts.registry.fronts().expect();
-        parts.ingress.confirmBy(streams());
         streams().expectGaps();
         guests().ifPresent(pages -> pages.succeed(Objects.requireNonNull(parts.settings.identity()).incarnation()));
-    }
-
-    /** A front stores nothing itself, but acknowledges only what a domain has committed. */
-    @Override
-    public String crashCost() {
-        return CrashCost.WITH_COMMITS;
     }
 
     // For the cluster, one thread at a time

@@ -13,7 +13,6 @@ import org.slf4j.LoggerFactory;
 import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.KayException;
-import io.kay.commit.run.Committer;
 import io.kay.guard.Durations;
 import io.kay.guest.GuestGate;
 import io.kay.ingress.DomainGate;
@@ -150,10 +149,7 @@ final class Shutdown {
         }
         if (ran) {
             steps.run("draining the inboxes", () -> drain(drainNanos));
-        }
-        Committer committer = parts.committer;
-        if (committer != null && ran) {
-            steps.run("committing", committer::commitNow);
+            parts.stored.drained(steps);
         }
         DomainGate gate = parts.gate;
         if (gate != null) {
@@ -163,21 +159,11 @@ final class Shutdown {
         if (guests != null) {
             steps.run("leaving the guests", guests::close);
         }
-        Assembly.Stored stored = parts.stored;
-        if (stored != null) {
-            steps.run("the last snapshot", () -> stored.snapshots().stop(ran, parts.workers::relieveExited));
-        }
-        if (committer != null) {
-            steps.run("closing the commit log", () -> committer.close(reason));
-        }
+        parts.stored.stop(steps, ran, reason);
         steps.run("ending the workers", () -> parts.workers.stop(WORKERS_PATIENCE));
         parts.lifeCycle.end();
-        if (stored != null) { // before user code runs, as another process may wait for the directory
-            steps.run("publishing what was sent", parts.ingress::publishAll);
-            steps.run("closing the journal", stored.journal()::close);
-            steps.run("closing what was not replayed", stored.replay()::close);
-            steps.run("unlocking the directory", stored.snapshots()::close);
-        }
+        steps.run("publishing what was sent", parts.ingress::publishAll); // after it, nobody appends to a journal
+        parts.stored.close(steps); // before user code runs, as another process may wait for the directory
         steps.run("ending offloaded work", parts.offloaded::stop);
         steps.run("ending the watch for slow handlers", () -> endWatching(ran));
         steps.run("publishing what was sent", parts.ingress::publishAll);
@@ -225,11 +211,12 @@ final class Shutdown {
     }
 
     /** Runs steps one after another, even if some throw. One thread. */
-    private final class Steps {
+    private final class Steps implements StoredState.Step {
 
         private @Nullable Throwable failure;
 
-        void run(String what, Runnable step) {
+        @Override
+        public void run(String what, Runnable step) {
             try {
                 step.run();
             } catch (Throwable thrown) { // any of them: the rest must run

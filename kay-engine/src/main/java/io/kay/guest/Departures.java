@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
-import io.kay.door.OutputGate;
+import io.kay.door.Ingress;
 import io.kay.guard.Interrupts;
 import io.kay.guest.Guest.Asked;
 import io.kay.guest.Guest.Receiver;
@@ -42,15 +42,15 @@ final class Departures implements AutoCloseable {
     /** Written by {@link #close}, read by the thread. */
     private volatile boolean closed;
 
-    Departures(String system, Routing routing, GuestGate gate, OutputGate outputs) {
-        this.routing = routing;
+    Departures(String system, Ingress ingress, GuestGate gate) {
+        this.routing = ingress.routing();
         this.registry = routing.registry();
         this.blocks = routing.blocks();
         this.gate = gate;
         this.thread = Thread.ofPlatform().daemon().name(system + "-guests").unstarted(this::run);
         this.bell = new Bell(thread);
-        this.essential = new GatedInbox(registry.others().guestInbox(true), outputs, bell);
-        this.user = new GatedInbox(registry.others().guestInbox(false), outputs, bell);
+        this.essential = new GatedInbox(registry.others().guestInbox(true), ingress, bell);
+        this.user = new GatedInbox(registry.others().guestInbox(false), ingress, bell);
     }
 
     /** Starts the thread, the first time. */

@@ -5,6 +5,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.KayException;
+import io.kay.door.Durability;
+import io.kay.door.Ingress;
 import io.kay.door.OutputGate;
 import io.kay.inbox.Inbox;
 import io.kay.link.Bell;
@@ -18,25 +20,27 @@ final class GatedInbox implements OutputGate.Output {
 
     private final Inbox inbox;
     private final OutputGate gate;
+    private final Durability durability;
     private final Bell bell;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
 
     private record Held(Block block, long commit) {}
 
-    GatedInbox(Inbox inbox, OutputGate gate, Bell bell) {
+    GatedInbox(Inbox inbox, Ingress ingress, Bell bell) {
         this.inbox = inbox;
-        this.gate = gate;
+        this.gate = ingress.gate();
+        this.durability = ingress.durability();
         this.bell = bell;
     }
 
     /** Removes the oldest block; null if there is none that may leave. */
     @Nullable
     Block poll() {
-        if (!gate.isOn()) {
-            return inbox.poll();
-        }
         for (Block block = inbox.poll(); block != null; block = inbox.poll()) {
-            long commit = gate.open();
+            long commit = durability.commitForPages();
+            if (commit == Durability.UNGATED) {
+                return block;
+            }
             held.add(new Held(block, commit));
             var _ = gate.hold(commit, this);
         }

@@ -75,7 +75,7 @@ public final class GuestGate implements AutoCloseable {
         this.callbacks = callbacks;
         this.registry = ingress.routing().registry();
         this.incarnations = registry.others().ownGuests();
-        this.departures = new Departures(system, ingress.routing(), this, ingress.gate());
+        this.departures = new Departures(system, ingress, this);
         registry.others().onMissedGuest(this::remind);
         registry.others().onInterrupted(this::forgetGuestsOf);
     }
@@ -151,7 +151,7 @@ public final class GuestGate implements AutoCloseable {
 
     /** Tells the instances here that the machine of another domain has failed, and all guests that it had are gone. */
     private void forgetGuestsOf(int domain) {
-        if (registry.fronts().isSelf()) {
+        if (!registry.holdsInstances()) {
             return; // each domain tells its own instances
         }
         GuestIncarnations theirs = GuestIncarnations.of(domain);

@@ -10,7 +10,8 @@ import java.util.Set;
 import io.kay.commit.CommitOutput;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Section;
-import io.kay.ingress.Calls;
+import io.kay.durability.HeldFrames;
+import io.kay.durability.TransientQuestions;
 import io.kay.ingress.DomainGate;
 import io.kay.ingress.SeenStamps;
 import io.kay.link.Channel;
@@ -23,7 +24,7 @@ import io.kay.link.StreamsImage.Unconfirmed;
 
 /**
  * Puts the streams of a domain into commits; {@link StreamsReader} applies them. A frame is written once. It follows
- * all state, as confirmations and {@link Calls} are only recorded in a commit that is written anyway.
+ * all state, as confirmations and {@link TransientQuestions} are only recorded in a commit that is written anyway.
  *
  * <pre>
  * int     number of other domains, for each: int its number
@@ -33,7 +34,8 @@ import io.kay.link.StreamsImage.Unconfirmed;
  * byte 1  int other domain, boolean essential, long run of the sender, long received, long missing
  * </pre>
  *
- * <p>A frame without bytes stands for calls and their answers. A snapshot may already contain some of the new frames.
+ * <p>A frame without bytes stands for transient questions and their answers. A snapshot may already contain some of the
+ * new frames.
  */
 public final class StreamChanges implements CommitPart {
 
@@ -43,11 +45,13 @@ public final class StreamChanges implements CommitPart {
 
     private final DomainGate gate;
     private final DomainStreams streams;
+    private final HeldFrames held;
     // What the log has
     private final Map<StreamId, Outgoing.Progress> sent = new HashMap<>();
     private final Map<StreamId, Set<Receiving>> received = new HashMap<>();
 
-    public StreamChanges(DomainGate gate, DomainStreams streams) {
+    public StreamChanges(DomainGate gate, DomainStreams streams, HeldFrames held) {
+        this.held = held;
         this.gate = gate;
         this.streams = streams;
     }
@@ -55,7 +59,7 @@ public final class StreamChanges implements CommitPart {
     @Override
     public void write(CommitOutput out) {
         Set<Integer> others = fetchAll();
-        if (out.section(Section.STREAMS, 0).isEmpty() && !gate.frames().needsCommit()) {
+        if (out.section(Section.STREAMS, 0).isEmpty() && !held.needsCommit()) {
             return;
         }
         out.writeInt(others.size());
@@ -98,7 +102,7 @@ public final class StreamChanges implements CommitPart {
         List<Unconfirmed> frames = stream.framesFrom(before.sent());
         out.writeInt(frames.size());
         for (Unconfirmed frame : frames) {
-            int bytes = Calls.isTransient(frame.block()) ? 0 : frame.block().end();
+            int bytes = TransientQuestions.isTransient(frame.block()) ? 0 : frame.block().end();
             out.writeLong(frame.run());
             out.writeLong(frame.number());
             out.writeInt(frame.block().messages());

@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.kay.Id;
+import io.kay.door.Durability;
 import io.kay.door.Ingress;
-import io.kay.door.IngressLog;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.Arrival;
@@ -49,7 +49,7 @@ final class Arrivals {
     private final PendingAsks asks;
     private final Timers timers;
     private final Ingress ingress;
-    private final IngressLog log;
+    private final Durability durability;
     private final Forwarding forwarding;
     private final SeenStamps seen;
     private final Registry registry;
@@ -104,7 +104,7 @@ final class Arrivals {
         this.routing = ingress.routing();
         this.time = ingress.time();
         this.ingress = ingress;
-        this.log = ingress.log();
+        this.durability = ingress.durability();
         this.questions = questions;
         this.pages = pages;
         this.asks = asks;
@@ -128,19 +128,7 @@ final class Arrivals {
         if (routing.tracing() != null) {
             outbox.trace(block.trace());
         }
-        if (log.isOn()) {
-            outbox.moment(ingress.arrival());
-        }
-        if (adoption.hasKeys() && log.isOn()) {
-            log.lockKeys();
-            try {
-                deliver(arrival);
-            } finally {
-                log.unlockKeys();
-            }
-        } else {
-            deliver(arrival);
-        }
+        durability.log().arrive(outbox, adoption.hasKeys(), () -> deliver(arrival));
     }
 
     private void deliver(Arrival arrival) {
@@ -156,9 +144,7 @@ final class Arrivals {
         Block block = stamped.arrival().messages();
         try {
             append(stamped);
-            if (log.isOn()) {
-                forwarding.gate().journaled(forwarding.stamper().next());
-            }
+            durability.log().stampsAppended();
             publish(block);
             for (Stamp stamp : stamped.stamps()) {
                 seen.add(stamp);
@@ -205,14 +191,7 @@ final class Arrivals {
     }
 
     private void append(ArrivalRecord arrival) {
-        if (log.isOn()) {
-            Block record = arrival.write(routing.blocks());
-            try {
-                log.append(record, 0, record.end(), Objects.requireNonNull(outbox.moment()));
-            } finally {
-                routing.blocks().release(record);
-            }
-        }
+        durability.log().appendFrame(outbox, arrival::write);
     }
 
     /**
@@ -248,7 +227,7 @@ final class Arrivals {
         long to = Envelope.recipient(block, offset);
         if (Id.domain(to) == Id.EVERYWHERE) { // its sender has written to every domain
             passToGuests(block, offset, tag, to);
-            if (registry.fronts().isSelf() && tag != PeerMessages.UNKNOWN) {
+            if (!registry.holdsInstances() && tag != PeerMessages.UNKNOWN) {
                 return; // "here" would lead to the domains of this machine a second time
             }
             to = Id.here(to);
@@ -306,9 +285,8 @@ final class Arrivals {
 
     private void question(Block block, int offset, short tag) {
         int asker = asker(Envelope.asker(block, offset));
-        if (asker == Envelope.ASKED_FROM_OUTSIDE && ingress.gate().isOn()) {
-            // Its answer needs no frame, but must wait too: after a crash it would come again, and might get another.
-            ingress.gate().changeShared();
+        if (asker == Envelope.ASKED_FROM_OUTSIDE) {
+            durability.questionReturned();
         }
         long number = Envelope.number(block, offset);
         if (tag == PeerMessages.UNKNOWN) {

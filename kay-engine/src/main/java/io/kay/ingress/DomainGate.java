@@ -1,7 +1,6 @@
 package io.kay.ingress;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -13,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.DomainLostException;
 import io.kay.JournalException;
-import io.kay.commit.Commits;
+import io.kay.door.Durability;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.Inbox;
@@ -54,8 +53,7 @@ public final class DomainGate implements DomainEndpoint {
     private final Timers timers;
     private final Forwarding forwarding;
     private final DomainCalls calls = new DomainCalls();
-    /** Null without commits. */
-    private final @Nullable FrameGate frames;
+    private final Durability durability;
     /** Whether the journal refused what arrived last, and since when. Any thread; a late value costs one more try. */
     private volatile boolean refusing;
     private volatile long refusedAt;
@@ -68,7 +66,7 @@ public final class DomainGate implements DomainEndpoint {
     };
 
     public DomainGate(Ingress ingress, Questions questions, AnswerPages pages, PendingAsks asks, AskExpiry expiry,
-            Timers timers, Commits commits) {
+            Timers timers) {
         this.timers = timers;
         this.registry = ingress.routing().registry();
         this.blocks = ingress.routing().blocks();
@@ -78,15 +76,7 @@ public final class DomainGate implements DomainEndpoint {
         this.asks = asks;
         this.expiry = expiry;
         this.forwarding = new Forwarding(ingress);
-        this.frames = commits.isOn() ? new FrameGate(commits, ingress.gate(), asks) : null;
-        if (frames != null) {
-            commits.listen(frames);
-        }
-    }
-
-    /** What holds back frames. Only with commits. */
-    public FrameGate frames() {
-        return Objects.requireNonNull(frames);
+        this.durability = ingress.durability();
     }
 
     /** As {@link io.kay.door.OutputGate#fenceReads}. */
@@ -148,32 +138,23 @@ public final class DomainGate implements DomainEndpoint {
     @Override
     public void onDeparture(IntConsumer ready) {
         registry.others().onReady(ready);
-        forwarding.gate().onReady(ready);
-        if (frames != null) {
-            frames.onReady(ready);
-        }
+        durability.onFrameDue(ready);
     }
 
     @Override
     public @Nullable Departure numbered(int to, Channel channel, Block block) {
-        if (registry.fronts().isSelf() && !ingress.hasBatches()) {
-            var _ = Calls.mark(block, asks);
-        }
-        if (frames == null) {
-            return null;
-        }
         InboxReader reader = reader(to, channel); // null if that domain has just ended
-        return frames.numbered(to, reader == null ? new Inbox() : reader.inbox, block);
+        return durability.depart(to, block, reader == null ? new Inbox() : reader.inbox, asks::isOfHandler);
     }
 
     @Override
     public @Nullable Block afterCrash(Block sent) {
-        return frames == null && !registry.fronts().isSelf() ? null : Calls.without(sent, blocks);
+        return durability.afterCrash(sent, blocks);
     }
 
     @Override
     public boolean mayLeave(int to, Block block) {
-        return forwarding.gate().mayLeave(to, block);
+        return durability.mayLeave(to, block);
     }
 
     /** Joins small blocks, as external threads publish each message by itself, and each frame has its cost. */
@@ -204,9 +185,7 @@ public final class DomainGate implements DomainEndpoint {
         }
         try {
             ofStream.deliver(arrival, theirs);
-            if (frames != null) {
-                frames.delivered(arrival.messages());
-            }
+            durability.delivered(arrival.messages());
             refusing = false;
             return true;
         } catch (JournalException e) {
@@ -222,7 +201,7 @@ public final class DomainGate implements DomainEndpoint {
 
     @Override
     public boolean isKept(Runnable then) {
-        return frames == null ? ingress.log().isKept(then) : frames.isDurable(then);
+        return durability.mayConfirm(then);
     }
 
     @Override

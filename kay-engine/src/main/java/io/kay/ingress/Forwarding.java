@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
+import io.kay.door.Durability;
 import io.kay.door.Ingress;
-import io.kay.door.IngressLog;
 import io.kay.door.Stamper;
 import io.kay.inbox.BlockPool;
 import io.kay.link.Arrival;
@@ -14,7 +15,6 @@ import io.kay.link.PeerMessages;
 import io.kay.link.StreamId;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.route.KeyHomes;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -31,20 +31,18 @@ public final class Forwarding {
 
     private final Registry registry;
     private final BlockPool blocks;
-    private final IngressLog log;
-    private final boolean commits;
+    private final Durability durability;
     private final Stamper stamper;
-    private final StampGate gate;
     private final SuccessorLog successors;
     private final Map<StreamId, SeenStamps> seen = new ConcurrentHashMap<>();
+    /** Set before the system is restored. */
+    private Supplier<SeenStamps> newSeen = SeenStamps::new;
 
     Forwarding(Ingress ingress) {
         this.registry = ingress.routing().registry();
         this.blocks = ingress.routing().blocks();
-        this.log = ingress.log();
-        this.commits = ingress.gate().isOn();
-        this.stamper = log.stamper();
-        this.gate = new StampGate(log);
+        this.durability = ingress.durability();
+        this.stamper = ingress.keys().stamper();
         this.successors = new SuccessorLog(ingress.routing().registry(), ingress);
     }
 
@@ -58,13 +56,14 @@ public final class Forwarding {
         return successors;
     }
 
-    StampGate gate() {
-        return gate;
+    /** Has each stream list its new stamps until they are {@linkplain SeenStamps#takeAdded taken}. */
+    public void listNewStamps() {
+        newSeen = SeenStamps::listingNew;
     }
 
     /** The stamps that a stream has delivered. */
     public SeenStamps seen(StreamId stream) {
-        return seen.computeIfAbsent(stream, _ -> new SeenStamps(commits));
+        return seen.computeIfAbsent(stream, _ -> newSeen.get());
     }
 
     /** The stamps that all streams have delivered. */
@@ -82,7 +81,7 @@ public final class Forwarding {
         for (int at = 0; at < messages.end(); at += Envelope.length(messages, at)) {
             int end = at + Envelope.length(messages, at);
             if (takesStamp(messages, at) && (KeySuffix.stamp(messages.bytes(), end) != null
-                    || (log.isOn() && stamper.stamps(KeySuffix.hash(messages.bytes(), end))))) {
+                    || durability.log().stamps(KeySuffix.hash(messages.bytes(), end)))) {
                 return true;
             }
         }
@@ -132,7 +131,7 @@ public final class Forwarding {
     private int stamp(Block block, int offset) {
         int bare = KeySuffix.restamp(block.bytes(), offset + Envelope.length(block, offset), null);
         long hash = KeySuffix.hash(block.bytes(), bare);
-        Stamp own = log.isOn() ? stamper.stamp(hash, bare - offset, KeyHomes.NONE) : null;
+        Stamp own = durability.log().stamp(hash, bare - offset);
         int end = KeySuffix.restamp(block.bytes(), bare, own);
         Envelope.length(block, offset, end - offset);
         return end;

@@ -88,7 +88,7 @@ final class KeyArrivals {
         if (Envelope.isSpawn(Envelope.kind(block, offset)) && !seen.contains(KeySuffix.stamp(block.bytes(), end))) {
             try (Entry entry = ingress.admit(Policy.LOOKUP)) {
                 long hash = KeySuffix.hash(block.bytes(), end);
-                Envelope.recipient(block, offset, entry.outbox().ids().of(named, hash, ingress.log().isOn()).next());
+                Envelope.recipient(block, offset, ingress.durability().log().ids(entry.outbox(), named, hash).next());
             }
         }
         return key;
@@ -110,7 +110,7 @@ final class KeyArrivals {
                     + ", which cannot get it");
         }
         try (Entry entry = ingress.admit(Policy.LOOKUP)) {
-            Envelope.recipient(block, offset, entry.outbox().ids().of(named, ingress.log().isOn()).next());
+            Envelope.recipient(block, offset, ingress.durability().log().ids(entry.outbox(), named).next());
         }
     }
 

@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,15 +36,17 @@ public final class SeenStamps {
     private final TreeMap<Range, BitSet> seen =
             new TreeMap<>(Comparator.comparingLong(Range::first).thenComparingLong(Range::run));
 
-    /** Those that no commit contains yet; null without commits. */
-    private final @Nullable List<Stamp> added;
+    /** Those that no commit contains yet. */
+    private final List<Stamp> added = new ArrayList<>();
+    private Consumer<Stamp> onAdd = _ -> {};
 
-    SeenStamps(boolean commits) {
-        added = commits ? new ArrayList<>() : null;
-    }
+    SeenStamps() {}
 
-    SeenStamps() {
-        this(false);
+    /** Stamps of which the new ones are listed for {@link #takeAdded}. */
+    static SeenStamps listingNew() {
+        SeenStamps stamps = new SeenStamps();
+        stamps.onAdd = stamps.added::add;
+        return stamps;
     }
 
     private static int bit(Stamp stamp) {
@@ -66,14 +68,12 @@ public final class SeenStamps {
             seen.pollFirstEntry();
         }
         seen.computeIfAbsent(Range.of(stamp), _ -> new BitSet()).set(bit(stamp));
-        if (added != null) {
-            added.add(stamp);
-        }
+        onAdd.accept(stamp);
     }
 
-    /** The stamps that were added since the last call. Only with commits. */
+    /** The stamps that were added since the last call, if they are listed. */
     public List<Stamp> takeAdded() {
-        List<Stamp> taken = List.copyOf(Objects.requireNonNull(added));
+        List<Stamp> taken = List.copyOf(added);
         added.clear();
         return taken;
     }

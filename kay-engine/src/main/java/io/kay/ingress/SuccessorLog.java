@@ -12,7 +12,6 @@ import io.kay.ActorSystemStoppedException;
 import io.kay.JournalException;
 import io.kay.door.Entry;
 import io.kay.door.Ingress;
-import io.kay.door.IngressLog;
 import io.kay.door.Policy;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -35,12 +34,58 @@ public final class SuccessorLog {
     private final KeyHomes homes;
     private final List<Mailbox> partitions;
     private final Ingress ingress;
-    private final IngressLog log;
+    /** Set before the system is built. */
+    private Order order = new AtOnce();
 
     /** Volatile: a cut reads it without this object's lock. */
     private volatile @Nullable Set<Integer> recorded;
 
-    private boolean replayed;
+    /** When the partitions learn of domains that have joined. Under the lock of the log. */
+    private interface Order {
+
+        void joined(Set<Integer> later);
+
+        void replayed();
+    }
+
+    /** Without a replay to come, nothing depends on when they learn it. */
+    private final class AtOnce implements Order {
+
+        @Override
+        public void joined(Set<Integer> later) {
+            recorded = later; // for snapshots, as the next start may have a journal
+        }
+
+        @Override
+        public void replayed() {
+            homes.successors().removeLimits();
+        }
+    }
+
+    /** At the place among their messages that the journal records. */
+    private final class AsJournaled implements Order {
+
+        private boolean replayed;
+
+        @Override
+        public void joined(Set<Integer> later) {
+            try (Entry _ = ingress.admit(Policy.ENGINE)) { // so that no cut comes between
+                append(later);
+            } catch (JournalException | ActorSystemStoppedException e) { // a stamp still leads to its domain
+                LOG.debug("The domains {} are journaled at the next change of the cluster", later, e);
+                return;
+            }
+            if (replayed) {
+                announce(later);
+            }
+        }
+
+        @Override
+        public void replayed() {
+            replayed = true;
+            announce(recorded);
+        }
+    }
 
     private record Announcement(Successors successors, int lane, Set<Integer> domains) implements Operation {
 
@@ -59,7 +104,11 @@ public final class SuccessorLog {
         this.homes = registry.homes();
         this.partitions = registry.mailboxes().stream().filter(each -> each.type().keyFormat() != null).toList();
         this.ingress = ingress;
-        this.log = ingress.log();
+    }
+
+    /** The system has begun a journal. Before it is built. */
+    public void useJournal() {
+        order = new AsJournaled();
     }
 
     /** The domains in a record of the journal. */
@@ -98,19 +147,7 @@ public final class SuccessorLog {
         if (partitions.isEmpty() || !homes.isShared() || (before != null && before.containsAll(later))) {
             return;
         }
-        if (!log.isOn()) {
-            recorded = later; // for snapshots, as the next start may have a journal
-            return;
-        }
-        try (Entry _ = ingress.admit(Policy.ENGINE)) { // so that no cut comes between
-            append(later);
-        } catch (JournalException | ActorSystemStoppedException e) { // a stamp still leads to its domain
-            LOG.debug("The domains {} are journaled at the next change of the cluster", later, e);
-            return;
-        }
-        if (replayed) {
-            announce(later);
-        }
+        order.joined(later);
     }
 
     private void append(Set<Integer> domains) {
@@ -121,12 +158,12 @@ public final class SuccessorLog {
             end += Integer.BYTES;
         }
         Envelope.write(record, 0, end, (short) 0, Envelope.SUCCESSORS, 0, 0, 0);
-        log.lockKeys();
+        ingress.keys().lock();
         try {
-            log.append(record, 0, end);
+            ingress.durability().log().append(record, end);
             recorded(domains);
         } finally {
-            log.unlockKeys();
+            ingress.keys().unlock();
         }
     }
 
@@ -142,11 +179,6 @@ public final class SuccessorLog {
 
     /** All messages of the journal have been sent again. */
     public synchronized void replayed() {
-        replayed = true;
-        if (log.isOn()) {
-            announce(recorded);
-        } else {
-            homes.successors().removeLimits();
-        }
+        order.replayed();
     }
 }

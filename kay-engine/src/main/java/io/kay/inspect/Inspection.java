@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,6 @@ import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.Panics;
 import io.kay.persistence.Snapshots;
-import io.kay.replay.IngressJournal;
 import io.kay.reply.Results;
 import io.kay.route.DeadLetters;
 import io.kay.route.KeyedRecipient;
@@ -72,7 +72,7 @@ public final class Inspection {
     private final HeapBudget budget;
     private final TimeSource time;
     private final @Nullable Snapshots snapshots;
-    private final @Nullable IngressJournal journal;
+    private final Supplier<Optional<JournalStatistics>> journal;
     private final PartitionCounters counters;
     private final Sampler sampler;
 
@@ -95,14 +95,14 @@ public final class Inspection {
      * @param budget the heap of queries
      * @param time the time of the system
      * @param snapshots null if the system has no directory
-     * @param journal null if the system has no directory
+     * @param journal gives its statistics, if there is one
      */
     public Inspection(LifeCycle lifeCycle, Registry registry, Partitions partitions, Workers workers,
             SlowCalls slowCalls,
             DeadLetters deadLetters, Panics panics, ChunkStorage storage, Timers timers, Callbacks callbacks,
             Results results,
             Ingress sender, Scans scans, HeapBudget budget, TimeSource time, @Nullable Snapshots snapshots,
-            @Nullable IngressJournal journal) {
+            Supplier<Optional<JournalStatistics>> journal) {
         this.lifeCycle = lifeCycle;
         this.registry = registry;
         this.partitions = partitions;
@@ -141,7 +141,7 @@ public final class Inspection {
 
     /** Statistics of the journal, empty if there is none. */
     Optional<JournalStatistics> journal() {
-        return journal == null ? Optional.empty() : journal.statistics();
+        return journal.get();
     }
 
     /** Statistics of the commits, empty if the system makes none. */
@@ -392,7 +392,7 @@ public final class Inspection {
 
     /** An empty result would say that there are no instances. */
     private void requireNoFront() {
-        if (registry.fronts().isSelf()) {
+        if (!registry.holdsInstances()) {
             throw new InspectionException("With kay.cluster.domains, the application's own system has no instances."
                     + " Use a query, or the inspectors of ClusteredSystem.systems()");
         }

@@ -44,7 +44,7 @@ public final class LifeCycle {
      * @param system its name, for error messages
      */
     public LifeCycle(String system) {
-        this(system, new Commits(false));
+        this(system, new Commits());
     }
 
     /** As {@link #LifeCycle(String)}, for a system that may make commits. */

@@ -1,5 +1,8 @@
 package io.kay.replay;
 
+import java.util.Optional;
+import java.util.function.Supplier;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -8,6 +11,7 @@ import io.kay.JournalException;
 import io.kay.door.Entry;
 import io.kay.door.Ingress;
 import io.kay.door.Policy;
+import io.kay.durability.JournalLog;
 import io.kay.message.Block;
 import io.kay.message.Moment;
 import io.kay.route.Mailbox;
@@ -15,13 +19,18 @@ import io.kay.route.RegisteredType;
 import io.kay.timer.Tick;
 import io.kay.timer.Ticks;
 
-/** Appends events to the journal, each behind all messages that the inboxes have got. Any thread. */
+/**
+ * Appends events to the journal, each behind all messages that the inboxes have got. A start that replays a journal
+ * without continuing it has none to append to. Any thread.
+ */
 final class EventLog implements Ticks.Recorder {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
     private final Ingress ingress;
     private final Ticks ticks;
+    /** Volatile: changed before the first turn, read by any thread. */
+    private volatile Optional<JournalLog> journal = Optional.empty();
 
     record Appended(Moment moment, long ticket) {}
 
@@ -30,8 +39,12 @@ final class EventLog implements Ticks.Recorder {
         this.ticks = ticks;
     }
 
-    boolean isOn() {
-        return ingress.log().isOn();
+    void begin(JournalLog begun) {
+        journal = Optional.of(begun);
+    }
+
+    void end() {
+        journal = Optional.empty();
     }
 
     @Override
@@ -54,8 +67,9 @@ final class EventLog implements Ticks.Recorder {
         Block record =
                 EventCodec.write(new Event.Ticked(type.number(), to.index(), type.mailboxes().size(), paused, busy));
         try (Entry entry = ingress.admit(Policy.ENGINE, 0)) {
-            entry.appendEvent(record);
-            ticks.put(to, new Tick(entry.moment().now(), entry.moment().uptime(), paused));
+            JournalLog log = journal.orElseThrow(); // the clock starts after the replay
+            var _ = log.appendEvent(entry, record);
+            ticks.put(to, new Tick(log.moment().now(), log.moment().uptime(), paused));
             return true;
         } catch (JournalException e) { // the journal has logged why
             LOG.trace("The timers and alarms of {} wait for the journal", to, e);
@@ -63,18 +77,23 @@ final class EventLog implements Ticks.Recorder {
         }
     }
 
-    /** Throws a {@link JournalException} if the journal refuses the event. */
-    Appended append(Event event) {
-        Block record = EventCodec.write(event);
+    /**
+     * Appends an event, which is only made if there is a journal to take it.
+     *
+     * @throws JournalException if the journal refuses it
+     */
+    Optional<Appended> append(Supplier<Event> event) {
+        return journal.map(log -> append(log, EventCodec.write(event.get())));
+    }
+
+    private Appended append(JournalLog log, Block record) {
         try (Entry entry = ingress.admit(Policy.RESULT, 0)) {
-            long ticket = entry.appendEvent(record);
-            return new Appended(entry.moment(), ticket);
+            long ticket = log.appendEvent(entry, record);
+            return new Appended(log.moment(), ticket);
         }
     }
 
     void await(long ticket) {
-        if (isOn()) {
-            ingress.log().await(ticket);
-        }
+        journal.ifPresent(log -> log.await(ticket));
     }
 }

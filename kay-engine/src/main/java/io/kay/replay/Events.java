@@ -11,7 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.SnapshotException;
 import io.kay.door.Ingress;
+import io.kay.durability.JournalLog;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
 import io.kay.message.Moment;
@@ -47,6 +49,7 @@ public final class Events {
     /** The first tick of the stage, if that has only ticks. */
     private @Nullable Moment firstTick;
     private final Set<Event.Ticked> ticked = new HashSet<>();
+    private Runnable afterReplay = () -> {};
 
     /**
      * The events of one system.
@@ -82,11 +85,24 @@ public final class Events {
     /** Connects clock and partitions, if there is a journal to write or to replay. Before the system is built. */
     public void connect() {
         ticks.recordBy(log);
+        afterReplay = this::disconnect;
         for (Partition partition : partitions.all()) {
             Replies.OfPartition itsReplies = replies.of(partition);
             partition.replies().logBy(itsReplies);
             partition.panics().logBy(resolutions.of(partition, itsReplies));
         }
+    }
+
+    /** Has events recorded in a journal, so that clock and partitions stay connected after the replay. */
+    public void beginRecording(JournalLog journal) {
+        log.begin(journal);
+        afterReplay = () -> {};
+    }
+
+    /** Takes that back. Before the first turn. */
+    public void endRecording() {
+        log.end();
+        afterReplay = this::disconnect;
     }
 
     /**
@@ -206,16 +222,18 @@ public final class Events {
     public boolean finish() {
         resolutions.finish();
         boolean released = replies.finish();
-        if (!log.isOn() && ticks.isRecorded()) {
-            ticks.recordBy(null);
-            for (Partition partition : partitions.all()) {
-                Pace.inTurn(partition, () -> {
-                    partition.replies().logBy(null);
-                    partition.panics().logBy(PanicLog.NONE);
-                    partition.turn().cause().end();
-                });
-            }
-        }
+        afterReplay.run();
         return released;
+    }
+
+    private void disconnect() {
+        ticks.recordBy(null);
+        for (Partition partition : partitions.all()) {
+            Pace.inTurn(partition, () -> {
+                partition.replies().logBy(null);
+                partition.panics().logBy(PanicLog.NONE);
+                partition.turn().cause().end();
+            });
+        }
     }
 }

@@ -1,14 +1,10 @@
 package io.kay.replay;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.kay.JournalSettings;
-import io.kay.JournalStatistics;
 import io.kay.convert.StoredMessages;
 import io.kay.file.SnapshotDirectory;
 import io.kay.image.AtCut;
@@ -20,29 +16,24 @@ import io.kay.journal.JournalTables.MessageSchema;
 import io.kay.route.Registry;
 import io.kay.route.TypeNumbers;
 
-/** Keeps the messages from outside between the snapshots of a system, if it has a journal. */
+/** The journal of a system that has one, which keeps the messages from outside between its snapshots. */
 public final class IngressJournal implements AtCut {
 
     private final LogPosition position;
-    /** Volatile: cleared by the thread that starts a system with commits, read by any thread. */
-    private volatile @Nullable Journal journal;
+    private final Journal journal;
 
     /**
-     * Continues after the journal that was read, if settings are given.
+     * Continues after the journal that was read.
      *
      * @param causes as for {@link Journal#begin}
      */
     public IngressJournal(String system, Registry registry, SnapshotDirectory directory,
-            @Nullable JournalSettings settings, JournalContents before, LogPosition position, long started,
+            JournalSettings settings, JournalContents before, LogPosition position, long started,
             BooleanSupplier causes) {
         this.position = position;
-        if (settings == null) {
-            journal = null;
-        } else {
-            before.repair();
-            journal = Journal.begin(directory, settings, tables(registry, started), before, registry::storeBytes,
-                    causes, system + "-journal");
-        }
+        before.repair();
+        journal = Journal.begin(directory, settings, tables(registry, started), before, registry::storeBytes, causes,
+                system + "-journal");
     }
 
     private static JournalTables tables(Registry all, long started) {
@@ -59,51 +50,22 @@ public final class IngressJournal implements AtCut {
         return new JournalTables(all.domain(), names, messages, JournalTables.TIMED, started);
     }
 
-    /** Whether messages from outside are kept. */
-    public boolean isOn() {
-        return journal != null;
-    }
-
-    /** Statistics, empty if messages are not kept. Any thread. */
-    public Optional<JournalStatistics> statistics() {
-        return Optional.ofNullable(journal).map(Journal::statistics);
-    }
-
-    /** The journal, null if there is none. */
-    public @Nullable Journal journal() {
+    public Journal journal() {
         return journal;
     }
 
     @Override
     public void prepare() {
-        if (journal != null) {
-            journal.prepareCut();
-        }
+        journal.prepareCut();
     }
 
     @Override
     public void cut(long snapshot) {
-        if (journal != null) {
-            position.journalContinuesIn(journal.cut());
-        }
+        position.journalContinuesIn(journal.cut());
     }
 
     @Override
     public void complete(long snapshot) {
-        if (journal != null) {
-            journal.completed(position.afterCut().file());
-        }
-    }
-
-    /** Closes the journal that has served a system with commits until its start. */
-    public void end() {
-        close();
-        journal = null;
-    }
-
-    public void close() {
-        if (journal != null) {
-            journal.close();
-        }
+        journal.completed(position.afterCut().file());
     }
 }

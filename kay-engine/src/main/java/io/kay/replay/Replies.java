@@ -216,13 +216,15 @@ final class Replies {
         private void release() {
             held = false;
             if (arrived && !completed) {
-                complete(log.isOn() && needsRecord() ? record() : partition.turn().cause().moment());
+                complete(needsRecord() ? record() : partition.turn().cause().moment());
             }
         }
 
         private Moment record() {
             try {
-                return log.append(event).moment();
+                return log.append(() -> event)
+                        .map(EventLog.Appended::moment)
+                        .orElseGet(partition.turn().cause()::moment);
             } catch (JournalException | ActorSystemStoppedException e) { // messages are refused too
                 LOG.debug("A replay will bring the reply to {} at its end", reply.what(), e);
                 return partition.turn().cause().newest();

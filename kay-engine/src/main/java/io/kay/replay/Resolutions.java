@@ -261,15 +261,21 @@ final class Resolutions {
         @Override
         public long resolving(PanicCase panic, ResumeAction action) {
             noteRetry(panic, action);
-            if (!log.isOn() || panic.evidence().cause() instanceof ReplayedPanic) {
+            if (panic.evidence().cause() instanceof ReplayedPanic) {
                 return 0;
             }
+            return log.append(() -> resolved(panic, action)).map(this::continueAt).orElse(0L);
+        }
+
+        private Resolved resolved(PanicCase panic, ResumeAction action) {
             Failure known = panic.isRestored() ? restored(panic)
                     : Objects.requireNonNullElseGet(failures.get(panic), // null if memory was short
                             () -> failure(panic.evidence(), action == ResumeAction.SKIP_MESSAGE));
-            EventLog.Appended appended =
-                    log.append(new Resolved(action == ResumeAction.SKIP_MESSAGE ? known : known.leaving(List.of()),
-                            action));
+            return new Resolved(action == ResumeAction.SKIP_MESSAGE ? known : known.leaving(List.of()), action);
+        }
+
+        /** Has the partition go on at the time of a resolution, and returns its ticket. */
+        private long continueAt(EventLog.Appended appended) {
             if (replaying) { // the rest of the replay must not see the present time
                 return appended.ticket();
             }

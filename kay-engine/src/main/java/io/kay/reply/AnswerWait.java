@@ -3,6 +3,7 @@ package io.kay.reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.kay.door.Durability;
 import io.kay.lifecycle.Backoff;
 import io.kay.lifecycle.SpinHistory;
 
@@ -21,11 +22,10 @@ final class AnswerWait {
 
     private final AtomicInteger waiting = new AtomicInteger();
     private final SpinHistory history = new SpinHistory();
-    private final boolean gated;
+    private final Durability durability;
 
-    /** @param gated whether callback threads bring the answers; a virtual thread that spins takes their carrier */
-    AnswerWait(boolean gated) {
-        this.gated = gated;
+    AnswerWait(Durability durability) {
+        this.durability = durability;
     }
 
     /** Whether several threads wait. Then workers without work should let them run. */
@@ -35,7 +35,7 @@ final class AnswerWait {
 
     /** Returns when the answer has come, or when the caller should sleep until then. */
     void await(CompletableFuture<?> answer) {
-        if (answer.isDone() || (gated && Thread.currentThread().isVirtual())) {
+        if (answer.isDone() || !durability.maySpinForAnswer()) {
             return;
         }
         boolean alone = waiting.getAndIncrement() == 0;

@@ -37,7 +37,7 @@ public final class PendingAsks {
      */
     public PendingAsks(Results results, Callbacks callbacks, long start) {
         this.results = results;
-        this.waits = new AnswerWait(results.gated);
+        this.waits = new AnswerWait(results.durability);
         this.callbacks = callbacks;
         this.ofMany = new DomainAnswers(start);
         this.numbers = new AtomicLong(start);

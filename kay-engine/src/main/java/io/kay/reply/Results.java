@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.PanickedException;
+import io.kay.door.Durability;
 import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.LifeCycle;
@@ -21,7 +22,7 @@ public final class Results {
     private final Scheduler workers;
     private final Outputs outputs;
     private final HeldResults held;
-    final boolean gated;
+    final Durability durability;
     private final Diagnosis.Source diagnoses;
 
     /** How threads wait for results. */
@@ -40,13 +41,13 @@ public final class Results {
     }
 
     public Results(LifeCycle lifeCycle, Waiting waiting, Scheduler workers, Outputs outputs,
-            Diagnosis.Source diagnoses, HeldResults held) {
+            Diagnosis.Source diagnoses, HeldResults held, Durability durability) {
         this.lifeCycle = lifeCycle;
         this.waiting = waiting;
         this.workers = workers;
         this.outputs = outputs;
         this.held = held;
-        this.gated = held.gate.isOn();
+        this.durability = durability;
         this.diagnoses = diagnoses;
     }
 
@@ -73,10 +74,11 @@ public final class Results {
         release(future, answer, refusal, held.gate.open());
     }
 
-    /** The same for one that follows only from the commits up to a mark. */
-    public <T> void release(CompletableFuture<T> future, @Nullable T answer, @Nullable Throwable refusal, long mark) {
-        if (gated && future instanceof SystemFuture<T> result && !result.isInternal()) {
-            held.hold(result, new UserCode.Outcome<>(answer, refusal), held.gate.neededFor(mark));
+    /** The same for one that follows only from the commits up to one. */
+    public <T> void release(CompletableFuture<T> future, @Nullable T answer, @Nullable Throwable refusal, long cause) {
+        long commit = durability.commitForAnswer(cause);
+        if (commit != Durability.UNGATED && future instanceof SystemFuture<T> result && !result.isInternal()) {
+            held.hold(result, new UserCode.Outcome<>(answer, refusal), commit);
         } else {
             complete(future, new UserCode.Outcome<>(answer, refusal));
         }
@@ -89,7 +91,8 @@ public final class Results {
 
     /** The result of a question that was not sent. If a panic is the reason, it fails once that is durable. */
     public <T> CompletableFuture<T> refused(Throwable reason) {
-        if (!gated || !(reason instanceof PanickedException)) {
+        if (!(reason instanceof PanickedException)
+                || durability.commitForAnswer(OutputGate.NO_COMMIT) == Durability.UNGATED) {
             return CompletableFuture.failedFuture(reason);
         }
         CompletableFuture<T> result = of("the commit of a panic", List.of());

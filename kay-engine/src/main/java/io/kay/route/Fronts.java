@@ -36,16 +36,12 @@ public final class Fronts {
         return isReserved(domain) && expected;
     }
 
-    /** Whether this domain is one. */
-    public boolean isSelf() {
-        return contains(own);
+    /** The domains whose instances "here" means: this one, or at a front those of its machine. */
+    public List<Integer> here() {
+        return contains(own) ? local : List.of(own);
     }
 
-    /** The domains that "here" means at a front: those of its machine. */
-    public List<Integer> local() {
-        return local;
-    }
-
+    /** Names the domains of a front's machine. */
     public void local(List<Integer> domains) {
         local = List.copyOf(domains);
     }

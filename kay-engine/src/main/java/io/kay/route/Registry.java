@@ -322,8 +322,8 @@ public final class Registry {
 
     /** The lanes to all other domains that an address means. Many guests are never asked together. */
     public int[] lanesAway(long to, MessageType type) {
-        if (Id.domain(to) == Id.HERE && fronts.isSelf()) {
-            return fronts.local().stream().mapToInt(local -> laneTo(local, type)).toArray();
+        if (Id.domain(to) == Id.HERE && !holdsInstances()) {
+            return fronts.here().stream().mapToInt(local -> laneTo(local, type)).toArray();
         }
         if (Id.domain(to) != Id.EVERYWHERE) {
             int lane = laneAway(to, type);
@@ -357,6 +357,11 @@ public final class Registry {
         return others.most() == 0;
     }
 
+    /** Whether instances, keys and timers can live in this domain. A front only routes to those of others. */
+    public boolean holdsInstances() {
+        return !fronts.contains(domain);
+    }
+
     /** Whether an address means instances of this domain, or also them. */
     public boolean isHere(long address) {
         int named = Id.domain(address);
@@ -377,7 +382,7 @@ public final class Registry {
 
     /** The mailboxes of all partitions of this domain that an address of many instances means. */
     public List<Mailbox> mailboxesOf(long all) {
-        return fronts.isSelf() ? List.of()
+        return !holdsInstances() ? List.of()
                 : Arrays.stream(types(all)).flatMap(type -> type.mailboxes().stream()).toList();
     }
 

@@ -47,7 +47,7 @@ final class TypeQueries implements QuerySource {
     public List<Integer> domains(int which) {
         Registry registry = host.registry;
         return switch (which) {
-            case Id.HERE -> registry.fronts().isSelf() ? registry.fronts().local() : List.of(registry.domain());
+            case Id.HERE -> registry.fronts().here();
             case Id.EVERYWHERE -> Stream.concat(Stream.of(registry.domain()), registry.others().all().stream())
                     .filter(domain -> !registry.fronts().contains(domain))
                     .sorted()

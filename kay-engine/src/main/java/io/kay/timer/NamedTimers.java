@@ -45,7 +45,7 @@ final class NamedTimers {
     }
 
     private boolean knowsHomes() {
-        return registry.homes().isShared() || registry.fronts().isSelf();
+        return registry.homes().isShared() || !registry.holdsInstances();
     }
 
     /** The lane to the home of a command's name; {@link Registry#lanes} if the command is to be applied here. */

@@ -115,7 +115,7 @@ public final class OutsideTimers extends TimerSetter {
     }
 
     private boolean hold(Runnable change) {
-        if (!system.ingress.log().isOnForCaller()) {
+        if (!system.ingress.durability().log().recordsCaller()) {
             return false;
         }
         system.lifeCycle.requireBefore(LifeCycle.Phase.STOPPED);

@@ -25,9 +25,7 @@ record TimerHandle(PartitionTimers home, long number, int row) implements Timer 
                 home.cancel(this, false);
             }
         } catch (ActorSystemStoppedException e) {
-            if (home.system.ingress.gate().isOn()) { // with commits, a return says that it stays cancelled
-                throw e;
-            }
+            home.system.ingress.durability().timerAfterStop(e);
             LOG.debug("The system has stopped: timers no longer send", e);
         }
     }

@@ -78,9 +78,10 @@ public abstract class TimerSetter {
                     : Id.bits(system.registry.domain(), Id.type(to), Id.slot(to), Id.version(to));
             return set(new TimerSpec(name, repeat, nanos, pinned, encoded.type().tag(), encoded.payload()));
         } catch (ActorSystemStoppedException e) {
-            if (name != null || system.ingress.gate().isOn() || system.registry.fronts().isSelf()) {
-                throw e; // with commits, a return acknowledges the timer
+            if (name != null) {
+                throw e;
             }
+            system.ingress.durability().timerAfterStop(e);
             return NOT_SET; // as all timers of a stopped system, it never sends
         }
     }

@@ -15,7 +15,8 @@ public final class CommitMark {
 
     private final OutputGate gate;
     private final InstanceStore store;
-    private final boolean on;
+    /** Set before the first turn. */
+    private Tracker tracker = new Tracker();
     private long commit = OutputGate.NO_COMMIT;
     private boolean raised;
     private boolean unreadInCommit;
@@ -27,12 +28,11 @@ public final class CommitMark {
     CommitMark(OutputGate gate, InstanceStore store) {
         this.gate = gate;
         this.store = store;
-        this.on = gate.isOn();
     }
 
-    /** Whether the system makes commits. */
-    boolean isOn() {
-        return on;
+    /** Follows the turns from here on. Until then the mark stays at {@link OutputGate#NO_COMMIT}. */
+    void track() {
+        tracker = new Tracking();
     }
 
     /** The turn does more than read. Changed bytes of instances and sent messages are noticed without this. */
@@ -42,9 +42,7 @@ public final class CommitMark {
 
     /** The turn does something on which the answers of other partitions depend too. */
     void raiseAll() {
-        if (on) {
-            gate.changeShared();
-        }
+        tracker.raiseAll();
     }
 
     /**
@@ -61,23 +59,11 @@ public final class CommitMark {
     }
 
     void beginTurn(Runner runner) {
-        if (on) {
-            outbox = runner.outbox();
-            uses = outbox.uses();
-            runner.completions().need(-1);
-            // A turn in which the engine failed leaves its answers and messages to the worker's next one.
-            raised |= !runner.completions().isEmpty() || outbox.touchedCount() > 0;
-        }
+        tracker.beginTurn(runner);
     }
 
     void endTurn(Runner runner) {
-        if (on) {
-            if (takeChange(runner.outbox())) {
-                commit = gate.change();
-            }
-            outbox = null;
-            runner.completions().need(commit);
-        }
+        tracker.endTurn(runner);
     }
 
     /** A cut may fall within a turn, and makes the store forget what that has changed. */
@@ -93,5 +79,41 @@ public final class CommitMark {
         raised = false;
         uses = ofTurn.uses();
         return changed;
+    }
+
+    /** Ignores the turns, as no commit will take their changes. */
+    private static class Tracker {
+
+        void raiseAll() {}
+
+        void beginTurn(Runner runner) {}
+
+        void endTurn(Runner runner) {}
+    }
+
+    private final class Tracking extends Tracker {
+
+        @Override
+        void raiseAll() {
+            gate.changeShared();
+        }
+
+        @Override
+        void beginTurn(Runner runner) {
+            outbox = runner.outbox();
+            uses = outbox.uses();
+            runner.completions().need(-1);
+            // A turn in which the engine failed leaves its answers and messages to the worker's next one.
+            raised |= !runner.completions().isEmpty() || outbox.touchedCount() > 0;
+        }
+
+        @Override
+        void endTurn(Runner runner) {
+            if (takeChange(runner.outbox())) {
+                commit = gate.change();
+            }
+            outbox = null;
+            runner.completions().need(commit);
+        }
     }
 }

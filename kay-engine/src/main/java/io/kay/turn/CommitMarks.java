@@ -8,8 +8,10 @@ public final class CommitMarks implements CommitPart {
 
     private final Partitions partitions;
 
+    /** Has the marks of all partitions follow their turns. Before the first turn. */
     public CommitMarks(Partitions partitions) {
         this.partitions = partitions;
+        partitions.all().forEach(partition -> partition.turn().mark().track());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kay.turn;
 
 import io.kay.Id;
+import io.kay.door.Durability;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.reply.PendingAsks;
@@ -20,10 +21,12 @@ final class KeyForwarder {
 
     private final TurnState turn;
     private final Registry registry;
+    private final Durability durability;
 
-    KeyForwarder(TurnState turn, Registry registry) {
+    KeyForwarder(TurnState turn, Registry registry, Durability durability) {
         this.turn = turn;
         this.registry = registry;
+        this.durability = durability;
     }
 
     /**
@@ -57,14 +60,9 @@ final class KeyForwarder {
         return true;
     }
 
-    /**
-     * Names an asker of this domain in full. Its question would else pass for a call and leave before the commit,
-     * although a restore may forward it again.
-     */
     private int asker(Block block, int offset) {
         int asker = Envelope.asker(block, offset);
-        return asker == Envelope.ASKED_FROM_OUTSIDE && turn.mark().isOn() ? Envelope.askerOf(registry.domain(), asker)
-                : asker;
+        return asker == Envelope.ASKED_FROM_OUTSIDE ? durability.forwardedAsker(registry.domain()) : asker;
     }
 
     /** A stamp names the next domain, so a replay forwards to the one that knows the duplicate. */

@@ -95,7 +95,7 @@ final class MessageLoop {
         this.named = new NamedRecipients(store);
         this.batch = new MessageBatch(type, store, named);
         this.guests = new GuestFailures(type, services.time());
-        this.forwarder = new KeyForwarder(turn, routing.registry());
+        this.forwarder = new KeyForwarder(turn, routing.registry(), services.sender().durability());
         this.refusals = new RefusalLog(turn, services.timers());
         this.births = new Births(turn, waitlist, answers, forwarder, refusals, requests, services);
     }

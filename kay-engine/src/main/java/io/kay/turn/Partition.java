@@ -11,6 +11,7 @@ import io.kay.Instance;
 import io.kay.KeyAddress;
 import io.kay.World;
 import io.kay.dispatch.Dispatcher;
+import io.kay.door.Durability;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
 import io.kay.inbox.RetainedBlock;
@@ -72,7 +73,7 @@ public final class Partition implements Asker {
     private final OrphanSweep orphans;
     private final Leftovers leftovers;
     private final DeadLetters deadLetters;
-    private final boolean commits;
+    private final Durability durability;
     /** Limits the messages per turn, so that the worker's other partitions do not wait long. */
     private final CallBudget budget = new CallBudget(FIRST_TURN_MESSAGES, Integer.MAX_VALUE / 2, TURN_NANOS);
     /** Whether the turn left memory to free, or rows to index. */
@@ -90,7 +91,7 @@ public final class Partition implements Asker {
         this.time = services.time();
         this.execution = services.execution();
         this.timers = services.timers();
-        this.commits = services.sender().gate().isOn();
+        this.durability = services.sender().durability();
         BlockPool blocks = routing.blocks();
         RegisteredType<?> type = mailbox.type();
         this.store = new InstanceStore(services.storage(), type.definition().layout(),
@@ -319,7 +320,7 @@ public final class Partition implements Asker {
     public void cutShort(StackTraceElement[] stack) {
         turn.dispatcher().flush();
         ExitDetector.Call call = ExitDetector.call(stack);
-        Throwable panic = commits ? ExitDetector.cause(stack) : null;
+        Throwable panic = durability.panicOnExit(() -> ExitDetector.cause(stack));
         if (call == ExitDetector.Call.BROADCAST) {
             passes.cutShort(panic);
         } else if (call == ExitDetector.Call.PAGE) {

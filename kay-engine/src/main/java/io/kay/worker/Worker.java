@@ -103,8 +103,7 @@ public class Worker implements Runnable, Runner {
         this.index = index;
         this.publisher = publisher;
         this.world = new TurnWorld(this, publisher.outbox(), services.world());
-        // What a continuation sends on a worker could not be acknowledged by a commit.
-        Executor viewers = services.world().sender().gate().isOn() ? services.callbacks()::run : Runnable::run;
+        Executor viewers = services.world().sender().durability().continuations(services.callbacks()::run);
         this.completions = new Completions(services.asks(), this::standIfWanted, services.outputs(), viewers);
         this.ready = ready;
         this.next = new NextPartition(workers, index, ready, services.partitions());

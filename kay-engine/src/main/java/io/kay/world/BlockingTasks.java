@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.KayException;
+import io.kay.door.Durability;
 import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
 import io.kay.message.TraceContext;
@@ -22,15 +23,17 @@ public final class BlockingTasks {
 
     private final ExecutorService threads;
     private final OutputGate gate;
+    private final Durability durability;
     private final AtomicLong running = new AtomicLong();
     /** The threads of running work. */
     private final Set<Thread> working = ConcurrentHashMap.newKeySet();
     /** Those of them not waited for: they wait for the system to stop, or are in System.exit. */
     private final Set<Thread> excused = ConcurrentHashMap.newKeySet();
 
-    public BlockingTasks(ExecutorService threads, OutputGate gate) {
+    public BlockingTasks(ExecutorService threads, OutputGate gate, Durability durability) {
         this.threads = threads;
         this.gate = gate;
+        this.durability = durability;
     }
 
     /** The same work in a trace context, if there is one. */
@@ -51,11 +54,12 @@ public final class BlockingTasks {
     /** Runs work; with commits, once no crash can undo the handler that offloaded it. */
     <R> void run(Callable<R> work, CompletableFuture<R> result) {
         running.incrementAndGet();
-        if (!gate.isOn() || gate.isReplaying()) { // a replay waits for the work
+        long commit = durability.commitForWork();
+        if (commit == Durability.UNGATED) {
             start(work, result);
             return;
         }
-        var _ = gate.hold(gate.open(), new OutputGate.Output() {
+        var _ = gate.hold(commit, new OutputGate.Output() {
             @Override
             public void release() {
                 start(work, result);

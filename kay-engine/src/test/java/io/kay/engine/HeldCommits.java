@@ -16,13 +16,13 @@ public final class HeldCommits implements AutoCloseable {
     public HeldCommits(Engine system) {
         parts = system.parts();
         settle(system);
-        Objects.requireNonNull(parts.committer).fence(() -> verdict.join().run());
+        Objects.requireNonNull(parts.stored.snapshots().orElseThrow().committer()).fence(() -> verdict.join().run());
     }
 
     static void settle(Engine system) {
         Assembly parts = system.parts();
         await().pollInterval(Duration.ofMillis(1)).until(() -> parts.drain().await(1_000_000, () -> true));
-        Objects.requireNonNull(parts.committer).commitNow();
+        Objects.requireNonNull(parts.stored.snapshots().orElseThrow().committer()).commitNow();
     }
 
     /** Returns when so many outputs wait at the gate, or more. */

@@ -66,7 +66,7 @@ public final class ReplicaCheck {
     /** Checks a system that has not started yet, or a simulated one between two steps. */
     public static void attach(Engine engine, long seed) {
         Assembly parts = engine.parts();
-        if (parts.commits.isOn()) {
+        if (parts.settings.commits()) {
             return; // its own commits take the changes
         }
         List<ReplicaCheck> checks =

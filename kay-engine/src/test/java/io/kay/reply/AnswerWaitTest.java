@@ -6,11 +6,12 @@ import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.durability.Volatile;
 import io.kay.lifecycle.SpinHistory;
 
 class AnswerWaitTest {
 
-    private final AnswerWait waits = new AnswerWait(false);
+    private final AnswerWait waits = new AnswerWait(Volatile.inMemory());
 
     /** Counts how often a thread looks whether it has come. */
     private static class Answer extends CompletableFuture<Object> {

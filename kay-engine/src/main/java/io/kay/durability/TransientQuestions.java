@@ -1,37 +1,39 @@
-package io.kay.ingress;
+package io.kay.durability;
+
+import java.util.function.LongPredicate;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.inbox.BlockPool;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.reply.PendingAsks;
 import io.kay.route.BirthPair;
 
 /**
- * A <em>call</em> is a question to another domain whose asker would not survive a crash. Commits need contain neither
- * it nor its answer, so a read writes nothing on either side.
+ * A question to another domain is <em>transient</em> if its asker would not survive a crash. Commits need contain
+ * neither it nor its answer, so a read writes nothing on either side.
  *
  * <p>In return it is never sent again after a crash of either domain. The receiver may have forgotten that it refused
- * the call, and might accept it the second time. A filler takes its place, as both ends of a stream count messages.
+ * the question, and might accept it the second time. A filler takes its place, as both ends of a stream count messages.
  */
-public final class Calls {
+public final class TransientQuestions {
 
-    private Calls() {}
+    private TransientQuestions() {}
 
     /**
-     * Marks the calls in a block that leaves.
+     * Flags the transient questions in a block that leaves.
      *
+     * @param askedByHandler whether a handler waits for the answer to the question with a number
      * @return whether external threads have asked all its messages, so that none shows uncommitted state
      */
-    static boolean mark(Block block, PendingAsks asks) {
+    static boolean flag(Block block, LongPredicate askedByHandler) {
         boolean allExternal = true;
         for (int at = 0; at < block.end(); at += Envelope.length(block, at)) {
             byte kind = Envelope.kind(block, at);
             boolean external = (kind == Envelope.QUESTION || Envelope.isAboutInstance(kind))
                     && Envelope.asker(block, at) == Envelope.ASKED_FROM_OUTSIDE
                     && !BirthPair.isFollower(kind, Envelope.recipient(block, at))
-                    && !asks.isOfHandler(Envelope.number(block, at));
+                    && !askedByHandler.test(Envelope.number(block, at));
             if (external || kind == Envelope.COLLECT || kind == Envelope.PAGE) {
                 Envelope.markTransient(block, at);
             }
@@ -40,7 +42,7 @@ public final class Calls {
         return allExternal;
     }
 
-    /** Whether a checked block has only calls, and answers for futures. */
+    /** Whether a checked block has only transient questions, and answers for futures. */
     public static boolean isTransient(Block block) {
         for (int at = 0; at < block.end(); at += Envelope.length(block, at)) {
             if (!Envelope.isTransient(block, at) && !isForFuture(block, at)) {
@@ -54,7 +56,7 @@ public final class Calls {
         return Envelope.kind(block, at) == Envelope.ANSWER && Envelope.home(Envelope.asker(block, at)) < 0;
     }
 
-    /** A copy with answers to nobody in the place of calls; null if there is no call. */
+    /** A copy with answers to nobody in the place of transient questions; null if there is none. */
     static @Nullable Block without(Block block, BlockPool blocks) {
         Block copy = null;
         for (int at = 0; at < block.end(); at += Envelope.length(block, at)) {

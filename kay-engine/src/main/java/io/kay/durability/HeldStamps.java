@@ -1,4 +1,4 @@
-package io.kay.ingress;
+package io.kay.durability;
 
 import java.util.List;
 import java.util.Set;
@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 
-import io.kay.door.IngressLog;
+import io.kay.journal.Journal;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.KeySuffix;
@@ -16,9 +16,9 @@ import io.kay.route.Stamp;
  * Holds back a forwarded message of another domain until its stamp is on disk. Otherwise a power cut could lose the
  * stamp, and the message would come again and be forwarded with a new one. Any thread.
  */
-final class StampGate {
+final class HeldStamps {
 
-    private final IngressLog log;
+    private final Journal journal;
 
     /** The domains for which a block is held back. */
     private final Set<Integer> waiting = ConcurrentHashMap.newKeySet();
@@ -32,8 +32,8 @@ final class StampGate {
     /** Volatile: set when the domain is connected, called by the journal's thread. */
     private volatile IntConsumer ready = _ -> {};
 
-    StampGate(IngressLog log) {
-        this.log = log;
+    HeldStamps(Journal journal) {
+        this.journal = journal;
     }
 
     /** Has someone told the number of a domain for which a block may leave now. */
@@ -43,7 +43,7 @@ final class StampGate {
 
     /** An arrival was journaled with stamps below a number. In the order of the journal. */
     void journaled(long next) {
-        if (next > journaled && log.isKept(() -> open(next))) {
+        if (next > journaled && journal.isKept(() -> open(next))) {
             open(next);
         }
         journaled = next;

@@ -1,4 +1,4 @@
-package io.kay.door;
+package io.kay.durability;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;

@@ -1,4 +1,4 @@
-package io.kay.ingress;
+package io.kay.durability;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,13 +7,13 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
+import java.util.function.LongPredicate;
 
 import io.kay.commit.Commits;
 import io.kay.door.OutputGate;
 import io.kay.inbox.Inbox;
 import io.kay.link.Departure;
 import io.kay.message.Block;
-import io.kay.reply.PendingAsks;
 
 /**
  * Holds back frames and confirmations until their commits are durable. So each message is with its committed sender or
@@ -22,11 +22,10 @@ import io.kay.reply.PendingAsks;
  *
  * <p>They do not wait at the {@link OutputGate}: a stop drains that one, while other domains go on sending.
  */
-public final class FrameGate implements Commits.Listener {
+public final class HeldFrames implements Commits.Listener {
 
     private final Commits commits;
     private final OutputGate outputs;
-    private final PendingAsks asks;
     /** The domains for which a frame is held back. Links add one before they read the durable commit. */
     private final Set<Integer> waiting = ConcurrentHashMap.newKeySet();
     /** In the order of their commits. Under its own lock. */
@@ -39,10 +38,10 @@ public final class FrameGate implements Commits.Listener {
 
     private record Confirmation(long commit, Runnable send) {}
 
-    FrameGate(Commits commits, OutputGate outputs, PendingAsks asks) {
+    /** The frames of one domain. It must be made a listener of the commits. */
+    public HeldFrames(Commits commits, OutputGate outputs) {
         this.commits = commits;
         this.outputs = outputs;
-        this.asks = asks;
     }
 
     /** Has someone told the number of a domain for which a frame may leave now. */
@@ -51,10 +50,10 @@ public final class FrameGate implements Commits.Listener {
     }
 
     /** A block of an inbox has become a frame. It counts there until it is sent, so that the inbox's limit holds. */
-    Departure numbered(int to, Inbox inbox, Block block) {
-        boolean external = !outputs.acknowledgesQuestions() && Calls.mark(block, asks);
+    Departure numbered(int to, Inbox inbox, Block block, LongPredicate askedByHandler) {
+        boolean external = !outputs.acknowledgesQuestions() && TransientQuestions.flag(block, askedByHandler);
         long commit = external ? OutputGate.NO_COMMIT : commits.open();
-        if (!Calls.isTransient(block)) {
+        if (!TransientQuestions.isTransient(block)) {
             lastSent = commit;
         }
         inbox.bypassed(block.messages(), block.end());
@@ -77,7 +76,7 @@ public final class FrameGate implements Commits.Listener {
 
     /** A frame was delivered, and no cut was made since. */
     void delivered(Block block) {
-        if (!Calls.isTransient(block)) {
+        if (!TransientQuestions.isTransient(block)) {
             lastReceived = commits.open();
             commits.want(lastReceived);
         }

@@ -1,0 +1,196 @@
+package io.kay.durability;
+
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.ActorSystemStoppedException;
+import io.kay.door.BulkSend;
+import io.kay.door.Durability;
+import io.kay.door.Entry;
+import io.kay.door.OutputGate;
+import io.kay.door.Policy;
+import io.kay.door.Receipt;
+import io.kay.guard.Durations;
+import io.kay.inbox.BlockPool;
+import io.kay.inbox.Inbox;
+import io.kay.link.Departure;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.route.Scheduler;
+
+/**
+ * Lets nothing be seen that a crash could undo.
+ *
+ * <ul>
+ * <li><b>A send returns</b> when a durable commit contains its message, or what the handler made of it. A message to
+ *     another domain is in a commit of this one then, and will arrive.
+ * <li><b>An answer leaves</b> when the last commit that changes its partition is durable. So a read of committed state
+ *     waits for nothing. The ask itself returns at once: its answer is its acknowledgement.
+ * <li><b>A frame</b> leaves when the commit that contains it is durable, and is confirmed when the receiver's is.
+ * <li><b>Messages to pages and offloaded work</b> wait for the commit that contains their handler's turn.
+ * </ul>
+ *
+ * <p>This class says which commit each needs. {@link OutputGate} and {@link HeldFrames} do the waiting.
+ */
+public class Committed implements Durability {
+
+    static final String CRASH_COST = "a crash loses nothing that was acknowledged or answered, as commits are on";
+
+    private final OutputGate gate;
+    private final HeldFrames frames;
+    private final Peers peers;
+    private final Scheduler workers;
+    private final Duration peerTimeout;
+
+    /**
+     * The durability of one system.
+     *
+     * @param peerTimeout how long a sender waits until another domain confirms its message
+     */
+    public Committed(OutputGate gate, HeldFrames frames, Peers peers, Scheduler workers, Duration peerTimeout) {
+        this.gate = gate;
+        this.frames = frames;
+        this.peers = peers;
+        this.workers = workers;
+        this.peerTimeout = peerTimeout;
+    }
+
+    @Override
+    public String crashCost() {
+        return CRASH_COST;
+    }
+
+    // Inputs
+
+    @Override
+    public void requireWritable() {
+        gate.requireWritable();
+    }
+
+    /** Also tells the gate of the change, so that a commit follows even if nobody waits for it. */
+    @Override
+    public Receipt receipt(Entry entry) {
+        Policy policy = entry.policy();
+        if (!policy.journaled()) {
+            return Receipt.NONE; // it changes nothing, or follows from the state
+        }
+        if (workers.isCurrent()) { // it cannot wait, but the answer of its handler can
+            gate.changeShared();
+            return Receipt.NONE;
+        }
+        if (policy.answered()) {
+            if (!entry.isInBatch()) {
+                return Receipt.NONE;
+            }
+            gate.acknowledgeQuestions();
+        }
+        long commit = gate.change();
+        return policy.waits() ? new Receipt(0, commit, peers.of(entry)) : Receipt.NONE;
+    }
+
+    @Override
+    public void await(Receipt receipt) {
+        if (receipt.commit() != OutputGate.NO_COMMIT) {
+            gate.await(receipt.commit());
+        }
+        for (Receipt.Peer peer : receipt.peers()) {
+            // The commit has it, so it will arrive in any case. The wait lets a read through any machine find it.
+            var _ = peers.await(peer, gate.isSimulated() ? 0 : Durations.nanos(peerTimeout));
+        }
+    }
+
+    @Override
+    public void sendAll(BulkSend messages) {
+        if (peers.arePossible()) {
+            messages.together(messages::oneByOne);
+        } else {
+            gate.requireWritable();
+            messages.together(messages::inBlocks);
+        }
+    }
+
+    @Override
+    public void timerAfterStop(ActorSystemStoppedException reason) {
+        throw reason;
+    }
+
+    // Outputs
+
+    @Override
+    public long commitForAnswer(long cause) {
+        return gate.neededFor(cause);
+    }
+
+    @Override
+    public long commitForPages() {
+        return gate.open();
+    }
+
+    /** The replay of an old journal waits for its work, and the first commit waits for that replay. */
+    @Override
+    public long commitForWork() {
+        return gate.isReplaying() ? UNGATED : gate.open();
+    }
+
+    /** Callback threads bring the answers, and a virtual thread that spins takes their carrier. */
+    @Override
+    public boolean maySpinForAnswer() {
+        return !Thread.currentThread().isVirtual();
+    }
+
+    /** What a continuation sends on a worker could not be acknowledged by a commit. */
+    @Override
+    public Executor continuations(Executor callbacks) {
+        return callbacks;
+    }
+
+    /** Its message may be acknowledged, so it must not get lost. */
+    @Override
+    public @Nullable Throwable panicOnExit(Supplier<Throwable> reason) {
+        return reason.get();
+    }
+
+    // Frames
+
+    @Override
+    public void onFrameDue(IntConsumer listener) {
+        frames.onReady(listener);
+    }
+
+    @Override
+    public @Nullable Departure depart(int to, Block frame, Inbox from, LongPredicate askedByHandler) {
+        return frames.numbered(to, from, frame, askedByHandler);
+    }
+
+    @Override
+    public @Nullable Block afterCrash(Block frame, BlockPool blocks) {
+        return TransientQuestions.without(frame, blocks);
+    }
+
+    /** In full. The question would else pass for transient and leave before the commit, and a restore forward it again. */
+    @Override
+    public int forwardedAsker(int domain) {
+        return Envelope.askerOf(domain, Envelope.ASKED_FROM_OUTSIDE);
+    }
+
+    /** Its answer needs no frame, but must wait too: after a crash it would come again, and might get another. */
+    @Override
+    public void questionReturned() {
+        gate.changeShared();
+    }
+
+    @Override
+    public void delivered(Block frame) {
+        frames.delivered(frame);
+    }
+
+    @Override
+    public boolean mayConfirm(Runnable then) {
+        return frames.isDurable(then);
+    }
+}

@@ -1,0 +1,116 @@
+package io.kay.durability;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongPredicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.ActorSystemStoppedException;
+import io.kay.JournalException;
+import io.kay.KayException;
+import io.kay.door.Durability;
+import io.kay.door.Entry;
+import io.kay.door.OutputGate;
+import io.kay.door.Policy;
+import io.kay.door.Receipt;
+import io.kay.guard.Durations;
+import io.kay.guard.Interrupts;
+import io.kay.inbox.BlockPool;
+import io.kay.inbox.Inbox;
+import io.kay.link.Departure;
+import io.kay.message.Block;
+
+/**
+ * For a front, which stores nothing and passes each input on to a domain that is {@link Committed}.
+ *
+ * <ul>
+ * <li><b>A send returns</b> when each domain that it was sent to has confirmed it, which that does once a durable commit
+ *     contains it.
+ * <li><b>An answer leaves</b> at once, as the domain that gave it has held it back until its commit. The ask itself
+ *     returns at once.
+ * <li><b>A frame</b> leaves at once, and is confirmed at once. Its {@link TransientQuestions} are not sent again after a
+ *     crash.
+ * </ul>
+ */
+public final class Relayed implements Durability {
+
+    private final Peers peers;
+    private final Duration timeout;
+    /** How many threads send a batch or wait for it. Raised before a link can see the first message of one. */
+    private final AtomicInteger batches = new AtomicInteger();
+
+    /**
+     * The durability of one front.
+     *
+     * @param timeout how long a sender waits for the commit of another domain
+     */
+    public Relayed(Peers peers, Duration timeout) {
+        this.peers = peers;
+        this.timeout = timeout;
+    }
+
+    @Override
+    public String crashCost() {
+        return Committed.CRASH_COST;
+    }
+
+    @Override
+    public Receipt receipt(Entry entry) {
+        Policy policy = entry.policy();
+        boolean acknowledged = policy.waits() && policy.journaled() && (!policy.answered() || entry.isInBatch());
+        return acknowledged ? new Receipt(0, OutputGate.NO_COMMIT, peers.of(entry)) : Receipt.NONE;
+    }
+
+    @Override
+    public void await(Receipt receipt) {
+        receipt.peers().forEach(this::awaitCommitOf);
+    }
+
+    /** Waits like a sender at the gate of that domain: as long, and also if it is interrupted. */
+    private void awaitCommitOf(Receipt.Peer peer) {
+        long deadline = System.nanoTime() + Durations.nanos(timeout);
+        while (!Interrupts.setAside(() -> peers.await(peer, deadline - System.nanoTime()))) {
+            if (deadline - System.nanoTime() <= 0) {
+                throw KayException.inDoubt(new JournalException("Domain " + peer.domain()
+                        + " has not confirmed a commit within "
+                        + timeout + " (kay.inbox.max-wait); the health of the cluster tells why. The call may"
+                        + " take effect or not; repeat it only with a request id"));
+            }
+        }
+    }
+
+    @Override
+    public void runBatch(Runnable batch) {
+        batches.incrementAndGet();
+        try {
+            batch.run();
+        } finally {
+            batches.decrementAndGet();
+        }
+    }
+
+    @Override
+    public void timerAfterStop(ActorSystemStoppedException reason) {
+        throw reason;
+    }
+
+    @Override
+    public long commitForAnswer(long cause) {
+        return UNGATED;
+    }
+
+    /** A batch acknowledges its questions too, so none is transient while one is under way. */
+    @Override
+    public @Nullable Departure depart(int to, Block frame, Inbox from, LongPredicate askedByHandler) {
+        if (batches.get() == 0) {
+            var _ = TransientQuestions.flag(frame, askedByHandler);
+        }
+        return null;
+    }
+
+    @Override
+    public @Nullable Block afterCrash(Block frame, BlockPool blocks) {
+        return TransientQuestions.without(frame, blocks);
+    }
+}

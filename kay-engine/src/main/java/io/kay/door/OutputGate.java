@@ -12,11 +12,15 @@ import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.commit.Commits;
 import io.kay.guard.Durations;
+import io.kay.guard.Invariants;
 import io.kay.route.Scheduler;
 
 /**
  * Holds back each output until the commit that contains its cause is durable. So nobody has seen what a crash undoes.
  * A worker never waits here, as the cut waits for that worker. Any thread.
+ *
+ * <p>It asserts what that rests on: no output is released above the durable commit, commits are released in their order,
+ * and none leaves one of its outputs behind.
  */
 public final class OutputGate implements Commits.Listener {
 
@@ -40,6 +44,8 @@ public final class OutputGate implements Commits.Listener {
     /** Also counts outputs that are being released, so that a drain sees either them or their effects. */
     private long waiting;
     private long released;
+    /** The last commit whose outputs were released. */
+    private long lastReleased;
     private long failed;
     private Duration waited = Duration.ZERO;
 
@@ -160,17 +166,24 @@ public final class OutputGate implements Commits.Listener {
      * @return false if it was released or failed at once
      */
     public boolean hold(long commit, Output output) {
+        assert commit >= NO_COMMIT && commit <= commits.open()
+                : Invariants.broken("an output waits for the open commit or an earlier one");
         boolean holds = !passes(commit) && enqueue(new Held(commit, execution.nanoTime(), output));
         commits.want(commit);
         if (holds) {
             return true;
         }
         if (passes(commit)) {
-            output.release();
+            release(commit, output);
         } else {
             output.fail(outcomeUnknown());
         }
         return false;
+    }
+
+    private void release(long commit, Output output) {
+        assert commit <= commits.durable() : Invariants.broken("no output is released above the durable commit");
+        output.release();
     }
 
     private boolean enqueue(Held output) {
@@ -276,9 +289,13 @@ public final class OutputGate implements Commits.Listener {
         long nanos = 0;
         for (Held one : due) {
             nanos += now - one.since;
-            one.output.release();
+            release(one.commit, one.output);
         }
         synchronized (lock) {
+            assert commit >= lastReleased : Invariants.broken("commits are released in their order");
+            assert held.stream().allMatch(one -> one.commit > commit)
+                    : Invariants.broken("a durable commit leaves none of its outputs behind");
+            lastReleased = commit;
             waiting -= due.size();
             released += due.size();
             waited = waited.plusNanos(nanos);

@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
-import io.kay.commit.run.Committer;
 import io.kay.image.AtCut;
 import io.kay.image.Cut;
 import io.kay.image.EngineImage;
@@ -171,17 +170,10 @@ public final class SnapshotJob implements ChunkSink {
     // The job's thread
 
     /** Makes the cut. The system continues afterwards. */
-    void cut(@Nullable Committer committer) {
+    void cut(SnapshotCommits commits) {
         cut.rehearse(); // only before the first snapshot, and no commit precedes that
         atCut.forEach(AtCut::prepare);
-        if (committer == null) {
-            takeImage(() -> {
-            });
-        } else {
-            copies.allowHeap(); // a system that refuses work until this is complete may never free any memory
-            committer.cutSnapshot(isLast, this::takeImage);
-            committer.writeSnapshot(writer);
-        }
+        commits.cut(isLast, this::takeImage, copies, writer);
     }
 
     private void takeImage(Runnable first) {
@@ -295,13 +287,11 @@ public final class SnapshotJob implements ChunkSink {
     }
 
     /** Writes the manifest and makes the snapshot the newest one. */
-    Snapshot complete(int keep, @Nullable Committer committer) {
+    Snapshot complete(int keep, SnapshotCommits commits) {
         ImageWriter description = new ImageWriter(sections, image(), writer);
         Manifest manifest = description.manifest(name, time, messages);
         writer.complete(manifest);
-        if (committer != null) {
-            committer.uploadSnapshot(name);
-        }
+        commits.written(name);
         atCut.forEach(action -> action.complete(number));
         Duration duration = Duration.ofNanos(System.nanoTime() - started);
         // Another machine may wait for the domain. A later snapshot removes the one too many.

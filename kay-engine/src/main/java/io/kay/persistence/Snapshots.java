@@ -77,6 +77,7 @@ public final class Snapshots {
     private long number;
     /** Set while the system is built. */
     private @Nullable Committer committer;
+    private SnapshotCommits asCommits = SnapshotCommits.NONE;
     /** Set while the system is built, and then used by the thread that takes snapshots. */
     private @Nullable CopyRetention copies;
     /** Whether the last snapshot is complete. Volatile: written by the thread that takes it, read by {@link #close}. */
@@ -155,6 +156,7 @@ public final class Snapshots {
     public Committer withCommits(List<CommitPart> parts, Persistence found) {
         committer = new Committer(lifeCycle.commits(), parts, cut, time, found, sections.position(),
                 sections.registry()::storeBytes, this::forCommits);
+        asCommits = new SnapshotCommits.Of(committer);
         return committer;
     }
 
@@ -472,27 +474,23 @@ public final class Snapshots {
                 isLast);
         boolean complete = false;
         try {
-            job.cut(committer);
+            job.cut(asCommits);
             job.begin();
             if (request.beforeStart) {
                 job.copyAlone();
             } else {
                 execution.copyChunks(job);
             }
-            Snapshot taken = job.complete(settings.keep(), committer);
+            Snapshot taken = job.complete(settings.keep(), asCommits);
             complete = true;
-            if (committer != null) {
-                committer.completeSnapshot(number);
-            }
+            asCommits.complete(number);
             if (request.preparesLast) {
                 spares.create(job.outdated());
             }
             return taken;
         } finally {
             job.end();
-            if (committer != null) {
-                committer.endSnapshot();
-            }
+            asCommits.end();
             if (!complete) {
                 job.abandon();
             }

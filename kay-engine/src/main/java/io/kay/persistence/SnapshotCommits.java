@@ -1,0 +1,59 @@
+package io.kay.persistence;
+
+import java.util.function.Consumer;
+
+import io.kay.commit.run.Committer;
+import io.kay.snapshot.SnapshotWriter;
+
+/**
+ * What the commit log does at each step of a snapshot, whose cut is then a commit too. The default methods are for a
+ * system that has none. The thread that takes snapshots.
+ */
+interface SnapshotCommits {
+
+    SnapshotCommits NONE = new SnapshotCommits() {};
+
+    /**
+     * Makes the cut.
+     *
+     * @param cutting makes it, and runs its argument first thing in it
+     */
+    default void cut(boolean isLast, Consumer<Runnable> cutting, CopyMemory copies, SnapshotWriter writer) {
+        cutting.accept(() -> {});
+    }
+
+    /** All files of the snapshot are written. */
+    default void written(String name) {}
+
+    /** The snapshot is the newest one. */
+    default void complete(long number) {}
+
+    /** The snapshot is complete or has failed. */
+    default void end() {}
+
+    /** Those of a system with a commit log. */
+    record Of(Committer committer) implements SnapshotCommits {
+
+        @Override
+        public void cut(boolean isLast, Consumer<Runnable> cutting, CopyMemory copies, SnapshotWriter writer) {
+            copies.allowHeap(); // a system that refuses work until this is complete may never free any memory
+            committer.cutSnapshot(isLast, cutting);
+            committer.writeSnapshot(writer);
+        }
+
+        @Override
+        public void written(String name) {
+            committer.uploadSnapshot(name);
+        }
+
+        @Override
+        public void complete(long number) {
+            committer.completeSnapshot(number);
+        }
+
+        @Override
+        public void end() {
+            committer.endSnapshot();
+        }
+    }
+}

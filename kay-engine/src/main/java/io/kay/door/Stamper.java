@@ -9,7 +9,7 @@ import io.kay.route.Stamp;
 
 /**
  * Gives a {@link Stamp} to each message that is about to be journaled and may be forwarded. Only
- * {@linkplain IngressLog#lockKeys in the order of keys}, at a cut or before the start, unless a method says otherwise.
+ * {@linkplain KeyOrder#lock in the order of keys}, at a cut or before the start, unless a method says otherwise.
  */
 public final class Stamper {
 

@@ -1,0 +1,126 @@
+package io.kay.durability;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.implement;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import io.kay.commit.Commits;
+import io.kay.door.Durability;
+import io.kay.door.InputLog;
+import io.kay.door.OutputGate;
+
+/**
+ * {@code Assembly} chooses one {@link Durability}, and no other class asks which. If a rule fails, give the interface a
+ * method that does what the asking class would do with the answer.
+ */
+class OneChoiceTest {
+
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
+
+    /** The classes outside this package that use a member of a class, by the names of their files. */
+    private static Set<String> usersOf(String owner, String member) {
+        Predicate<JavaAccess<?>> isOfMember =
+                access -> access.getTargetOwner().getName().equals(owner) && access.getName().equals(member);
+        return CLASSES.stream()
+                .filter(type -> !type.getPackageName().equals("io.kay.durability"))
+                .filter(type -> type.getAccessesFromSelf().stream().anyMatch(isOfMember))
+                .map(OneChoiceTest::fileOf)
+                .filter(name -> !owner.endsWith("." + name))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static String fileOf(JavaClass type) {
+        return type.getEnclosingClass().map(OneChoiceTest::fileOf).orElse(type.getSimpleName());
+    }
+
+    /** {@code Restore} begins the journal of the one that it is given. */
+    @Test
+    void onlyTheAssemblyNamesAnImplementation() {
+        noClasses().that()
+                .resideOutsideOfPackage("io.kay.durability")
+                .and()
+                .haveNameNotMatching("io\\.kay\\.engine\\.(Assembly|Restore)")
+                .should()
+                .dependOnClassesThat(implement(Durability.class))
+                .check(CLASSES);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"io.kay.engine.Settings, commits", "io.kay.directory.Persistence, journalSettings"})
+    void onlyTheAssemblyReadsTheSettingsThatChoose(String owner, String member) {
+        Set<String> readers = usersOf(owner, member);
+        readers.remove("ActorSystemBuilder"); // it makes them
+
+        assertThat(readers).containsExactly("Assembly");
+    }
+
+    /** A new one needs a reason here: it must be a question about one input or output, not about the mode. */
+    @Test
+    void theChosenObjectAndItsPartsAnswerOnlyTheseQuestionsByYesOrNo() {
+        List<String> questions = Stream.of(Durability.class, InputLog.class)
+                .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+                .filter(method -> method.getReturnType() == boolean.class)
+                .map(method -> method.getName())
+                .toList();
+
+        assertThat(questions).containsExactlyInAnyOrder("allowsPlainSend", "maySpinForAnswer", "mayLeave", "mayConfirm",
+                "recordsCaller", "ordersKeys", "stamps");
+        assertThat(Stream.of(Commits.class, OutputGate.class).flatMap(type -> Arrays.stream(type.getMethods())))
+                .noneMatch(method -> method.getName().equals("isOn"));
+    }
+
+    /** Each of these tells something about the mode, so it serves only those whose question it is. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # The inlined path of a send
+            io.kay.door.Durability | allowsPlainSend  | Ingress
+            io.kay.door.InputLog   | NONE             | Durability Ingress
+            # Whether one output passes the gate
+            io.kay.door.Durability | commitForAnswer  | Results
+            io.kay.door.Durability | commitForPages   | GatedInbox
+            io.kay.door.Durability | commitForWork    | BlockingTasks
+            io.kay.door.Durability | maySpinForAnswer | AnswerWait
+            # Whether one change of a timer has a record, which the thread that makes it decides too
+            io.kay.door.InputLog   | recordsCaller    | Entry OutsideTimers
+            io.kay.door.Entry      | isJournaled      | OutsideTimers TimerHandle
+            # Whether handlers see recorded time, as they do in each mode while a journal is replayed
+            io.kay.timer.Ticks     | isRecorded       | HandlerTimers Partition PartitionTime RecordedTimes Timers Uuids
+            # Where instances live, which is a question of routing
+            io.kay.route.Registry  | holdsInstances   | Arrivals Entry GuestGate Inspection NamedTimers
+            """)
+    void aNarrowerQuestionIsAskedByNoOthers(String owner, String member, String askers) {
+        assertThat(usersOf(owner, member)).isNotEmpty().isSubsetOf(askers.split(" "));
+    }
+
+    /** A default method that it inherits would let an output pass that commits hold back. */
+    @Test
+    void theHandoverFromAJournalPassesOnAllThatCommitsDecideOutsideACluster() {
+        List<String> ofFrames = List.of("onFrameDue", "depart", "afterCrash", "forwardedAsker", "questionReturned",
+                "delivered", "mayConfirm");
+
+        assertThat(declaredBy(JournalToCommits.class))
+                .containsAll(declaredBy(Committed.class).filter(name -> !ofFrames.contains(name)).toList());
+    }
+
+    private static Stream<String> declaredBy(Class<?> implementation) {
+        return Arrays.stream(implementation.getMethods())
+                .filter(method -> method.getDeclaringClass() == implementation)
+                .map(method -> method.getName());
+    }
+}

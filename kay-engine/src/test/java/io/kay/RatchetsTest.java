@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.SortedSet;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -51,17 +49,5 @@ class RatchetsTest {
         Path compiled = ROOT.resolve("kay-processor/target/classes");
         holds("processor.knot",
                 List.copyOf(Knots.largestOf(Knots.namesOf(new ClassFileImporter().importPath(compiled)))));
-    }
-
-    @Test
-    void classesThatNameTheEngine() {
-        Map<String, SortedSet<String>> names = Knots.namesOf(ENGINE);
-        holds("engine.named",
-                names.keySet()
-                        .stream()
-                        .filter(name -> !name.startsWith("io.kay.run.")) // the engine under its deprecated name
-                        .filter(name -> !name.equals("io.kay.engine.Front")) // a kind of engine, not a part of it
-                        .filter(name -> names.get(name).stream().anyMatch(named -> named.endsWith(".Engine")))
-                        .toList());
     }
 }

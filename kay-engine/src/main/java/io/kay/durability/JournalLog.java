@@ -125,7 +125,7 @@ public final class JournalLog implements InputLog {
 
     @Override
     public void arrive(Outbox outbox, boolean hasKeys, Runnable delivery) {
-        outbox.moment(ingress.arrival());
+        outbox.moment(Objects.requireNonNull(ingress.arrival()));
         if (!hasKeys) {
             delivery.run();
             return;

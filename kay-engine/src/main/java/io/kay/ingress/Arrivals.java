@@ -48,7 +48,6 @@ final class Arrivals {
     private final AnswerPages pages;
     private final PendingAsks asks;
     private final Timers timers;
-    private final Ingress ingress;
     private final Durability durability;
     private final Forwarding forwarding;
     private final SeenStamps seen;
@@ -103,7 +102,6 @@ final class Arrivals {
         this.seen = forwarding.seen(stream);
         this.routing = ingress.routing();
         this.time = ingress.time();
-        this.ingress = ingress;
         this.durability = ingress.durability();
         this.questions = questions;
         this.pages = pages;

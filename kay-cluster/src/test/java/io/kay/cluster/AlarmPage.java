@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.kay.Id;
 import io.kay.engine.Engine;
 import io.kay.guest.Guest;
-import io.kay.guest.GuestGate;
+import io.kay.guest.GuestHost;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
 
@@ -20,7 +20,7 @@ final class AlarmPage implements Guest.Receiver {
     final List<Object> heard = new CopyOnWriteArrayList<>();
 
     AlarmPage(Engine system) {
-        GuestGate gate = system.guests().orElseThrow();
+        GuestHost gate = system.guests().orElseThrow();
         int alarms = Id.type(gate.registry().all(Alarm.class).bits());
         Objects.requireNonNull(gate.admit(Set.of(alarms))).join(this);
     }

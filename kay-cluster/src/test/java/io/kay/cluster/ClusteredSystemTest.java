@@ -138,7 +138,7 @@ class ClusteredSystemTest {
         startAll(Optional.empty());
         List<AlarmPage> pages = machines.stream().map(machine -> new AlarmPage(machine.system())).toList();
         Engine sender = machines.get(1).system();
-        await().atMost(PATIENCE).until(() -> sender.gate().others().size() == 2);
+        await().atMost(PATIENCE).until(() -> sender.endpoint().others().size() == 2);
 
         sender.send(sender.all(Alarm.class), new Alarm.Rung(7));
 

@@ -77,7 +77,7 @@ final class PassbookCluster implements AutoCloseable {
         await().atMost(Passbooks.TIMEOUT)
                 .until(() -> running.values()
                         .stream()
-                        .allMatch(other -> other.cluster().domains().size() == system.gate().others().size() + 1));
+                        .allMatch(other -> other.cluster().domains().size() == system.endpoint().others().size() + 1));
         return system;
     }
 

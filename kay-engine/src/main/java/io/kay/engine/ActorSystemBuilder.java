@@ -137,7 +137,7 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * Makes the system one domain of a cluster; see {@link Engine#gate}.
+     * Makes the system one domain of a cluster; see {@link Engine#endpoint}.
      *
      * @param value tells it from the others, and replaces the number set by {@link #domain(int)}
      * @return this

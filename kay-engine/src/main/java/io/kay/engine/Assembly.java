@@ -32,7 +32,7 @@ import io.kay.durability.Journaled;
 import io.kay.durability.Peers;
 import io.kay.durability.Relayed;
 import io.kay.durability.Volatile;
-import io.kay.guest.GuestGate;
+import io.kay.guest.GuestHost;
 import io.kay.guest.GuestNumbers;
 import io.kay.image.ClockChanges;
 import io.kay.image.IdReservations;
@@ -43,7 +43,7 @@ import io.kay.image.StreamsReader;
 import io.kay.inbox.BlockPool;
 import io.kay.ingress.AnswerPages;
 import io.kay.ingress.Asks;
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.inspect.Inspection;
 import io.kay.inspect.Scans;
 import io.kay.lifecycle.Callbacks;
@@ -129,11 +129,11 @@ final class Assembly {
     final Questions questions;
     final Asks asks;
     /** Present if the system belongs to a cluster. */
-    final @Nullable DomainGate gate;
+    final @Nullable LocalEndpoint endpoint;
     /** What other domains sent and received; present under the same condition. */
     final @Nullable DomainStreams streams;
     /** Present if guests can join. */
-    final @Nullable GuestGate guests;
+    final @Nullable GuestHost guests;
     final Scans scans;
     final Queries queries;
     final Inspection inspection;
@@ -239,18 +239,18 @@ final class Assembly {
         questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, settings.askTimeout());
         AnswerPages pages = new AnswerPages(questions, elsewhere, ingress);
         asks = new Asks(ingress, questions, expiry, pages);
-        gate = identity == null ? null
-                : new DomainGate(ingress, questions, pages, pendingAsks, expiry, timers);
-        if (settings.commits() && gate != null) {
+        endpoint = identity == null ? null
+                : new LocalEndpoint(ingress, questions, pages, pendingAsks, expiry, timers);
+        if (settings.commits() && endpoint != null) {
             commits.listen(heldFrames);
-            gate.forwarding().listNewStamps();
+            endpoint.forwarding().listNewStamps();
         }
         SnapshotReader newest = persistence == null ? null : persistence.newest();
         StoredMessages messages =
                 orReturnMemory(() -> StoredMessages.of(newest, StoredKeys.of(registry, newest, settings.chunkBytes()),
                         persistence == null ? Set.of() : persistence.settings().discardMessages()));
-        streams = gate == null ? null
-                : orReturnMemory(() -> StreamsReader.resume(gate, run, newest,
+        streams = endpoint == null ? null
+                : orReturnMemory(() -> StreamsReader.resume(endpoint, run, newest,
                         persistence == null ? new StoredCommits() : persistence.commits(), messages));
         if (streams != null) {
             peers.connect(streams);
@@ -259,16 +259,16 @@ final class Assembly {
         hire();
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
                 execution, new Courtesy(workers, pendingAsks, execution), queryBudget),
-                gate == null ? new DomainCalls() : gate.calls());
+                endpoint == null ? new DomainCalls() : endpoint.calls());
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution);
         stored = persistence == null ? StoredState.none()
                 : orReturnMemory(() -> restore(persistence, messages, journaled));
         if (settings.commits() && persistence != null) {
-            if (gate != null && streams != null) {
+            if (endpoint != null && streams != null) {
                 streams.expectGaps(); // also in an empty directory: a domain that was only asked stores nothing
                 // After all parts with state, as it looks at their output.
-                commitParts.add(new StreamChanges(gate, streams, heldFrames));
+                commitParts.add(new StreamChanges(endpoint, streams, heldFrames));
             }
             commitParts.add(new ClockChanges(timers.ticks().time()));
             Committer committer = stored.snapshots().orElseThrow().withCommits(commitParts, persistence);
@@ -280,11 +280,11 @@ final class Assembly {
                 stored.snapshots().orElse(null), stored::journal);
     }
 
-    private GuestGate guests(List<GuestType> guestTypes, @Nullable Persistence persistence) {
+    private GuestHost guests(List<GuestType> guestTypes, @Nullable Persistence persistence) {
         GuestIncarnations own = registry.others().ownGuests();
         GuestNumbers numbers = persistence == null ? new GuestNumbers(null, own, 0)
-                : new GuestNumbers(persistence.ids(), own, persistence.ids().slotsBefore(GuestGate.NO_TYPE));
-        return new GuestGate(settings.name(), guestTypes, numbers, ingress, pendingAsks, expiry, callbacks);
+                : new GuestNumbers(persistence.ids(), own, persistence.ids().slotsBefore(GuestHost.NO_TYPE));
+        return new GuestHost(settings.name(), guestTypes, numbers, ingress, pendingAsks, expiry, callbacks);
     }
 
     private TypeNumbers numbers(@Nullable Persistence persistence) {

@@ -38,8 +38,8 @@ import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
 import io.kay.door.SendBatch;
-import io.kay.guest.GuestGate;
-import io.kay.ingress.DomainGate;
+import io.kay.guest.GuestHost;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
@@ -436,12 +436,12 @@ public class Engine implements ActorSystem {
      * @throws IllegalStateException if the system does not belong to a cluster
      */
     @Internal
-    public DomainGate gate() {
-        if (parts.gate == null) {
+    public LocalEndpoint endpoint() {
+        if (parts.endpoint == null) {
             throw new IllegalStateException(
                     name() + " was built without a cluster, see ActorSystemBuilder.domain(DomainIdentity)");
         }
-        return parts.gate;
+        return parts.endpoint;
     }
 
     /**
@@ -451,7 +451,7 @@ public class Engine implements ActorSystem {
      */
     @Internal
     public DomainStreams streams() {
-        gate();
+        endpoint();
         return Objects.requireNonNull(parts.streams);
     }
 
@@ -462,7 +462,7 @@ public class Engine implements ActorSystem {
 
     /** {@return where pages of browsers join this system; empty if it was built without guests} */
     @Internal
-    public Optional<GuestGate> guests() {
+    public Optional<GuestHost> guests() {
         return Optional.ofNullable(parts.guests);
     }
 

@@ -190,7 +190,7 @@ public final class Front extends Engine {
     public <A> CompletableFuture<Id<A>> trySpawn(Spawning<A> spawning) {
         List<Integer> domains = running().stream().map(Engine::domain).toList();
         if (domains.isEmpty()) {
-            domains = gate().others().stream().filter(other -> !parts().registry.fronts().contains(other)).toList();
+            domains = endpoint().others().stream().filter(other -> !parts().registry.fronts().contains(other)).toList();
         }
         return parts().asks.spawnIn(inTurn(domains), limits.checked(spawning), parts().settings.askTimeout());
     }

@@ -80,7 +80,7 @@ final class Restore {
         if (reader != null) {
             reader.correctIds();
         }
-        Forwarding forwarded = parts.gate == null ? null : parts.gate.forwarding();
+        Forwarding forwarded = parts.endpoint == null ? null : parts.endpoint.forwarding();
         forwarding = forwarded == null ? null : new ForwardingSection(parts.registry, forwarded);
         if (forwarding != null) {
             forwarding.restore(newest, found.journal());
@@ -126,8 +126,8 @@ final class Restore {
         IngressJournal journal = new IngressJournal(parts.settings.name(), parts.registry, found.directory(),
                 durability.settings(), found.journal(), position, times.started(), clock::beginsStage);
         events.beginRecording(durability.begin(parts.ingress, journal.journal(), clock));
-        if (parts.gate != null) {
-            parts.gate.forwarding().successors().useJournal();
+        if (parts.endpoint != null) {
+            parts.endpoint.forwarding().successors().useJournal();
         }
         return journal;
     }
@@ -154,7 +154,7 @@ final class Restore {
         ImageWriter.Sections sections = new ImageWriter.Sections(parts.settings.name(), parts.registry, parts.blocks,
                 position, times, ids, forwarding);
         Cut cut = new Cut(parts.routing, parts.partitions, parts.workers, parts.ingress, parts.timers, parts.panics,
-                parts.gate, parts.streams);
+                parts.endpoint, parts.streams);
         Snapshots snapshots = new Snapshots(
                 new Snapshots.Services(parts.lifeCycle, parts.execution, parts.execution, cut, parts.partitions,
                         parts.storage, parts.timers, parts.panics, parts.callbacks, sections),

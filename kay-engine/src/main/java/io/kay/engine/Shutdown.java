@@ -14,8 +14,8 @@ import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.KayException;
 import io.kay.guard.Durations;
-import io.kay.guest.GuestGate;
-import io.kay.ingress.DomainGate;
+import io.kay.guest.GuestHost;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.turn.Partition;
 import io.kay.worker.Worker;
@@ -151,11 +151,11 @@ final class Shutdown {
             steps.run("draining the inboxes", () -> drain(drainNanos));
             parts.stored.drained(steps);
         }
-        DomainGate gate = parts.gate;
-        if (gate != null) {
-            steps.run("leaving the other domains", gate::stop);
+        LocalEndpoint endpoint = parts.endpoint;
+        if (endpoint != null) {
+            steps.run("leaving the other domains", endpoint::stop);
         }
-        GuestGate guests = parts.guests;
+        GuestHost guests = parts.guests;
         if (guests != null) {
             steps.run("leaving the guests", guests::close);
         }

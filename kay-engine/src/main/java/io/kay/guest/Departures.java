@@ -26,14 +26,14 @@ import io.kay.route.Routing;
  */
 final class Departures implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GuestGate.class);
+    private static final Logger LOG = LoggerFactory.getLogger(GuestHost.class);
     private static final long LONG_NANOS = 1_000_000_000;
     private static final byte[] NO_DESCRIPTION = {};
 
     private final Routing routing;
     private final Registry registry;
     private final BlockPool blocks;
-    private final GuestGate gate;
+    private final GuestHost host;
     private final Thread thread;
     private final Bell bell;
     private final GatedInbox essential;
@@ -42,11 +42,11 @@ final class Departures implements AutoCloseable {
     /** Written by {@link #close}, read by the thread. */
     private volatile boolean closed;
 
-    Departures(String system, Ingress ingress, GuestGate gate) {
+    Departures(String system, Ingress ingress, GuestHost host) {
         this.routing = ingress.routing();
         this.registry = routing.registry();
         this.blocks = routing.blocks();
-        this.gate = gate;
+        this.host = host;
         this.thread = Thread.ofPlatform().daemon().name(system + "-guests").unstarted(this::run);
         this.bell = new Bell(thread);
         this.essential = new GatedInbox(registry.others().guestInbox(true), ingress, bell);
@@ -133,10 +133,10 @@ final class Departures implements AutoCloseable {
         }
         Consumer<Guest> delivery = guest -> receiver(guest).message(type, to, block, at, bytes);
         if (Id.domain(to) == Id.EVERYWHERE) {
-            gate.each(guest -> guest.isMeant(to), delivery);
+            host.each(guest -> guest.isMeant(to), delivery);
             return;
         }
-        Guest guest = gate.guest(Id.domain(to));
+        Guest guest = host.guest(Id.domain(to));
         if (guest != null && guest.isMeant(to)) {
             delivery.accept(guest);
         } else {
@@ -149,17 +149,17 @@ final class Departures implements AutoCloseable {
         long number = Envelope.number(block, offset);
         int asker = Envelope.asker(block, offset);
         Asked asked = new Asked(type, number, asker);
-        Guest guest = isForGuests(type) ? gate.guest(Id.domain(to)) : null;
+        Guest guest = isForGuests(type) ? host.guest(Id.domain(to)) : null;
         long open = guest != null && guest.owns(to) ? guest.expect(asked) : 0;
         if (guest == null || open == 0) {
-            gate.answer(Id.domain(to), asked, Envelope.NO_INSTANCE, NO_DESCRIPTION);
+            host.answer(Id.domain(to), asked, Envelope.NO_INSTANCE, NO_DESCRIPTION);
         } else {
             receiver(guest).question(type, to, open, block, at, bytes);
         }
     }
 
     private void answer(int asker, long number, Block block, int at, int bytes) {
-        Guest guest = gate.guest(Envelope.domain(asker));
+        Guest guest = host.guest(Envelope.domain(asker));
         if (guest != null && Envelope.lower(asker) == guest.incarnation()) {
             receiver(guest).answer(number, block.getByte(at), block, at + 1, bytes - 1);
         }

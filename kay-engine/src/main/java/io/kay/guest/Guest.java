@@ -24,7 +24,7 @@ public final class Guest {
     private static final int MOST_ASKED = 256;
     private static final byte[] NO_DESCRIPTION = {};
 
-    private final GuestGate gate;
+    private final GuestHost host;
     private final GuestNumbers.Use use;
     private final Set<Integer> hosted;
     /** Set before the guest can be reached; volatile, as the thread that delivers finds the guest without a lock. */
@@ -85,8 +85,8 @@ public final class Guest {
     /** A question of the server to this guest. */
     record Asked(MessageType type, long number, int asker) {}
 
-    Guest(GuestGate gate, GuestNumbers.Use use, Set<Integer> hosted) {
-        this.gate = gate;
+    Guest(GuestHost host, GuestNumbers.Use use, Set<Integer> hosted) {
+        this.host = host;
         this.use = use;
         this.hosted = Set.copyOf(hosted);
     }
@@ -123,7 +123,7 @@ public final class Guest {
     /** Lets messages reach the guest from now on. */
     public void join(Receiver messages) {
         receiver = messages;
-        gate.join(this);
+        host.join(this);
     }
 
     boolean isGone() {
@@ -142,7 +142,7 @@ public final class Guest {
      * @param payload checked bytes
      */
     public Outcome send(long to, MessageType type, byte[] payload) {
-        return gate.send(this, new Input(Envelope.MESSAGE, to, EncodedMessage.checked(type, payload), true), 0);
+        return host.send(this, new Input(Envelope.MESSAGE, to, EncodedMessage.checked(type, payload), true), 0);
     }
 
     /**
@@ -152,7 +152,7 @@ public final class Guest {
      * @param payload checked bytes
      */
     public Outcome ask(long to, MessageType type, long number, byte[] payload) {
-        return gate.send(this, new Input(Envelope.QUESTION, to, EncodedMessage.checked(type, payload), true), number);
+        return host.send(this, new Input(Envelope.QUESTION, to, EncodedMessage.checked(type, payload), true), number);
     }
 
     /** Notes a question of a server. Returns its number for the guest, 0 if too many are open or the guest is gone. */
@@ -190,7 +190,7 @@ public final class Guest {
     public boolean answer(long number, byte outcome, byte[] payload) {
         Asked question = asked.remove(number);
         if (question != null) {
-            gate.answer(use.number(), question, outcome, payload);
+            host.answer(use.number(), question, outcome, payload);
         }
         return question != null;
     }
@@ -200,6 +200,6 @@ public final class Guest {
      * trait {@link io.kay.domain.DomainListener} are told. Does nothing if it is gone already.
      */
     public void leave() {
-        gate.leave(this);
+        host.leave(this);
     }
 }

@@ -54,7 +54,7 @@ public final class GuestNumbers {
         if (earlier >= noted) {
             noted = earlier + 1;
             if (marks != null) {
-                marks.note(GuestGate.NO_TYPE, noted, 1);
+                marks.note(GuestHost.NO_TYPE, noted, 1);
                 var _ = marks.save(); // reports by itself that it cannot
             }
         }

@@ -16,7 +16,7 @@ import io.kay.SnapshotSettings;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.RetainedBlock;
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.link.DomainStreams;
 import io.kay.panic.PanicCase;
 import io.kay.panic.Panics;
@@ -49,18 +49,18 @@ public final class Cut {
     private final Ingress ingress;
     private final Timers timers;
     private final Panics panics;
-    private final @Nullable DomainGate gate;
+    private final @Nullable LocalEndpoint endpoint;
     private final @Nullable DomainStreams streams;
     private boolean rehearsed;
 
     /**
      * The cuts of one system.
      *
-     * @param gate where messages to other domains wait, null without a cluster
+     * @param endpoint where messages to other domains wait, null without a cluster
      * @param streams what it sends to other domains and receives from them, null without a cluster
      */
     public Cut(Routing routing, Partitions partitions, Workers workers, Ingress ingress, Timers timers, Panics panics,
-            @Nullable DomainGate gate, @Nullable DomainStreams streams) {
+            @Nullable LocalEndpoint endpoint, @Nullable DomainStreams streams) {
         this.registry = routing.registry();
         this.blocks = routing.blocks();
         this.partitions = partitions;
@@ -68,7 +68,7 @@ public final class Cut {
         this.ingress = ingress;
         this.timers = timers;
         this.panics = panics;
-        this.gate = gate;
+        this.endpoint = endpoint;
         this.streams = streams;
     }
 
@@ -145,7 +145,7 @@ public final class Cut {
                 images.add(partition.image(sink));
             }
             EngineImage image = image(images, outboxes(), panics.open(),
-                    gate == null || streams == null ? null : DomainImage.take(gate, streams.image(), leaving));
+                    endpoint == null || streams == null ? null : DomainImage.take(endpoint, streams.image(), leaving));
             atCut.run();
             taken = true;
             return image;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 import io.kay.inbox.RetainedBlock;
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.link.Channel;
 import io.kay.link.StreamId;
 import io.kay.link.StreamsImage;
@@ -33,24 +33,24 @@ record DomainImage(Set<Integer> others, StreamsImage streams, List<RetainedBlock
      *
      * @param retained gets all blocks in the image
      */
-    static DomainImage take(DomainGate gate, StreamsImage streams, List<RetainedBlock> retained) {
+    static DomainImage take(LocalEndpoint endpoint, StreamsImage streams, List<RetainedBlock> retained) {
         Map<Integer, Block> interruptions = new HashMap<>();
         Map<StreamId, Sending> sending = new LinkedHashMap<>();
         for (Sending stream : streams.sending()) {
             stream.unconfirmed().forEach(frame -> retained.add(RetainedBlock.of(frame.block())));
             sending.put(stream.stream(), stream);
         }
-        for (int to : gate.others()) {
-            interruptions.put(to, gate.interruptions(to));
+        for (int to : endpoint.others()) {
+            interruptions.put(to, endpoint.interruptions(to));
             for (Channel channel : Channel.values()) {
                 int known = retained.size();
-                gate.retain(to, channel, retained);
-                StreamId id = new StreamId(gate.domain(), to, channel);
+                endpoint.retain(to, channel, retained);
+                StreamId id = new StreamId(endpoint.domain(), to, channel);
                 sending.put(id, with(sending.getOrDefault(id, new Sending(id, 0, List.of())), streams.run(),
                         retained.subList(known, retained.size()).stream().map(RetainedBlock::block).toList()));
             }
         }
-        return new DomainImage(gate.others(),
+        return new DomainImage(endpoint.others(),
                 new StreamsImage(streams.run(), List.copyOf(sending.values()), streams.receiving()), retained,
                 interruptions);
     }

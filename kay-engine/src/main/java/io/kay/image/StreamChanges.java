@@ -12,7 +12,7 @@ import io.kay.commit.CommitPart;
 import io.kay.commit.Section;
 import io.kay.durability.HeldFrames;
 import io.kay.durability.TransientQuestions;
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.ingress.SeenStamps;
 import io.kay.link.Channel;
 import io.kay.link.DomainStreams;
@@ -43,16 +43,16 @@ public final class StreamChanges implements CommitPart {
     static final byte RECEIVING = 1;
     private static final Outgoing.Progress UNUSED = new Outgoing.Progress(0, 0);
 
-    private final DomainGate gate;
+    private final LocalEndpoint endpoint;
     private final DomainStreams streams;
     private final HeldFrames held;
     // What the log has
     private final Map<StreamId, Outgoing.Progress> sent = new HashMap<>();
     private final Map<StreamId, Set<Receiving>> received = new HashMap<>();
 
-    public StreamChanges(DomainGate gate, DomainStreams streams, HeldFrames held) {
+    public StreamChanges(LocalEndpoint endpoint, DomainStreams streams, HeldFrames held) {
         this.held = held;
-        this.gate = gate;
+        this.endpoint = endpoint;
         this.streams = streams;
     }
 
@@ -66,7 +66,7 @@ public final class StreamChanges implements CommitPart {
         others.forEach(out::writeInt);
         streams.outgoing().forEach(stream -> write(stream, out));
         streams.incoming().forEach(stream -> write(stream, out));
-        ForwardingSection.writeChanges(gate.forwarding(), out);
+        ForwardingSection.writeChanges(endpoint.forwarding(), out);
     }
 
     @Override
@@ -74,16 +74,16 @@ public final class StreamChanges implements CommitPart {
         var _ = fetchAll();
         streams.outgoing().forEach(stream -> sent.put(stream.id(), stream.progress()));
         received.clear();
-        gate.forwarding().seen().values().forEach(SeenStamps::takeAdded);
+        endpoint.forwarding().seen().values().forEach(SeenStamps::takeAdded);
     }
 
     /** Returns the other domains. */
     private Set<Integer> fetchAll() {
-        Set<Integer> others = gate.others();
+        Set<Integer> others = endpoint.others();
         for (int to : others) {
             for (Channel channel : Channel.values()) {
-                if (gate.waiting(to, channel) > 0) {
-                    streams.outgoing(new StreamId(gate.domain(), to, channel)).fetchAll();
+                if (endpoint.waiting(to, channel) > 0) {
+                    streams.outgoing(new StreamId(endpoint.domain(), to, channel)).fetchAll();
                 }
             }
         }

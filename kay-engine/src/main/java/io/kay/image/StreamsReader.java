@@ -18,7 +18,7 @@ import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
 import io.kay.convert.StoredFrames;
 import io.kay.convert.StoredMessages;
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.link.Channel;
 import io.kay.link.DomainStreams;
 import io.kay.link.Runs;
@@ -34,7 +34,7 @@ import io.kay.snapshot.StoredSection;
 /** Restores the streams between a domain and others: the counterpart of {@link StreamsWriter}. One thread. */
 public final class StreamsReader {
 
-    private final DomainGate gate;
+    private final LocalEndpoint endpoint;
     private final SnapshotReader snapshot;
     private final boolean hasRuns;
     /** By class of the question, what answers looked like. */
@@ -54,11 +54,11 @@ public final class StreamsReader {
     /** Its bytes stay where they are stored until it is converted: all frames together may exceed the heap. */
     private record StoredFrame(long run, long number, int messages, int length, Consumer<ByteBuffer> copy) {}
 
-    private StreamsReader(DomainGate gate, SnapshotReader snapshot, StoredMessages messages) {
-        this.gate = gate;
+    private StreamsReader(LocalEndpoint endpoint, SnapshotReader snapshot, StoredMessages messages) {
+        this.endpoint = endpoint;
         this.snapshot = snapshot;
         this.hasRuns = !snapshot.manifest().hasFirstFormat();
-        this.stored = new StoredFrames(messages, answersBefore, gate.blocks());
+        this.stored = new StoredFrames(messages, answersBefore, endpoint.blocks());
     }
 
     /**
@@ -70,18 +70,18 @@ public final class StreamsReader {
      * @param messages those of that snapshot
      * @throws SnapshotException if they contain messages that can no longer be read, or if the incarnation is too low
      */
-    public static DomainStreams resume(DomainGate gate, long run, @Nullable SnapshotReader newest,
+    public static DomainStreams resume(LocalEndpoint endpoint, long run, @Nullable SnapshotReader newest,
             StoredCommits commits, StoredMessages messages) {
         byte[] section = newest == null ? null : newest.section(StreamsWriter.STREAMS).orElse(null);
         if (newest == null || section == null) { // a system without a cluster writes none
-            return new DomainStreams(gate, run);
+            return new DomainStreams(endpoint, run);
         }
-        StreamsReader reader = new StreamsReader(gate, newest, messages);
+        StreamsReader reader = new StreamsReader(endpoint, newest, messages);
         DomainStreams streams;
         try {
             long before = reader.read(ByteBuffer.wrap(section), Runs.incarnation(run));
             commits.sections(Section.STREAMS, 0).forEach(reader::apply);
-            streams = new DomainStreams(gate, run, reader.image(before));
+            streams = new DomainStreams(endpoint, run, reader.image(before));
         } finally {
             reader.opened.forEach(StoredSection::close);
         }
@@ -106,7 +106,7 @@ public final class StreamsReader {
         long run = run(in);
         in.get(); // a new run may follow any snapshot, whether it was a last one or not
         if (now < Runs.incarnation(run)) {
-            throw new SnapshotException("Domain " + gate.domain() + " cannot go on from snapshot "
+            throw new SnapshotException("Domain " + endpoint.domain() + " cannot go on from snapshot "
                     + snapshot.manifest().name() + " as incarnation " + now + ": it was taken by incarnation "
                     + Runs.incarnation(run) + ". Use a number that the domain has not had");
         }
@@ -143,13 +143,13 @@ public final class StreamsReader {
     }
 
     private void readReceiving(ByteBuffer in) {
-        StreamId stream = new StreamId(in.getInt(), gate.domain(), channel(in));
+        StreamId stream = new StreamId(in.getInt(), endpoint.domain(), channel(in));
         long run = run(in);
         receiving.put(Map.entry(stream, run), new Receiving(stream, run, in.getLong(), in.getLong()));
     }
 
     private void readSending(ByteBuffer in) {
-        StreamId id = new StreamId(gate.domain(), in.getInt(), channel(in));
+        StreamId id = new StreamId(endpoint.domain(), in.getInt(), channel(in));
         StoredStream stream = sending.computeIfAbsent(id, _ -> new StoredStream());
         stream.sent = in.getLong();
         int frames = in.getInt();
@@ -167,7 +167,8 @@ public final class StreamsReader {
 
     private void applySending(ByteBuffer in) {
         StoredStream stream =
-                sending.computeIfAbsent(new StreamId(gate.domain(), in.getInt(), channel(in)), _ -> new StoredStream());
+                sending.computeIfAbsent(new StreamId(endpoint.domain(), in.getInt(), channel(in)),
+                        _ -> new StoredStream());
         long known = stream.sent;
         stream.sent = in.getLong();
         int unconfirmed = in.getInt();
@@ -192,7 +193,7 @@ public final class StreamsReader {
 
     /** Only the frames that are left at the end are converted, so a confirmed one prevents no upgrade. */
     private StreamsImage image(long run) {
-        others.forEach(gate::add);
+        others.forEach(endpoint::add);
         List<Sending> converted = new ArrayList<>();
         sending.forEach((id, stream) -> converted
                 .add(new Sending(id, stream.sent, stream.frames.stream().map(frame -> convert(frame, id)).toList())));

@@ -139,7 +139,7 @@ public final class SuccessorLog {
         homes.successors().removeLimits();
     }
 
-    /** As {@link DomainGate#shareKeys}. */
+    /** As {@link LocalEndpoint#shareKeys}. */
     synchronized void share(List<List<Integer>> domains) {
         homes.share(domains);
         Set<Integer> later = homes.later();

@@ -22,7 +22,7 @@ public final class DomainStreams {
     private final DomainEndpoint endpoint;
     private final long run;
     private final long window;
-    private final StreamGate gate = new StreamGate();
+    private final StreamLock streamLock = new StreamLock();
     private final Map<StreamId, Outgoing> outgoing = new ConcurrentHashMap<>();
     private final Map<StreamId, Incoming> incoming = new ConcurrentHashMap<>();
     private boolean expectsGaps;
@@ -89,12 +89,12 @@ public final class DomainStreams {
      * them within the action.
      */
     public <T> T whileStill(Function<StreamsImage, T> action) {
-        return gate.still(() -> action.apply(image()));
+        return streamLock.still(() -> action.apply(image()));
     }
 
     /** As {@link #whileStill(Function)}, for an action that asks for the state itself, by {@link #image}. */
     public <T> T whileStill(Supplier<T> action) {
-        return gate.still(action);
+        return streamLock.still(action);
     }
 
     /** The state of the streams. Call it only within {@link #whileStill(Supplier)}. */
@@ -110,7 +110,7 @@ public final class DomainStreams {
      * @return number of messages to them that they had not confirmed
      */
     public long forget(Set<Integer> ended) {
-        return gate.still(() -> {
+        return streamLock.still(() -> {
             incoming.keySet().removeIf(id -> ended.contains(id.from()));
             long lost = 0;
             for (Outgoing stream : List.copyOf(outgoing.values())) {
@@ -125,7 +125,7 @@ public final class DomainStreams {
 
     /** Drops the frames for a front that is gone. Its streams go on counting, as its number is used again. */
     public void abandon(int front) {
-        var _ = gate.still(() -> outgoing.values()
+        var _ = streamLock.still(() -> outgoing.values()
                 .stream()
                 .filter(stream -> stream.id().to() == front)
                 .mapToLong(Outgoing::abandon)
@@ -149,17 +149,17 @@ public final class DomainStreams {
         return endpoint;
     }
 
-    public StreamGate gate() {
-        return gate;
+    public StreamLock lock() {
+        return streamLock;
     }
 
     public Outgoing outgoing(StreamId id) {
-        return outgoing.computeIfAbsent(id, _ -> new Outgoing(id, endpoint, gate, run));
+        return outgoing.computeIfAbsent(id, _ -> new Outgoing(id, endpoint, streamLock, run));
     }
 
     public Incoming incoming(StreamId id) {
         return incoming.computeIfAbsent(id, _ -> {
-            Incoming stream = new Incoming(id, endpoint, gate, window);
+            Incoming stream = new Incoming(id, endpoint, streamLock, window);
             if (expectsGaps) {
                 stream.expectGap();
             }

@@ -48,7 +48,7 @@ public final class Incoming {
 
     private final StreamId id;
     private final DomainEndpoint endpoint;
-    private final StreamGate gate;
+    private final StreamLock streamLock;
     private final long window;
     /** By incarnation of the sender, its runs in the order in which they came. */
     private final TreeMap<Integer, SequencedMap<Long, Progress>> progress = new TreeMap<>();
@@ -67,10 +67,10 @@ public final class Incoming {
     /**
      * @param window bytes of user messages that may be on their way
      */
-    Incoming(StreamId id, DomainEndpoint endpoint, StreamGate gate, long window) {
+    Incoming(StreamId id, DomainEndpoint endpoint, StreamLock streamLock, long window) {
         this.id = id;
         this.endpoint = endpoint;
-        this.gate = gate;
+        this.streamLock = streamLock;
         this.window = window;
     }
 
@@ -171,13 +171,13 @@ public final class Incoming {
      * @throws MalformedFrameException if messages before it are missing, or if the domain refuses it
      */
     boolean accept(Openings by, Messages frame, PeerMessages theirs) {
-        if (!gate.enter()) {
+        if (!streamLock.enter()) {
             return false;
         }
         try {
             return acceptInside(by, frame, theirs);
         } finally {
-            gate.leave();
+            streamLock.leave();
         }
     }
 
@@ -209,7 +209,7 @@ public final class Incoming {
                     + ", but the next one is " + next);
         }
         Arrival arrival = new Arrival(id, frame.run(), frame.number(), frame.block());
-        boolean delivered = !gate.refuses(id.from()) && endpoint.deliver(arrival, theirs);
+        boolean delivered = !streamLock.refuses(id.from()) && endpoint.deliver(arrival, theirs);
         if (delivered) {
             receive(arrival);
         }
@@ -245,7 +245,7 @@ public final class Incoming {
     /** Says how far the stream was received. While the domain has no room, it allows no more than before. */
     synchronized Confirm confirm(Openings by) {
         int answered = connection == by ? opening : Openings.NONE; // on another connection the number means another one
-        silent = gate.isHeld();
+        silent = streamLock.isHeld();
         if (silent) {
             return new Confirm(id, answered, 0, 0, allowed);
         }
@@ -257,7 +257,7 @@ public final class Incoming {
 
     /** Whether the domain can take more of this channel, and may say so. */
     boolean hasRoom() {
-        return !gate.isHeld() && !gate.refuses(id.from()) && endpoint.hasRoom(id.channel());
+        return !streamLock.isHeld() && !streamLock.refuses(id.from()) && endpoint.hasRoom(id.channel());
     }
 
     /** Whether the sender has to wait for room, or for a confirmation. */

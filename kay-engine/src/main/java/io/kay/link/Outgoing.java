@@ -48,7 +48,7 @@ public final class Outgoing {
 
     private final StreamId id;
     private final DomainEndpoint endpoint;
-    private final StreamGate gate;
+    private final StreamLock streamLock;
     private final long run;
     private long number;
 
@@ -69,10 +69,10 @@ public final class Outgoing {
     /** Of the receiver, when the stream was opened last. */
     private int incarnation;
 
-    Outgoing(StreamId id, DomainEndpoint endpoint, StreamGate gate, long run) {
+    Outgoing(StreamId id, DomainEndpoint endpoint, StreamLock streamLock, long run) {
         this.id = id;
         this.endpoint = endpoint;
-        this.gate = gate;
+        this.streamLock = streamLock;
         this.run = run;
     }
 
@@ -89,14 +89,14 @@ public final class Outgoing {
     /** The next frame for a connection; null if there is none, or if the receiver must confirm others first. */
     @Nullable
     Outbound next(Route by, Domains domains) {
-        if (!gate.enter()) {
+        if (!streamLock.enter()) {
             return null;
         }
         try {
             // Once the domain has stood still after a new topology, no frame leaves for a former owner.
-            return gate.isHeld() || !by.target().equals(domains.location(id.to())) ? null : nextInside(by);
+            return streamLock.isHeld() || !by.target().equals(domains.location(id.to())) ? null : nextInside(by);
         } finally {
-            gate.leave();
+            streamLock.leave();
         }
     }
 
@@ -217,7 +217,7 @@ public final class Outgoing {
         frame.sentBefore = true;
         endDeparture(frame);
         frame.writers++;
-        gate.beginWriting();
+        streamLock.beginWriting();
         sent.addLast(frame);
         return new Outbound(messages, () -> written(frame));
     }
@@ -227,7 +227,7 @@ public final class Outgoing {
             frame.writers--;
             releaseIfUnused(frame);
         }
-        gate.endWriting();
+        streamLock.endWriting();
     }
 
     private void releaseIfUnused(Kept frame) {
@@ -242,13 +242,13 @@ public final class Outgoing {
      * @return whether the stream waited for it, and may now send
      */
     boolean confirm(Openings connection, Confirm confirm) {
-        if (!gate.enter()) {
+        if (!streamLock.enter()) {
             return false;
         }
         try {
             return confirmInside(connection, confirm);
         } finally {
-            gate.leave();
+            streamLock.leave();
         }
     }
 
@@ -393,7 +393,7 @@ public final class Outgoing {
 
     /** Whether the receiver has confirmed all that the domain sent. */
     boolean isDrained() {
-        if (!gate.enter()) {
+        if (!streamLock.enter()) {
             return true;
         }
         try {
@@ -401,7 +401,7 @@ public final class Outgoing {
                 return sent.isEmpty() && !fetch();
             }
         } finally {
-            gate.leave();
+            streamLock.leave();
         }
     }
 

@@ -38,7 +38,7 @@ public final class BirthWaitlist {
     private final TurnState turn;
     private final InboxReader user;
     private final InboxReader essential;
-    private final IngressGate gate;
+    private final OutboxFetcher gate;
     private final TurnsUnderWay turns;
     private final Ingress sender;
     private final BlockPool blocks;
@@ -61,7 +61,7 @@ public final class BirthWaitlist {
         boolean haveEnded(long[] turnsUnderWay);
     }
 
-    BirthWaitlist(TurnState turn, IngressGate gate, TurnsUnderWay turns, Ingress sender, BlockPool blocks,
+    BirthWaitlist(TurnState turn, OutboxFetcher gate, TurnsUnderWay turns, Ingress sender, BlockPool blocks,
             TimeSource time) {
         this.turn = turn;
         this.user = turn.user();

@@ -59,7 +59,7 @@ public final class Partition implements Asker {
     private final InstanceStore store;
     private final Counters counters;
     private final PendingReplies replies;
-    private final IngressGate gate;
+    private final OutboxFetcher gate;
     private final BirthWaitlist waitlist;
     private final PanicRecorder panics;
     private final Requests requests;
@@ -101,7 +101,7 @@ public final class Partition implements Asker {
                 services.sender().gate());
         this.replies = new PendingReplies(this, mailbox, services.diagnoses(), services.firstAsk(),
                 turn.probe().trace());
-        this.gate = new IngressGate(mailbox, services.sender());
+        this.gate = new OutboxFetcher(mailbox, services.sender());
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
                 new ExceededLimits(turn, services));

@@ -77,8 +77,8 @@ final class AlarmRun {
         engine = start();
         neighbour = clustered ? builder(1).start() : null;
         if (neighbour != null) {
-            simulation.network().join(engine.gate(), engine.streams());
-            simulation.network().join(neighbour.gate(), neighbour.streams());
+            simulation.network().join(engine.endpoint(), engine.streams());
+            simulation.network().join(neighbour.endpoint(), neighbour.streams());
         }
     }
 
@@ -206,7 +206,7 @@ final class AlarmRun {
         engine = start();
         oracle.replaying(false);
         if (clustered) {
-            simulation.network().resume(random.nextInt(2), engine.gate(), engine.streams());
+            simulation.network().resume(random.nextInt(2), engine.endpoint(), engine.streams());
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import io.kay.Id;
 import io.kay.engine.Engine;
 import io.kay.guest.Guest;
-import io.kay.guest.GuestGate;
+import io.kay.guest.GuestHost;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -17,7 +17,7 @@ import io.kay.route.EncodedMessage;
 /** A page without a browser, connected to one run of a system. */
 final class Page implements Guest.Receiver {
 
-    private final GuestGate gate;
+    private final GuestHost gate;
     private final Guest guest;
     private final Runnable delivery;
     private final Consumer<Fact> facts;

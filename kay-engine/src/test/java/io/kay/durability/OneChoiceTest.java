@@ -102,7 +102,7 @@ class OneChoiceTest {
             # Whether handlers see recorded time, as they do in each mode while a journal is replayed
             io.kay.timer.Ticks     | isRecorded       | HandlerTimers Partition PartitionTime RecordedTimes Timers Uuids
             # Where instances live, which is a question of routing
-            io.kay.route.Registry  | holdsInstances   | Arrivals Entry GuestGate Inspection NamedTimers
+            io.kay.route.Registry  | holdsInstances   | Arrivals Entry GuestHost Inspection NamedTimers
             """)
     void aNarrowerQuestionIsAskedByNoOthers(String owner, String member, String askers) {
         assertThat(usersOf(owner, member)).isNotEmpty().isSubsetOf(askers.split(" "));

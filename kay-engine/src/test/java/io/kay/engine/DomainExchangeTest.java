@@ -186,14 +186,14 @@ class DomainExchangeTest {
     @Test
     void questionsToADomainThatEndsFail() {
         Id<Counter> far = there.spawn(new Start(0));
-        there.gate().onDeparture(_ -> {
+        there.endpoint().onDeparture(_ -> {
         }); // no answer leaves
         CompletableFuture<Long> asked = here.ask(far, new Total());
         Id<Counter> near = here.spawn(new Start(0));
         here.send(near, new AddTotalOf(far, 55));
         assertThat(total(here, near)).isZero();
 
-        here.gate().remove(4);
+        here.endpoint().remove(4);
 
         assertThatThrownBy(asked::join).hasCauseInstanceOf(DomainLostException.class);
         await().untilAsserted(() -> assertThat(total(here, near)).isEqualTo(55));
@@ -203,7 +203,7 @@ class DomainExchangeTest {
     @Test
     void aQuestionToAllDomainsFailsWhenItsOwnStops() {
         born(there, 1);
-        there.gate().onDeparture(_ -> {
+        there.endpoint().onDeparture(_ -> {
         }); // no answer leaves
         CompletableFuture<Long> asked =
                 here.collect(here.all(Counter.class), new Total(), Collectors.summingLong(total -> total));
@@ -256,7 +256,7 @@ class DomainExchangeTest {
                 .inboxWait(Duration.ofMillis(1))
                 .askTimeout(Duration.ofMillis(1))
                 .start()) {
-            small.gate().add(4); // no link takes what it sends there
+            small.endpoint().add(4); // no link takes what it sends there
 
             assertThatThrownBy(() -> {
                 for (int i = 0; i < 1000; i++) {

@@ -133,7 +133,7 @@ final class FailedCalls {
             case "the system stopped before the answer" -> stopped(true);
             case "the other machine failed before the answer" -> with(t -> t.behindHandler(false, () -> {
                 CompletableFuture<Long> answer = t.far.ask(t.key, PAY);
-                t.far.gate().interrupted(t.home.domain());
+                t.far.endpoint().interrupted(t.home.domain());
                 return failure(answer);
             }));
             case "the handler panicked, or a panic ended a question to all" -> {
@@ -305,7 +305,7 @@ final class FailedCalls {
     private void unconfirmed(BiConsumer<ActorSystem, Id<Till>> call) {
         Engine home = Tills.builder(PanicScope.TYPE).domain(new DomainIdentity(1, 1, 1, Map.of())).start();
         Engine far = journaled().domain(new DomainIdentity(2, 1, 2, Map.of())).start();
-        far.gate().add(1);
+        far.endpoint().add(1);
         Id<Till> till = get(home.findOrSpawn(new Till.Open(NAME)));
         Throwable thrown = catchThrowable(() -> call.accept(far, till));
         try (Wire wire = new Wire(home, far); home; far) {

@@ -67,7 +67,7 @@ class SimulatedRestartsTest {
         simulation.network().faults().disconnect(0.05).cut(0.002);
         for (int domain = 0; domain < DOMAINS; domain++) {
             Engine engine = start(simulation, domain);
-            simulation.network().join(engine.gate(), engine.streams());
+            simulation.network().join(engine.endpoint(), engine.streams());
         }
         List<Id<Chatter>> chatters = new ArrayList<>();
         for (Engine engine : engines) {
@@ -83,7 +83,7 @@ class SimulatedRestartsTest {
             engines[domain].stop(Duration.ZERO);
             run(simulation, random.nextInt(50));
             Engine engine = start(simulation, domain);
-            simulation.network().resume(random.nextInt(DOMAINS), engine.gate(), engine.streams());
+            simulation.network().resume(random.nextInt(DOMAINS), engine.endpoint(), engine.streams());
         }
         chatters.forEach(chatter -> engines[0].send(chatter, new Hush()));
         run(simulation, Integer.MAX_VALUE);
@@ -106,7 +106,7 @@ class SimulatedRestartsTest {
         Simulation simulation = Simulation.seeded(stepsBefore);
         for (int domain = 0; domain < 2; domain++) {
             Engine engine = start(simulation, domain);
-            simulation.network().join(engine.gate(), engine.streams());
+            simulation.network().join(engine.endpoint(), engine.streams());
         }
         engines[1].spawn(new Join());
         run(simulation, Integer.MAX_VALUE);
@@ -116,7 +116,7 @@ class SimulatedRestartsTest {
         run(simulation, stepsBefore);
         engines[1].stop(Duration.ZERO);
         Engine resumed = start(simulation, 1);
-        simulation.network().resume(0, resumed.gate(), resumed.streams());
+        simulation.network().resume(0, resumed.endpoint(), resumed.streams());
         run(simulation, Integer.MAX_VALUE);
 
         assertThat(asked).as("asked %s steps before the move", stepsBefore).isDone();
@@ -149,7 +149,7 @@ class SimulatedRestartsTest {
         Simulation simulation = Simulation.seeded(seed);
         for (int domain = 0; domain < 2; domain++) {
             Engine engine = start(simulation, domain);
-            simulation.network().join(engine.gate(), engine.streams());
+            simulation.network().join(engine.endpoint(), engine.streams());
         }
         Id<Chatter> busy = engines[1].spawn(new Join());
         Id<Chatter> listener = engines[1].spawn(new Join());
@@ -167,7 +167,7 @@ class SimulatedRestartsTest {
         engines[0].send(listener, new Word(2));
         engines[1].stop(Duration.ofMillis(100));
         Engine resumed = start(simulation, 1);
-        simulation.network().resume(0, resumed.gate(), resumed.streams());
+        simulation.network().resume(0, resumed.endpoint(), resumed.streams());
         engines[0].send(listener, new Word(3));
         engines[0].send(busy, new Hush());
         run(simulation, Integer.MAX_VALUE);

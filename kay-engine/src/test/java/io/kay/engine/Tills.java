@@ -54,8 +54,8 @@ final class Tills implements AutoCloseable {
     }
 
     void share(List<List<Integer>> domains) {
-        home.gate().shareKeys(domains);
-        far.gate().shareKeys(domains);
+        home.endpoint().shareKeys(domains);
+        far.endpoint().shareKeys(domains);
     }
 
     static <T> T get(CompletableFuture<T> result) {

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.link.Arrival;
 import io.kay.link.Channel;
 import io.kay.link.PeerMessages;
@@ -18,15 +18,15 @@ import io.kay.message.MessageType;
 /** Carries blocks between the domains of a test, in one thread and without ever failing. */
 public final class Wire implements AutoCloseable {
 
-    private final List<DomainGate> gates;
+    private final List<LocalEndpoint> gates;
     /** Instead of a class that only the sender's build has. */
     private final Map<Class<?>, Short> unknown = new ConcurrentHashMap<>();
     private final ExecutorService carrier = Executors.newSingleThreadExecutor();
 
     /** Connects the domains of some systems. */
     public Wire(Engine... engines) {
-        gates = List.of(engines).stream().map(Engine::gate).toList();
-        for (DomainGate from : gates) {
+        gates = List.of(engines).stream().map(Engine::endpoint).toList();
+        for (LocalEndpoint from : gates) {
             from.onDeparture(_ -> carrier.execute(() -> gates.forEach(to -> carry(from, to))));
             gates.stream().filter(to -> to != from).forEach(to -> from.add(to.domain()));
         }
@@ -42,7 +42,7 @@ public final class Wire implements AutoCloseable {
         CompletableFuture.runAsync(() -> {}, carrier).join();
     }
 
-    private PeerMessages messages(DomainGate from) {
+    private PeerMessages messages(LocalEndpoint from) {
         List<MessageType> types = from.messages().all();
         short[] tags = new short[types.size()];
         for (short tag = 0; tag < tags.length; tag++) {
@@ -51,7 +51,7 @@ public final class Wire implements AutoCloseable {
         return PeerMessages.of(tags, types.stream().map(type -> type.codec().type().getName()).toList());
     }
 
-    private void carry(DomainGate from, DomainGate to) {
+    private void carry(LocalEndpoint from, LocalEndpoint to) {
         for (Channel channel : Channel.values()) {
             Block block;
             while ((block = from.next(to.domain(), channel)) != null) {

@@ -203,7 +203,7 @@ class ForwardingTest {
                 enterAll(cluster, 1, 1);
                 assertThat(cluster.contents(0)).isNotEmpty().hasSizeLessThan(NAMES.size());
                 assertThat(cluster.contents(1)).isEmpty();
-                assertThat(cluster.get(0).gate().isKept(() -> noticed.complete(true))).isFalse();
+                assertThat(cluster.get(0).endpoint().isKept(() -> noticed.complete(true))).isFalse();
             } finally {
                 disk.flushes.complete(true);
             }
@@ -217,10 +217,10 @@ class ForwardingTest {
     void stampsAreForgottenWhenNoSnapshotHasTheirMessagesUnread() {
         try (Ledgers cluster = new Ledgers(1, directory)) {
             growOneByOne(cluster, 2);
-            SeenStamps seen = cluster.get(1).gate().forwarding().seen(new StreamId(0, 1, Channel.USER));
+            SeenStamps seen = cluster.get(1).endpoint().forwarding().seen(new StreamId(0, 1, Channel.USER));
             for (long entry = 1; entry <= 2; entry++) {
                 enterAll(cluster, 0, entry);
-                cluster.get(0).gate().forwarding().stamper().resumeAt(entry << 20); // as after many messages
+                cluster.get(0).endpoint().forwarding().stamper().resumeAt(entry << 20); // as after many messages
             }
             cluster.get(0).snapshot().join();
             enterAll(cluster, 0, 3);

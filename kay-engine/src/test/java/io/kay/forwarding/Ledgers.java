@@ -91,7 +91,7 @@ final class Ledgers implements AutoCloseable {
         }
         joined.getLast().add(size());
         engines.add(engine);
-        simulation.network().join(engine.gate(), engine.streams());
+        simulation.network().join(engine.endpoint(), engine.streams());
         engine.start();
     }
 
@@ -102,10 +102,10 @@ final class Ledgers implements AutoCloseable {
     /** As in a cluster, the domain knows the others when it replays, and is connected afterwards. */
     void resume(Engine engine) {
         engines.set(engine.domain(), engine);
-        IntStream.range(0, size()).filter(other -> other != engine.domain()).forEach(engine.gate()::add);
-        engine.gate().shareKeys(joined);
+        IntStream.range(0, size()).filter(other -> other != engine.domain()).forEach(engine.endpoint()::add);
+        engine.endpoint().shareKeys(joined);
         engine.start();
-        simulation.network().resume(engine.domain(), engine.gate(), engine.streams());
+        simulation.network().resume(engine.domain(), engine.endpoint(), engine.streams());
     }
 
     void restart(int domain, int incarnation) {

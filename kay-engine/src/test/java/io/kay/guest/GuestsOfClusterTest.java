@@ -142,7 +142,7 @@ class GuestsOfClusterTest {
         CompletableFuture<Integer> asked = far.ask(page.watcher(1), new Watcher.Seen(), Duration.ofHours(1));
         awaitReceived(page, Page.UNANSWERED);
 
-        far.gate().remove(near.domain());
+        far.endpoint().remove(near.domain());
 
         assertThat(asked).failsWithin(Duration.ofMinutes(1))
                 .withThrowableThat()

@@ -24,7 +24,7 @@ final class Page implements Guest.Receiver {
     final List<Object> received = new CopyOnWriteArrayList<>();
     /** Volatile: set by the test, read by the thread that delivers. */
     volatile boolean answers = true;
-    private final GuestGate gate;
+    private final GuestHost gate;
 
     Page(Engine system) {
         this.gate = system.guests().orElseThrow();

@@ -10,16 +10,16 @@ import io.kay.guard.Quota;
 
 class RemindersTest {
 
-    private final Quota<List<Integer>> reminders = new Quota<>(1, GuestGate.REMINDER_NANOS, 0);
+    private final Quota<List<Integer>> reminders = new Quota<>(1, GuestHost.REMINDER_NANOS, 0);
 
     @Test
     void eachPageIsDueOnceInAPeriod() {
-        long now = GuestGate.REMINDER_NANOS;
+        long now = GuestHost.REMINDER_NANOS;
 
         assertThat(reminders.enter(List.of(9000, 1), now)).isTrue();
         assertThat(reminders.enter(List.of(9000, 1), now + 1)).isFalse();
         assertThat(reminders.enter(List.of(9000, 2), now + 1)).isTrue();
         assertThat(reminders.enter(List.of(9001, 1), now + 1)).isTrue();
-        assertThat(reminders.enter(List.of(9000, 1), now + GuestGate.REMINDER_NANOS)).isTrue();
+        assertThat(reminders.enter(List.of(9000, 1), now + GuestHost.REMINDER_NANOS)).isTrue();
     }
 }

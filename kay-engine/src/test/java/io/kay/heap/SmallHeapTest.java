@@ -217,7 +217,7 @@ class SmallHeapTest {
             case SEND_TEXTS -> send(system, jammed(system), FEW_LETTERS, "x".repeat(LETTER_BYTES), new byte[0]);
             case SEND_AWAY -> {
                 long here = system.findOrSpawn(new Archive.Open(0)).join().bits();
-                system.gate().add(1);
+                system.endpoint().add(1);
                 yield send(system, new Id<>(Id.bits(1, Id.type(here), 0, 1)), FEW_LETTERS, "", new byte[LETTER_BYTES]);
             }
             case COUNT_SENT -> system.streams()

@@ -84,9 +84,9 @@ class ArrivalsTest {
 
     private void deliver(Block block) {
         short[] tags = new short[NEW + 1];
-        tags[SWITCH] = system.gate().messages().ofClass(Lamp.Switch.class).tag();
+        tags[SWITCH] = system.endpoint().messages().ofClass(Lamp.Switch.class).tag();
         tags[NEW] = PeerMessages.UNKNOWN;
-        system.gate()
+        system.endpoint()
                 .deliver(new Arrival(new StreamId(DOMAIN + 1, DOMAIN, Channel.USER), 0, 0, block),
                         PeerMessages.of(tags, Collections.nCopies(tags.length, "other.Message")));
     }

@@ -81,7 +81,7 @@ class SamplerTest {
                     }
                 })
                 .start();
-        simulation.network().join(engine.gate(), engine.streams());
+        simulation.network().join(engine.endpoint(), engine.streams());
         return engine;
     }
 

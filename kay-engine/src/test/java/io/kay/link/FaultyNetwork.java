@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.message.Block;
 import io.kay.simulation.SteppedLinks;
 
@@ -27,7 +27,7 @@ public final class FaultyNetwork {
     }
 
     /** The links of a domain on a machine of its own. */
-    public SteppedLinks links(DomainGate gate, int incarnation) {
+    public SteppedLinks links(LocalEndpoint gate, int incarnation) {
         gates.put(gate.domain(), gate);
         SteppedLinks links = new SteppedLinks("machine-" + gate.domain(), gate.messages(), (frame, arrival) -> {
             if (happens()) {

@@ -93,7 +93,7 @@ final class SimulatedCluster {
         }
 
         void stop(DomainStreams streams) {
-            streams.gate().close();
+            streams.lock().close();
             domains.remove(streams.domain());
             allEnds.forEach(end -> {
                 while (end.machine == this && !end.writing.isEmpty()) {
@@ -238,13 +238,13 @@ final class SimulatedCluster {
     void saveAll() {
         cutting = true;
         for (int domain = 0; domain < DOMAINS; domain++) {
-            streams[domain].gate().hold();
+            streams[domain].lock().hold();
             steps(random.nextInt(3));
             save(domain);
             steps(random.nextInt(400));
         }
         for (int domain = 0; domain < DOMAINS; domain++) {
-            streams[domain].gate().release();
+            streams[domain].lock().release();
             owners[domain].refresh();
             steps(random.nextInt(20));
         }

@@ -153,12 +153,12 @@ final class ClusterRun {
 
         /** It begins, on a machine of its own. */
         default void connect(SimulatedNetwork network, Engine engine) {
-            network.join(engine.gate(), engine.streams());
+            network.join(engine.endpoint(), engine.streams());
         }
 
         /** It resumes. */
         default void resume(SimulatedNetwork network, int machine, Engine engine) {
-            network.resume(machine, engine.gate(), engine.streams());
+            network.resume(machine, engine.endpoint(), engine.streams());
         }
     }
 

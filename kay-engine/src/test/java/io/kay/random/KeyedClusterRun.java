@@ -104,7 +104,7 @@ final class KeyedClusterRun {
         void resume() {
             stopped = false;
             engine = start();
-            simulation.network().resume(random.nextInt(domains.size()), engine.gate(), engine.streams());
+            simulation.network().resume(random.nextInt(domains.size()), engine.endpoint(), engine.streams());
         }
 
         private void act() {
@@ -182,13 +182,13 @@ final class KeyedClusterRun {
         for (int first = random.nextInt(1, MACHINES + 1); first > 0; first--) {
             domains.add(new Domain(domains.size()));
         }
-        domains.forEach(domain -> simulation.network().join(domain.engine.gate(), domain.engine.streams()));
+        domains.forEach(domain -> simulation.network().join(domain.engine.endpoint(), domain.engine.streams()));
         int pace = random.nextInt(1, 60);
         for (int left = random.nextInt(20, 100); left > 0; left--) {
             if (domains.size() < MACHINES && simulation.steps() > 0 && random.nextInt(20) == 0) {
                 Domain late = new Domain(domains.size());
                 domains.add(late);
-                simulation.network().join(late.engine.gate(), late.engine.streams());
+                simulation.network().join(late.engine.endpoint(), late.engine.streams());
             }
             domains.get(random.nextInt(domains.size())).next();
             for (int step = random.nextInt(pace); step > 0 && simulation.step(); step--) {

@@ -37,7 +37,7 @@ class PlantedFaultsTest {
 
         @Override
         public void connect(SimulatedNetwork network, Engine engine) {
-            network.join(engine.gate(), faulty.links(engine.gate(), 1));
+            network.join(engine.endpoint(), faulty.links(engine.endpoint(), 1));
         }
     }
 

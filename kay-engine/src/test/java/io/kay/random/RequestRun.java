@@ -163,10 +163,10 @@ final class RequestRun {
         void resume() {
             down = false;
             engine = build();
-            domains.stream().filter(other -> other != this).forEach(other -> engine.gate().add(other.number));
+            domains.stream().filter(other -> other != this).forEach(other -> engine.endpoint().add(other.number));
             engine.start();
             if (machines > 1) {
-                simulation.network().resume(random.nextInt(machines), engine.gate(), engine.streams());
+                simulation.network().resume(random.nextInt(machines), engine.endpoint(), engine.streams());
             }
         }
     }
@@ -202,7 +202,7 @@ final class RequestRun {
             Domain domain = new Domain();
             domains.add(domain);
             if (machines > 1) {
-                simulation.network().join(domain.engine.gate(), domain.engine.streams());
+                simulation.network().join(domain.engine.endpoint(), domain.engine.streams());
             }
         }
         domains.forEach(domain -> domain.engine.start());

@@ -60,7 +60,7 @@ class DomainReplayTest {
     void itSeesTheSameTimesAndHasTheSameTimers() {
         try (Engine first = build(0, 1); Engine second = build(1, 1)) {
             for (Engine each : List.of(first, second)) {
-                simulation.network().join(each.gate(), each.streams());
+                simulation.network().join(each.endpoint(), each.streams());
                 each.start();
             }
             sendAndWait(first, () -> {
@@ -79,10 +79,10 @@ class DomainReplayTest {
             second.stop(Duration.ZERO);
 
             try (Engine resumed = build(1, 2)) {
-                resumed.gate().add(0);
-                resumed.gate().shareKeys(List.of(List.of(0, 1)));
+                resumed.endpoint().add(0);
+                resumed.endpoint().shareKeys(List.of(List.of(0, 1)));
                 resumed.start();
-                simulation.network().resume(1, resumed.gate(), resumed.streams());
+                simulation.network().resume(1, resumed.endpoint(), resumed.streams());
 
                 assertThat(logs(resumed)).isEqualTo(before);
                 assertThat(resumed.timers()).extracting(NamedTimer::name).containsExactlyInAnyOrderElementsOf(names);

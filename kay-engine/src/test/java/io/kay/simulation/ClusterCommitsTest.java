@@ -102,9 +102,9 @@ class ClusterCommitsTest {
 
         cluster.domains().get(1).crash(0);
         cluster.domains().get(1).resume(0);
-        cluster.engine(0).streams().gate().hold();
+        cluster.engine(0).streams().lock().hold();
         assertThat(cluster.answer(cluster.engine(1).ask(purse, new Credit(2)))).isTrue();
-        cluster.engine(0).streams().gate().release();
+        cluster.engine(0).streams().lock().release();
         cluster.engine(0).send(purse, new Credit(3));
 
         assertThat(statement().debits()).containsExactly(10L, 11L, 12L);
@@ -133,7 +133,7 @@ class ClusterCommitsTest {
 
     @Test
     void aQuestionInASnapshotIsNotAskedAgainButTheMessageBehindItArrives() throws IOException {
-        cluster.engine(0).streams().gate().hold();
+        cluster.engine(0).streams().lock().hold();
         var _ = cluster.engine(0).ask(purse, new Credit(2));
         cluster.engine(0).send(purse, new Credit(3));
         var _ = cluster.answer(cluster.engine(0).snapshot());

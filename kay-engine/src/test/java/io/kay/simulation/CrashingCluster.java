@@ -81,7 +81,7 @@ final class CrashingCluster implements AutoCloseable {
             Objects.requireNonNull(execution).halt();
             incarnation++;
             release();
-            domains.stream().filter(Domain::isUp).forEach(other -> other.engine().gate().interrupted(number));
+            domains.stream().filter(Domain::isUp).forEach(other -> other.engine().endpoint().interrupted(number));
         }
 
         /** With a last snapshot, as for a move. */
@@ -98,7 +98,7 @@ final class CrashingCluster implements AutoCloseable {
 
         void resume(int machine) throws IOException {
             build();
-            simulation.network().resume(machine, engine().gate(), engine().streams());
+            simulation.network().resume(machine, engine().endpoint(), engine().streams());
             start();
         }
     }
@@ -116,7 +116,7 @@ final class CrashingCluster implements AutoCloseable {
         Domain domain = new Domain();
         domains.add(domain);
         domain.build();
-        simulation.network().join(domain.engine().gate(), domain.engine().streams());
+        simulation.network().join(domain.engine().endpoint(), domain.engine().streams());
         domain.start();
     }
 

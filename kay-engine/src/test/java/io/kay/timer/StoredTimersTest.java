@@ -194,7 +194,7 @@ class StoredTimersTest {
     @Test
     void namesThatWereUsedBeforeADomainKnewTheClusterGoToTheirHomes() {
         try (Engine first = domain(0); Engine second = domain(1)) {
-            simulation.network().join(first.gate(), first.streams());
+            simulation.network().join(first.endpoint(), first.streams());
             one = first.findOrSpawn(new Make("one")).join();
             first.timer("cancelled").sendEvery(ofHours(1), one, new Hear(9));
             second.timer("cancelled").cancel();
@@ -203,7 +203,7 @@ class StoredTimersTest {
             }
             second.timer("second").sendAfter(ofMinutes(70), second.all(Clockwork.class), new Hear(2));
 
-            simulation.network().join(second.gate(), second.streams());
+            simulation.network().join(second.endpoint(), second.streams());
 
             assertThat(heardAfter(ofMinutes(70))).isEqualTo(12L);
         }
@@ -234,9 +234,9 @@ class StoredTimersTest {
                         .guests(List.of(new GuestType(Clockwork.class, "",
                                 ActorTypeDefinitions.of(Clockwork.class).handled()))))
                         .start()) {
-            simulation.network().join(first.gate(), first.streams());
+            simulation.network().join(first.endpoint(), first.streams());
             one = first.findOrSpawn(new Make("one")).join();
-            simulation.network().join(empty.gate(), empty.streams());
+            simulation.network().join(empty.endpoint(), empty.streams());
 
             Timer timer = empty.sendEvery(ofHours(1), one, new Hear(1));
             heardAfter(ofHours(2));

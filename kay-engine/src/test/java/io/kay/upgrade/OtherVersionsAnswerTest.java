@@ -32,19 +32,19 @@ class OtherVersionsAnswerTest {
     @Test
     void theAnswerIsNotDecodedAndTheAskerLearnsThatItMayHaveTakenEffect() {
         Engine asker = depot.start(depot.builder(First.class, directory).domain(new DomainIdentity(0, 1, 0, Map.of())));
-        asker.gate().add(1);
+        asker.endpoint().add(1);
         Id<First> far = new Id<>(Id.bits(1, Id.type(asker.all(First.class).bits()), 0, 1));
         var price = asker.ask(far, new First.Price(1));
         depot.settle();
-        Block question = asker.gate().next(1, Channel.USER);
+        Block question = asker.endpoint().next(1, Channel.USER);
 
         Block answer = EncodedMessage.open(new byte[Envelope.size(Envelope.ANSWER) + 1 + Long.BYTES]);
         Envelope.write(answer, 0, answer.capacity(), (short) 0, Envelope.ANSWER, Envelope.number(question, 0), 0,
                 Envelope.askerOf(0, Envelope.ASKED_FROM_OUTSIDE));
         answer.putByte(Envelope.size(Envelope.ANSWER), Envelope.ANSWERED);
         answer.load(1, answer.capacity());
-        asker.gate().release(question);
-        asker.gate()
+        asker.endpoint().release(question);
+        asker.endpoint()
                 .deliver(new Arrival(new StreamId(1, 0, Channel.USER), 0, 0, answer),
                         PeerMessages.of(new short[] {PeerMessages.UNKNOWN}, List.of("Price")));
         depot.settle();

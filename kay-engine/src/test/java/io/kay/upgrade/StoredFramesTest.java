@@ -43,7 +43,7 @@ class StoredFramesTest {
     private void start(Depot depot, Class<?> version, String... discarded) {
         for (int domain = 0; domain < domains.length; domain++) {
             domains[domain] = builder(depot, version, domain, discarded).build();
-            depot.simulation.network().join(domains[domain].gate(), domains[domain].streams());
+            depot.simulation.network().join(domains[domain].endpoint(), domains[domain].streams());
         }
         depot.start(domains[0]);
         depot.start(domains[1]);

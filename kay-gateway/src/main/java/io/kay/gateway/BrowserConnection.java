@@ -72,7 +72,7 @@ public final class BrowserConnection {
         long now = System.nanoTime();
         heard = now;
         int size = frame.remaining();
-        BlockPool memory = gateway.gate().blocks();
+        BlockPool memory = gateway.host().blocks();
         try {
             Block copy = memory.acquire(size);
             try {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.engine.Engine;
 import io.kay.guard.Quota;
 import io.kay.guest.Guest;
-import io.kay.guest.GuestGate;
+import io.kay.guest.GuestHost;
 
 /**
  * Connects pages of browsers with the actor system. Knows the protocol and the limits, but no web framework. Any thread.
@@ -31,7 +31,7 @@ public final class Gateway implements AutoCloseable {
     private static final long CLOSING_SECONDS = 5;
     static final long MINUTE_NANOS = 60_000_000_000L;
 
-    private final GuestGate gate;
+    private final GuestHost host;
     private final PageAccess access;
     private final GatewaySettings settings;
     private final PageTypes types;
@@ -59,14 +59,14 @@ public final class Gateway implements AutoCloseable {
     private volatile boolean closed;
 
     /** Without a {@code system}, pages may address by id only. */
-    public Gateway(GuestGate gate, PageAccess access, GatewaySettings settings, @Nullable Engine system) {
-        this.gate = gate;
+    public Gateway(GuestHost host, PageAccess access, GatewaySettings settings, @Nullable Engine system) {
+        this.host = host;
         this.access = access;
         this.settings = settings;
-        this.types = new PageTypes(gate);
+        this.types = new PageTypes(host);
         this.keys = new PageKeys(system, types.reachable());
         this.messageBytes = system == null ? WireRecord.FRAME_BYTES : system.maxMessageBytes();
-        this.hello = Hello.common(types, keys, BrowserSchema.of(gate.registry().messages()), settings, messageBytes);
+        this.hello = Hello.common(types, keys, BrowserSchema.of(host.registry().messages()), settings, messageBytes);
         this.counts = new PageCounts(settings.pages());
         this.newCounts = new PageCounts(settings.pages());
         this.arrivals = new Quota<>(settings.newPagesPerMinute(), MINUTE_NANOS, System.nanoTime());
@@ -128,7 +128,7 @@ public final class Gateway implements AutoCloseable {
         if (!arrivals.enter(owner, System.nanoTime()) || !counts.enter(owner, most(connection))) {
             throw new ClosingException(CloseCode.FULL);
         }
-        Guest guest = gate.admit(hosted);
+        Guest guest = host.admit(hosted);
         if (guest == null) {
             counts.leave(owner);
             throw new ClosingException(CloseCode.FULL);
@@ -192,8 +192,8 @@ public final class Gateway implements AutoCloseable {
 
     // What connections use
 
-    GuestGate gate() {
-        return gate;
+    GuestHost host() {
+        return host;
     }
 
     PageAccess access() {

@@ -65,7 +65,7 @@ final class PageInput {
         this.asks = asks;
         this.traffic = traffic;
         this.rate = rate;
-        this.memory = gateway.gate().blocks();
+        this.memory = gateway.host().blocks();
         this.messageBytes = gateway.messageBytes();
     }
 

@@ -18,7 +18,7 @@ import io.kay.Id;
 import io.kay.Message;
 import io.kay.Question;
 import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.guest.GuestGate;
+import io.kay.guest.GuestHost;
 import io.kay.message.BrowserCodec;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
@@ -34,10 +34,10 @@ final class PageTypes {
     /** By tag, whether a trait declares the message, so that several actor types may handle it. */
     private final boolean[] ofTrait;
 
-    PageTypes(GuestGate gate) {
-        gate.types().forEach(type -> ofPages.put(Id.type(gate.registry().all(type.type()).bits()), type));
-        gate.registry().types().forEach(type -> ofServer.put(type.number(), type));
-        messages = gate.registry().messages().all();
+    PageTypes(GuestHost host) {
+        host.types().forEach(type -> ofPages.put(Id.type(host.registry().all(type.type()).bits()), type));
+        host.registry().types().forEach(type -> ofServer.put(type.number(), type));
+        messages = host.registry().messages().all();
         ofTrait = new boolean[messages.size()];
         for (MessageType message : messages) {
             ofTrait[message.tag()] = isOfTrait(message.codec().type());

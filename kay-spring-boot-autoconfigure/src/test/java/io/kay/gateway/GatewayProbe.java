@@ -14,6 +14,6 @@ public record GatewayProbe(Gateway gateway) {
     }
 
     public int typeNumber(Class<?> type) {
-        return Id.type(gateway.gate().registry().all(type).bits());
+        return Id.type(gateway.host().registry().all(type).bits());
     }
 }

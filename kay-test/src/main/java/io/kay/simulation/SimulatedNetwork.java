@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.link.DomainStreams;
 import io.kay.link.Location;
 import io.kay.link.Topology;
@@ -30,7 +30,7 @@ public final class SimulatedNetwork implements StepSource {
     private final NetworkFaults faults = new NetworkFaults();
     private final List<SteppedLinks> machines = new ArrayList<>();
     /** By domain. */
-    private final Map<Integer, DomainGate> gates = new TreeMap<>();
+    private final Map<Integer, LocalEndpoint> gates = new TreeMap<>();
     /** By domain. */
     private final Map<Integer, Location> locations = new TreeMap<>();
     /** The domains that joined before the first step, then each later one. They share the keys of instances. */
@@ -66,20 +66,20 @@ public final class SimulatedNetwork implements StepSource {
      * @param streams the messages between the system and others
      */
     @Internal
-    public void join(DomainGate gate, DomainStreams streams) {
+    public void join(LocalEndpoint gate, DomainStreams streams) {
         SteppedLinks links = new SteppedLinks("machine-" + machines.size(), gate.messages());
         links.add(streams);
         join(gate, links);
     }
 
     /**
-     * As {@link #join(DomainGate, DomainStreams)}, with links that have the system's streams already.
+     * As {@link #join(LocalEndpoint, DomainStreams)}, with links that have the system's streams already.
      *
      * @param gate where messages leave and enter the system
      * @param links the links of the machine
      */
     @Internal
-    public void join(DomainGate gate, SteppedLinks links) {
+    public void join(LocalEndpoint gate, SteppedLinks links) {
         if (machines.isEmpty()) {
             schedule.add(this);
         }
@@ -95,14 +95,14 @@ public final class SimulatedNetwork implements StepSource {
      * @param streams the messages between the system and others
      */
     @Internal
-    public void resume(int machine, DomainGate gate, DomainStreams streams) {
+    public void resume(int machine, LocalEndpoint gate, DomainStreams streams) {
         SteppedLinks links = machines.get(checked(machine));
         links.add(streams);
         meetOthers(gate, links);
         systems.freeze(gate.domain(), isFrozen(machine));
     }
 
-    private void meetOthers(DomainGate gate, SteppedLinks links) {
+    private void meetOthers(LocalEndpoint gate, SteppedLinks links) {
         gates.remove(gate.domain());
         gates.values().forEach(other -> {
             other.add(gate.domain());

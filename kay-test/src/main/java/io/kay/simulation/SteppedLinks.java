@@ -80,7 +80,7 @@ public final class SteppedLinks {
         DomainStreams streams = domains.remove(domain);
         if (streams != null) {
             streams.endpoint().onDeparture(_ -> {});
-            streams.gate().close();
+            streams.lock().close();
         }
     }
 

@@ -164,7 +164,7 @@ public final class ActorTestKitBuilder {
                 Engine engine = simulation.drive(builder(machine)).start();
                 engines.add(engine);
                 if (machines > 1) {
-                    simulation.network().join(engine.gate(), engine.streams());
+                    simulation.network().join(engine.endpoint(), engine.streams());
                 }
             }
             started = true;

@@ -44,14 +44,14 @@ public final class KayMachines implements AutoCloseable {
             Engine system = builders.get().domain(new DomainIdentity(i, 1, i, Map.of())).start();
             systems.add(system);
             links.add(new Links(new LinkSettings("benchmark", "m" + i, i,
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), system.gate().messages(),
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), system.endpoint().messages(),
                     new BlockPool(memory, BLOCK_BYTES), tls.map(context -> () -> context))));
             machines.add(new Machine("m" + i, i, links.get(i).address()));
             domains.put(i, new Location("m" + i, 1, 1));
         }
         for (int i = 0; i < count; i++) {
             Engine system = systems.get(i);
-            domains.keySet().stream().filter(other -> other != system.domain()).forEach(system.gate()::add);
+            domains.keySet().stream().filter(other -> other != system.domain()).forEach(system.endpoint()::add);
             links.get(i).update(new Topology(1, machines, domains));
             links.get(i).add(system.streams());
         }

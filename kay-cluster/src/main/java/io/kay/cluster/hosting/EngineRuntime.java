@@ -139,7 +139,7 @@ final class EngineRuntime implements DomainRuntime {
         if (snapshots == null || !settings.failover()) {
             return null;
         }
-        engine.gate().fenceReads();
+        engine.endpoint().fenceReads();
         return snapshots.fence(domain.isRunning() ? domain.epoch() : domain.runBy(settings.machine()).epoch());
     }
 

@@ -16,7 +16,7 @@ import io.kay.cluster.ClusterSnapshots;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.transport.Links;
 import io.kay.engine.Engine;
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.persistence.Snapshots;
 
@@ -58,8 +58,8 @@ final class HostedDomain implements DomainEngine {
         this.patience = patience;
         this.wake = wake;
         this.onStart = onStart;
-        this.reached = new HashSet<>(engine.gate().others()); // a restored one knows those of its snapshot
-        engine.gate().onStop(this::disconnect);
+        this.reached = new HashSet<>(engine.endpoint().others()); // a restored one knows those of its snapshot
+        engine.endpoint().onStop(this::disconnect);
         engine.snapshots().ifPresent(snapshots -> {
             var _ = snapshots.closed().thenAccept(stopped::complete);
         });
@@ -97,10 +97,10 @@ final class HostedDomain implements DomainEngine {
         for (ClusterDomain domain : table.living()) {
             if (domain.number() != engine.domain()) {
                 if (reached.add(domain.number())) {
-                    engine.gate().add(domain.number());
+                    engine.endpoint().add(domain.number());
                 }
                 if (hasFailed(domain)) {
-                    engine.gate().interrupted(domain.number());
+                    engine.endpoint().interrupted(domain.number());
                 }
             }
         }
@@ -113,13 +113,13 @@ final class HostedDomain implements DomainEngine {
         }
         reachedVersion = table.version();
         meet(table);
-        DomainGate gate = engine.gate();
-        gate.shareKeys(table.keyShares()); // before a domain that ended cannot be reached any longer
+        LocalEndpoint endpoint = engine.endpoint();
+        endpoint.shareKeys(table.keyShares()); // before a domain that ended cannot be reached any longer
         reached.removeIf(number -> {
             ClusterDomain domain = table.domains().get(number);
             boolean ended = domain == null || domain.state() == ClusterDomain.State.LOST;
             if (ended) {
-                gate.remove(number);
+                endpoint.remove(number);
             }
             return ended;
         });

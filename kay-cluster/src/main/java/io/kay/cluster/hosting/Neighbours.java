@@ -10,15 +10,15 @@ import io.kay.cluster.ClusterTable;
 import io.kay.cluster.table.FrontLease;
 import io.kay.engine.Engine;
 import io.kay.engine.Front;
-import io.kay.guest.GuestGate;
-import io.kay.ingress.DomainGate;
+import io.kay.guest.GuestHost;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.route.Fronts;
 
 /** Tells one system of a pod which domains and fronts there are, and which have failed. One thread at a time. */
 final class Neighbours {
 
     private final Engine system;
-    private final DomainGate gate;
+    private final LocalEndpoint endpoint;
 
     /** Tables may be skipped, so a failure shows in a number: a domain's next incarnation, or a front's epoch. */
     private final Map<Integer, Integer> runs = new HashMap<>();
@@ -27,7 +27,7 @@ final class Neighbours {
 
     Neighbours(Engine system) {
         this.system = system;
-        this.gate = system.gate();
+        this.endpoint = system.endpoint();
     }
 
     /** Call it before the links get the table, so that the system can answer all that arrives. */
@@ -44,22 +44,22 @@ final class Neighbours {
                 .stream()
                 .filter(FrontLease::isHeld)
                 .forEach(front -> present.put(front.number(), front.epoch()));
-        for (int other : gate.others()) {
+        for (int other : endpoint.others()) {
             if (!present.containsKey(other)) {
-                gate.remove(other);
+                endpoint.remove(other);
                 system.streams().abandon(other);
                 runs.remove(other);
             }
         }
         present.forEach(this::meet);
-        gate.shareKeys(table.keyShares());
+        endpoint.shareKeys(table.keyShares());
     }
 
     /** Call it after the links have the table: until then, further questions may leave for a failed owner. */
     void failQuestions() {
         if (!interrupted.isEmpty()) {
             var _ = system.streams().whileStill(() -> true); // waits for links that have read the old table
-            interrupted.forEach(gate::interrupted);
+            interrupted.forEach(endpoint::interrupted);
             interrupted.clear();
         }
     }
@@ -68,15 +68,15 @@ final class Neighbours {
         Integer before = runs.put(number, run);
         boolean failed = before != null && before != run;
         if (number != system.domain()) {
-            gate.add(number);
+            endpoint.add(number);
             if (failed && Fronts.isReserved(number)) {
-                gate.interrupted(number); // instances must forget its old pages before they hear of new ones
+                endpoint.interrupted(number); // instances must forget its old pages before they hear of new ones
             } else if (failed) {
                 interrupted.add(number);
             }
         } else if (failed && system instanceof Front) { // the others have dropped its answers, and forgotten its pages
-            interrupted.addAll(gate.others());
-            system.guests().ifPresent(GuestGate::dismissAll);
+            interrupted.addAll(endpoint.others());
+            system.guests().ifPresent(GuestHost::dismissAll);
         }
     }
 }

@@ -22,7 +22,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.Front;
 import io.kay.guard.Durations;
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.DomainIdentity;
 import io.kay.persistence.Snapshots;
@@ -60,8 +60,8 @@ final class StoreRuntime implements PodRuntime {
         this.wake = wake;
         front = builder(lease.number(), lease.incarnation(), table).buildFront();
         frontsNeighbours = new Neighbours(front);
-        front.gate().onStop(() -> {
-            await(() -> !front.gate().hasOpenQuestions() && front.streams().isDrained(table.domains().keySet()),
+        front.endpoint().onStop(() -> {
+            await(() -> !front.endpoint().hasOpenQuestions() && front.streams().isDrained(table.domains().keySet()),
                     GRACE);
             links.remove(front.domain());
         });
@@ -159,7 +159,7 @@ final class StoreRuntime implements PodRuntime {
             this.claim = claim;
             this.label = label;
             this.neighbours = new Neighbours(system);
-            system.gate().onStop(this::disconnect);
+            system.endpoint().onStop(this::disconnect);
             var _ = waking(claim.lost());
         }
 
@@ -212,7 +212,7 @@ final class StoreRuntime implements PodRuntime {
                 }
                 if (orderly) {
                     await(this::quiesce, drainTimeout.dividedBy(QUIESCE_SHARE));
-                    system.streams().gate().refuse(system.gate().others());
+                    system.streams().lock().refuse(system.endpoint().others());
                 }
                 return system.stop(!orderly ? Duration.ZERO : ending == Ending.MOVE ? GRACE : drainTimeout);
             }).handle((_, _) -> snapshots.closed().getNow(false))); // the system logs a failure
@@ -223,10 +223,10 @@ final class StoreRuntime implements PodRuntime {
          * the stop, so other domains are heard while one is open.
          */
         private boolean quiesce() {
-            DomainGate gate = system.gate();
-            boolean asks = gate.hasOpenQuestions();
-            system.streams().gate().refuse(asks ? followed.pods().fronts().keySet() : gate.others());
-            return !asks && gate.isIdle() && !gate.hasOpenQuestions();
+            LocalEndpoint endpoint = system.endpoint();
+            boolean asks = endpoint.hasOpenQuestions();
+            system.streams().lock().refuse(asks ? followed.pods().fronts().keySet() : endpoint.others());
+            return !asks && endpoint.isIdle() && !endpoint.hasOpenQuestions();
         }
 
         /** The last snapshot has all unconfirmed frames, but callers get their answers sooner from here. */

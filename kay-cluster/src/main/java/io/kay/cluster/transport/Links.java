@@ -134,9 +134,9 @@ public final class Links implements AutoCloseable {
      * @return ends the hold; run it once
      */
     public Runnable hold(DomainStreams streams) {
-        streams.gate().hold();
+        streams.lock().hold();
         return () -> {
-            streams.gate().release();
+            streams.lock().release();
             refresh();
         };
     }
@@ -168,10 +168,10 @@ public final class Links implements AutoCloseable {
             return;
         }
         streams.endpoint().onDeparture(_ -> {});
-        streams.gate().close();
-        if (!streams.gate().awaitWritten(WRITE_MILLIS)) { // a peer does not read
+        streams.lock().close();
+        if (!streams.lock().awaitWritten(WRITE_MILLIS)) { // a peer does not read
             links.values().forEach(Link::reconnect);
-            streams.gate().awaitWritten(Integer.MAX_VALUE);
+            streams.lock().awaitWritten(Integer.MAX_VALUE);
         }
     }
 

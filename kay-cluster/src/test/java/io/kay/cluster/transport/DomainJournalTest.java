@@ -100,7 +100,7 @@ class DomainJournalTest {
                 }
                 domains.get(1).stop(Duration.ZERO);
                 domains.start(1, 1 + crash);
-                domains.get(0).gate().interrupted(1);
+                domains.get(0).endpoint().interrupted(1);
             }
             over.set(true);
             speakers.forEach(speaker -> domains.get(0).send(speaker, new Hush()));
@@ -138,7 +138,7 @@ class DomainJournalTest {
                 }
                 domains.get(1).stop(Duration.ZERO);
                 domains.start(1, 1 + crash);
-                domains.get(0).gate().interrupted(1);
+                domains.get(0).endpoint().interrupted(1);
 
                 assertThat(known).allSatisfy((name, before) -> assertThat(member(domains, name)).isEqualTo(before));
             }

@@ -131,7 +131,7 @@ class DomainRestartTest {
             domains.get(1).stop(Duration.ZERO);
             domains.forgetNewestSnapshot(1);
             domains.start(1, 2);
-            domains.get(0).gate().interrupted(1);
+            domains.get(0).endpoint().interrupted(1);
             awaitProgress(domains, pairs.getFirst());
             pairs.forEach(pair -> domains.get(0).send(pair.other, new Hush()));
             pairs.forEach(pair -> awaitEnd(domains, pair.other, pair.one));

@@ -168,14 +168,14 @@ class KeysOfOtherBuildsTest {
                 .domain(new DomainIdentity(number, 1, 4, Map.of()))
                 .actorType(version)
                 .start();
-        engine.gate().add(1 - number);
-        engine.gate().shareKeys(List.of(List.of(0)));
+        engine.endpoint().add(1 - number);
+        engine.endpoint().shareKeys(List.of(List.of(0)));
         return engine;
     }
 
     private static Links links(Engine engine, ChunkStorage memory) throws IOException {
         return new Links(new LinkSettings("test", "m" + engine.domain(), engine.domain(),
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), engine.gate().messages(),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), engine.endpoint().messages(),
                 new BlockPool(memory, 1 << 14), Optional.empty()));
     }
 }

@@ -102,9 +102,9 @@ final class LinkedDomains implements AutoCloseable {
                 .snapshots(SnapshotSettings.in(directoryOf(domain)).onShutdown(journal.isEmpty()));
         journal.ifPresent(builder::journal);
         Engine engine = builder.start();
-        IntStream.range(0, engines.length).filter(other -> other != domain).forEach(engine.gate()::add);
-        engine.gate().shareKeys(List.of(IntStream.range(0, engines.length).boxed().toList()));
-        engine.gate().onStop(() -> linksOf(domain).remove(domain));
+        IntStream.range(0, engines.length).filter(other -> other != domain).forEach(engine.endpoint()::add);
+        engine.endpoint().shareKeys(List.of(IntStream.range(0, engines.length).boxed().toList()));
+        engine.endpoint().onStop(() -> linksOf(domain).remove(domain));
         linksOf(domain).add(engine.streams());
         engines[domain] = engine;
     }

@@ -11,7 +11,7 @@ import io.kay.engine.Engine;
 import io.kay.gateway.Gateway;
 import io.kay.gateway.GatewaySettings;
 import io.kay.gateway.PageTraffic;
-import io.kay.guest.GuestGate;
+import io.kay.guest.GuestHost;
 
 /** The gateway for pages of browsers, as an application and its operators see it. Any thread. */
 public final class BrowserGateway implements BrowserSessions, AutoCloseable {
@@ -23,29 +23,29 @@ public final class BrowserGateway implements BrowserSessions, AutoCloseable {
     /**
      * A gateway without pages, which lets them address by id only.
      *
-     * @param gate where pages join the system
+     * @param host where pages join the system
      * @param access decides what users may do
      * @param settings the limits
      */
     @Internal
-    public BrowserGateway(GuestGate gate, BrowserAccess access, BrowserSettings settings) {
-        this(gate, access, settings, null, SESSION_CHECK);
+    public BrowserGateway(GuestHost host, BrowserAccess access, BrowserSettings settings) {
+        this(host, access, settings, null, SESSION_CHECK);
     }
 
     /**
      * A gateway without pages.
      *
-     * @param gate where pages join the system
+     * @param host where pages join the system
      * @param access decides what users may do
      * @param settings the limits
-     * @param system that of the gate, which finds instances by key and limits the size of messages; null
+     * @param system that of the host, which finds instances by key and limits the size of messages; null
      *     if pages may address by id only
      * @param sessionCheck the pause between two checks whether the HTTP sessions of pages still exist
      */
     @Internal
-    public BrowserGateway(GuestGate gate, BrowserAccess access, BrowserSettings settings, @Nullable Engine system,
+    public BrowserGateway(GuestHost host, BrowserAccess access, BrowserSettings settings, @Nullable Engine system,
             Duration sessionCheck) {
-        this.core = new Gateway(gate, access, new GatewaySettings(settings.authentication(), settings.tickets(),
+        this.core = new Gateway(host, access, new GatewaySettings(settings.authentication(), settings.tickets(),
                 settings.pages(), settings.pagesPerPrincipal(), settings.pagesPerAddress(),
                 settings.newPagesPerMinute(), settings.queueBytes(), settings.memoryBytes(),
                 settings.messagesPerSecond(), settings.bytesPerSecond(), settings.asks(), settings.helloTimeout(),

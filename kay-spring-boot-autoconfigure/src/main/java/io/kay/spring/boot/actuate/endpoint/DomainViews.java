@@ -38,7 +38,7 @@ final class DomainViews {
     void serve(Function<ViewRequest, OperationResponseBody> server,
             Function<ChangeRequest, OperationResponseBody> changer) {
         if (ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", DomainViews.class.getClassLoader())) {
-            RemoteViews views = new RemoteViews(clustered.system().gate().calls(), server);
+            RemoteViews views = new RemoteViews(clustered.system().endpoint().calls(), server);
             offer(RemoteViews.VIEWS, (_, request) -> views.serve(request));
             offer(RemoteViews.CHANGES, (_, request) -> RemoteViews.change(request, changer));
             remote = views;
@@ -50,7 +50,7 @@ final class DomainViews {
         DomainListener serving = new DomainListener() {
             @Override
             public void started(Engine system) {
-                system.gate()
+                system.endpoint()
                         .calls()
                         .serve(service, request -> CompletableFuture.completedFuture(server.apply(system, request)));
             }
@@ -64,7 +64,7 @@ final class DomainViews {
         Optional<String> obstacle = require(number).state() == ClusterDomain.State.MOVING ? Optional.empty()
                 : clustered.table().whyNotRunning(number);
         return obstacle.isPresent() ? CompletableFuture.failedFuture(KayEndpointException.unavailable(obstacle.get()))
-                : clustered.system().gate().calls().call(number, service, request, timeout);
+                : clustered.system().endpoint().calls().call(number, service, request, timeout);
     }
 
     /** Has the machine of a domain change it, and returns its answer or a {@link ProblemDescriptor}. */

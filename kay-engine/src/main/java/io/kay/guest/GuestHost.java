@@ -42,14 +42,14 @@ import io.kay.store.IdMarks;
  * Where pages of browsers join a system. What is sent to them leaves through {@link Departures}; what they send goes to the
  * inboxes like messages of external threads. Any thread. Has no thread of its own until the first guest joins.
  */
-public final class GuestGate implements AutoCloseable {
+public final class GuestHost implements AutoCloseable {
 
     /** Under this number {@link IdMarks} keep the incarnations of guests. No actor type has it. */
     public static final int NO_TYPE = 0;
     /** Instances are reminded of a gone guest once in this time, however many dead letters it causes. */
     static final long REMINDER_NANOS = 10_000_000_000L;
 
-    private static final Logger LOG = LoggerFactory.getLogger(GuestGate.class);
+    private static final Logger LOG = LoggerFactory.getLogger(GuestHost.class);
 
     private final List<GuestType> types;
     private final Ingress ingress;
@@ -64,8 +64,8 @@ public final class GuestGate implements AutoCloseable {
     private final Departures departures;
     private final Quota<List<Integer>> reminders = new Quota<>(1, REMINDER_NANOS, 0);
 
-    /** The gate of the system with a name, for guests with instances of some types. */
-    public GuestGate(String system, List<GuestType> types, GuestNumbers numbers, Ingress ingress, PendingAsks asks,
+    /** The host of the system with a name, for guests with instances of some types. */
+    public GuestHost(String system, List<GuestType> types, GuestNumbers numbers, Ingress ingress, PendingAsks asks,
             AskExpiry expiry, Callbacks callbacks) {
         this.types = types;
         this.numbers = numbers;

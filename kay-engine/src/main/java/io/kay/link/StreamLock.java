@@ -5,8 +5,8 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
-/** Lets all streams of a domain run side by side, or makes them stand still at once. Any thread. */
-public final class StreamGate {
+/** A read-write lock over all streams of a domain: they run side by side, or all stand still at once. Any thread. */
+public final class StreamLock {
 
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private boolean closed;
@@ -21,7 +21,7 @@ public final class StreamGate {
     /**
      * Enters, for one step of one stream. Call {@link #leave} afterwards.
      *
-     * @return false if the gate is closed for good; the caller is then not inside
+     * @return false if it is closed for good; the caller is then not inside
      */
     boolean enter() {
         lock.readLock().lock();
@@ -46,7 +46,7 @@ public final class StreamGate {
         }
     }
 
-    /** Closes the gate for good and returns when nobody is inside. */
+    /** Closes it for good and returns when nobody is inside. */
     public void close() {
         still(() -> closed = true);
     }

@@ -9,7 +9,7 @@ import io.kay.route.PendingOutboxes;
  * cost both sides more than the messages. The first is taken at once, then others have a moment to gather. After that,
  * outboxes that are still written to publish by themselves. The others are emptied a moment later. Owner only.
  */
-public final class IngressGate {
+public final class OutboxFetcher {
 
     private final Mailbox mailbox;
     private final PendingOutboxes pending;
@@ -22,7 +22,7 @@ public final class IngressGate {
     /** Whether messages come so fast that they gather: the last turn with messages handled several. */
     private boolean crowded;
 
-    IngressGate(Mailbox mailbox, Ingress ingress) {
+    OutboxFetcher(Mailbox mailbox, Ingress ingress) {
         this.mailbox = mailbox;
         this.pending = ingress.routing().registry().pending();
         this.ingress = ingress;

@@ -22,7 +22,7 @@ import io.kay.guest.Guest.Outcome;
 import io.kay.message.Envelope;
 import io.kay.route.GuestType;
 
-class GuestGateTest {
+class GuestHostTest {
 
     private final Engine system = new ActorSystemBuilder().actorType(Board.class)
             .askTimeout(Duration.ofMinutes(1))

@@ -35,10 +35,10 @@ import io.kay.route.Registry;
 import io.kay.timer.Timers;
 import io.kay.world.Questions;
 
-/** Where messages to other domains leave a system, and where those of other domains arrive. Any thread. */
-public final class DomainGate implements DomainEndpoint {
+/** A system's end of its streams: messages to other domains leave here, and theirs arrive. Any thread. */
+public final class LocalEndpoint implements DomainEndpoint {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DomainGate.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LocalEndpoint.class);
 
     /** How long arrivals wait after the journal refused some. */
     private static final long RETRY_NANOS = 200_000_000;
@@ -65,7 +65,7 @@ public final class DomainGate implements DomainEndpoint {
     private volatile Runnable leave = () -> {
     };
 
-    public DomainGate(Ingress ingress, Questions questions, AnswerPages pages, PendingAsks asks, AskExpiry expiry,
+    public LocalEndpoint(Ingress ingress, Questions questions, AnswerPages pages, PendingAsks asks, AskExpiry expiry,
             Timers timers) {
         this.timers = timers;
         this.registry = ingress.routing().registry();

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.JournalException;
+import io.kay.guard.Invariants;
 
 /**
  * The progress of one system's commits. Numbers begin with 1 at each start; 0 stands for the restored state. Any thread.
@@ -75,6 +76,11 @@ public final class Commits {
         return refusal != null;
     }
 
+    /** Why commits fail at present; null if they do not. */
+    public @Nullable Throwable refusal() {
+        return refusal;
+    }
+
     /**
      * Admits new work from outside.
      *
@@ -125,18 +131,23 @@ public final class Commits {
 
     /** Opens the commit after this one. */
     public void endCut(long commit) {
+        assert commit == open : Invariants.broken("each cut ends the open commit");
         open = commit + 1;
     }
 
     public void becameDurable(long commit) {
-        refusal = null;
+        assert durable < commit && commit < open : Invariants.broken("commits become durable in order, after their cuts");
         durable = commit;
         listeners.forEach(listener -> listener.durable(commit));
     }
 
-    /** Refuses new work until the next commit is durable. */
+    /** Refuses new work until {@link #admitAgain}. */
     public void refuse(Throwable reason) {
         refusal = reason;
+    }
+
+    public void admitAgain() {
+        refusal = null;
     }
 
     public void end(RuntimeException reason) {

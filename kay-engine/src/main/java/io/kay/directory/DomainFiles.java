@@ -19,7 +19,7 @@ import io.kay.commit.log.CommitLogCopy;
 import io.kay.file.Disk;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
-import io.kay.image.SnapshotCommit;
+import io.kay.image.CommitSection;
 import io.kay.journal.JournalContents;
 import io.kay.journal.JournalTables;
 import io.kay.snapshot.SnapshotReader;
@@ -45,7 +45,7 @@ public final class DomainFiles {
 
     /** Begins the log after an uploaded snapshot, beside it. Null if no commit can follow that snapshot. */
     public static @Nullable CommitLogCopy logAfter(Disk disk, Path snapshot) throws IOException {
-        CommitLog.Start start = SnapshotCommit.start(SnapshotReader.open(snapshot));
+        CommitLog.Start start = CommitSection.start(SnapshotReader.open(snapshot));
         return start.exists() ? new CommitLogCopy(disk, Objects.requireNonNull(snapshot.getParent()), start) : null;
     }
 

@@ -21,7 +21,7 @@ import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
 import io.kay.image.ImageWriter;
 import io.kay.image.LogPosition;
-import io.kay.image.SnapshotCommit;
+import io.kay.image.CommitSection;
 import io.kay.image.StreamsReader;
 import io.kay.journal.JournalContents;
 import io.kay.journal.JournalTables;
@@ -70,7 +70,7 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
             LogPosition.Start start = newest == null ? LogPosition.Start.FIRST : LogPosition.Start.of(newest);
             IdFile ids = IdFile.open(directory);
             log = new CommitLogReader(directory, newest == null ? null : newest.path(), start.file());
-            SnapshotCommit.read(newest, log);
+            CommitSection.read(newest, log);
             JournalContents journal = JournalContents.read(directory, log.nextFile(), start.expected());
             opened = true;
             return new Persistence(settings, directory, newest, journalSettings, start, journal, ids, log);

@@ -110,7 +110,7 @@ public final class PanicChanges implements CommitPart {
             return read(type, commits);
         }
         try (StoredCommits restored = new StoredCommits()) {
-            restored.add(SnapshotCommit.load(snapshot, RESTORED, restored));
+            restored.add(CommitSection.load(snapshot, RESTORED, restored));
             return read(type, restored);
         }
     }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,13 +26,20 @@ import io.kay.commit.Commits;
 import io.kay.commit.log.CommitLog;
 import io.kay.commit.log.CommitSink;
 import io.kay.commit.log.RemoteLog;
+import io.kay.commit.run.State.Appending;
+import io.kay.commit.run.State.AwaitingSnapshot;
+import io.kay.commit.run.State.Closed;
+import io.kay.commit.run.State.Ended;
+import io.kay.commit.run.State.Gathered;
+import io.kay.commit.run.State.Stalled;
+import io.kay.commit.run.State.Unopened;
+import io.kay.commit.run.State.Written;
 import io.kay.directory.Persistence;
-import io.kay.file.FileProblems;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Interrupts;
+import io.kay.guard.Invariants;
 import io.kay.image.Cut;
 import io.kay.image.LogPosition;
-import io.kay.image.SnapshotCommit;
 import io.kay.lifecycle.TimeSource;
 import io.kay.remote.ClaimedDomain;
 import io.kay.snapshot.SnapshotWriter;
@@ -43,7 +49,11 @@ import io.kay.snapshot.SnapshotWriter;
  *
  * <p>Each commit builds on the one before, so none can be skipped. Where the log cannot take one, a snapshot stands for
  * it, and the log begins anew after that. The first commit of a run is such a snapshot, too. So a log always has the
- * layouts and message classes of its snapshot.
+ * layouts and message classes of its snapshot. {@link State} names the states, and {@link CommitSchedule} says when
+ * a step is due.
+ *
+ * <p>Three numbers follow each other: {@code durable <= flushed < open}. A cut ends the open commit, the disk makes it
+ * flushed, and it is published as durable once this system has checked that it still owns its state.
  */
 public final class Committer {
 
@@ -51,9 +61,6 @@ public final class Committer {
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
-    private static final long UNAWAITED_NANOS = 1_000_000_000;
-    private static final long FIRST_RETRY_NANOS = 50_000_000;
-    private static final long LONGEST_RETRY_NANOS = 2_000_000_000;
     private static final int MAX_BYTES =
             (int) Math.min(CommitLog.MAX_COMMIT_BYTES, Runtime.getRuntime().maxMemory() / 8);
 
@@ -69,44 +76,35 @@ public final class Committer {
     /** Null if the state lies in the directory. */
     private final @Nullable ClaimedDomain claim;
     private final LogBudget budget;
+    private final CommitSchedule schedule;
     private final List<Runnable> fences = new CopyOnWriteArrayList<>();
 
     private final AtomicLong count = new AtomicLong();
     private final AtomicLong pauseNanos = new AtomicLong();
     private final AtomicLong flushNanos = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
-    /** Why new work is refused, and why no cut succeeds. Volatile: written under the lock, read by any thread. */
-    private volatile @Nullable Throwable refusal;
-    private volatile @Nullable Throwable stall;
 
     /** Guards the rest and each cut; taken before the locks of a cut. Fair, or a snapshot might never get it. */
     private final ReentrantLock lock = new ReentrantLock(true);
-    private Mode mode;
-    private Stage stage = Stage.NONE;
+    /** Volatile: written under the lock, read by any thread for the statistics. */
+    private volatile State state = new Unopened();
+    private Phase phase;
     private CommitOutput out = new CommitOutput(MAX_BYTES);
     /** The last commit that is on disk. It is durable for others once the fences have passed. */
     private long flushed;
-    private @Nullable SnapshotCommit snapshot;
+    /** A snapshot runs beside any state: the log goes on while one is taken to shorten it. */
     private boolean snapshotRequested;
-    /** Whether the changes of a cut are in no log. */
-    private boolean dropped;
-    private OptionalLong changeSeen = OptionalLong.empty();
-    private long failedAt;
-    private long retryNanos;
+    private @Nullable SnapshotCommit snapshot;
 
-    private enum Mode {
+    /** How far the system is, whatever the state of its log. */
+    private enum Phase {
         /** A journal has yet to be replayed, so the state is not complete. */
         REPLAYING,
         /** No worker has started. */
         BUILT,
         RUNNING,
-        /** The last cut was made. */
-        ENDING
-    }
-
-    /** How far the commit of the last cut is. */
-    private enum Stage {
-        NONE, CUT, WRITTEN
+        /** The cut of the last snapshot was made. */
+        STOPPING
     }
 
     /** Takes the snapshots that commits need. */
@@ -134,7 +132,8 @@ public final class Committer {
         this.log = claim == null ? new CommitLog(directory, found.journal().nextNumber())
                 : new RemoteLog(claim, Math.max(found.journal().nextNumber(), found.log().unusedFile()));
         this.budget = new LogBudget(directory, stateBytes);
-        this.mode = found.needsReplay() ? Mode.REPLAYING : Mode.BUILT;
+        this.schedule = new CommitSchedule(commits, time);
+        this.phase = found.needsReplay() ? Phase.REPLAYING : Phase.BUILT;
         if (claim != null) { // not on the store's thread, for which the holder of the lock may wait
             var _ = claim.lost().thenAcceptAsync(this::deposed, Thread::startVirtualThread);
         }
@@ -162,9 +161,25 @@ public final class Committer {
     }
 
     public CommitStatistics statistics() {
-        Throwable refused = refusal;
+        Throwable problem = commits.refusal();
+        if (problem == null && state instanceof Stalled(Throwable cause)) {
+            problem = cause;
+        }
         return new CommitStatistics(count.get(), budget.written(), budget.bytes(), Duration.ofNanos(pauseNanos.get()),
-                Duration.ofNanos(flushNanos.get()), failures.get(), refused == null ? stall : refused);
+                Duration.ofNanos(flushNanos.get()), failures.get(), problem);
+    }
+
+    /** Commits may also be ended from outside, as by a simulated crash. */
+    private State state() {
+        return commits.end() == null ? state : new Ended();
+    }
+
+    private void enter(State next) {
+        assert lock.isHeldByCurrentThread() : Invariants.broken("one thread at a time makes commits");
+        assert next.hasLog() == log.isOpen() : Invariants.broken("the state tells whether the log is open");
+        assert commits.durable() <= flushed && flushed < commits.open()
+                : Invariants.broken("durable <= flushed < open");
+        state = next;
     }
 
     private void locked(Runnable action) {
@@ -182,7 +197,7 @@ public final class Committer {
     public long delay() {
         lock.lock();
         try {
-            if (commits.end() != null) {
+            if (state() instanceof Ended) {
                 return NEVER;
             }
             return isUnderWay() ? 0 : Math.min(cutDelay(), snapshotDelay());
@@ -192,38 +207,31 @@ public final class Committer {
     }
 
     private boolean isUnderWay() {
-        return stage != Stage.NONE || flushed > commits.durable();
+        return state.isStoring() || flushed > commits.durable();
     }
 
     private long demandDelay() {
-        if (commits.isWanted() || stall != null) {
-            return 0;
-        }
-        if (mode != Mode.RUNNING || !commits.hasChanged()) {
-            return NEVER;
-        }
-        if (changeSeen.isEmpty()) {
-            changeSeen = OptionalLong.of(time.nanoTime());
-        }
-        return Math.max(0, UNAWAITED_NANOS - (time.nanoTime() - changeSeen.getAsLong()));
-    }
-
-    private long retryDelay() {
-        return retryNanos == 0 ? 0 : Math.max(0, retryNanos - (time.nanoTime() - failedAt));
+        return schedule.demandDelay(phase == Phase.RUNNING);
     }
 
     private long cutDelay() {
-        return log.isOpen() ? Math.max(demandDelay(), stall == null ? 0 : retryDelay()) : NEVER;
+        return switch (state()) {
+            case Appending _ -> demandDelay();
+            case Stalled _ -> schedule.retryDelay();
+            case Unopened _, Gathered _, Written _, AwaitingSnapshot _, Closed _, Ended _ -> NEVER;
+        };
     }
 
     private long snapshotDelay() {
-        if (snapshotRequested || snapshot != null || mode == Mode.REPLAYING || mode == Mode.ENDING) {
+        if (snapshotRequested || snapshot != null || phase == Phase.REPLAYING || phase == Phase.STOPPING) {
             return NEVER;
         }
-        if (log.isOpen()) {
-            return budget.wantsSnapshot() ? retryDelay() : NEVER;
-        }
-        return Math.max(dropped ? 0 : demandDelay(), retryDelay());
+        return switch (state()) {
+            case Unopened _ -> Math.max(demandDelay(), schedule.retryDelay());
+            case AwaitingSnapshot _ -> schedule.retryDelay();
+            case Appending _, Stalled _ -> budget.wantsSnapshot() ? schedule.retryDelay() : NEVER;
+            case Gathered _, Written _, Closed _, Ended _ -> NEVER;
+        };
     }
 
     /**
@@ -234,12 +242,12 @@ public final class Committer {
     public boolean step() {
         lock.lock();
         try {
-            if (commits.end() != null) {
+            if (state() instanceof Ended) {
                 return false;
             }
             if (flushed > commits.durable()) {
                 publish();
-            } else if (stage != Stage.NONE) {
+            } else if (state.isStoring()) {
                 store();
             } else if (snapshotDelay() == 0) {
                 var _ = requestSnapshot();
@@ -256,30 +264,34 @@ public final class Committer {
         try {
             cut.commit(patience, () -> gather(null));
             pauseNanos.addAndGet(cut.pause().toNanos());
-        } catch (RuntimeException | Error e) { // no change is lost, so the next cut may follow in the same log
-            if (stall == null) {
+        } catch (RuntimeException | Error e) {
+            if (!(state instanceof Stalled)) {
                 LOG.error("Nothing is acknowledged until the workers can be stopped for a commit", e);
             }
-            stall = e;
+            if (state instanceof Appending || state instanceof Stalled) { // else the changes were gathered before
+                enter(new Stalled(e));
+            }
             failures.incrementAndGet();
-            failedAt = time.nanoTime();
-            retryNanos = FIRST_RETRY_NANOS;
+            schedule.cutFailed();
         }
     }
 
     /** At a cut. */
     private void gather(@Nullable SnapshotCommit ofSnapshot) {
+        assert !state.isStoring() : Invariants.broken("a commit is flushed before the next one is cut");
         long number = commits.open();
-        stall = null;
-        changeSeen = OptionalLong.empty();
+        schedule.cutMade();
         commits.beginCut();
         try {
-            if (log.isOpen()) {
+            if (state.hasLog()) {
                 gatherChanges();
             }
             if (ofSnapshot != null) {
-                ofSnapshot.number = number;
-                gatherBases(ofSnapshot.bases);
+                if (!state.hasLog()) {
+                    enter(new AwaitingSnapshot());
+                    parts.forEach(CommitPart::reset);
+                }
+                ofSnapshot.gatherBases(parts);
             }
         } finally {
             commits.endCut(number);
@@ -292,25 +304,12 @@ public final class Committer {
             for (CommitPart part : parts) {
                 part.write(out);
             }
-            stage = Stage.CUT;
+            enter(new Gathered());
         } catch (CommitOutput.TooLargeException e) {
             LOG.debug("A snapshot takes the place of a commit", e);
-            drop();
+            leaveToSnapshot();
         } catch (RuntimeException | Error e) {
             fail(e);
-        }
-    }
-
-    private void gatherBases(List<CommitPart.Base> bases) {
-        if (!log.isOpen()) {
-            dropped = true;
-            parts.forEach(CommitPart::reset);
-        }
-        for (CommitPart part : parts) {
-            CommitPart.Base base = part.base();
-            if (base != null) {
-                bases.add(base);
-            }
         }
     }
 
@@ -318,7 +317,7 @@ public final class Committer {
     private void store() {
         long begin = time.nanoTime();
         try {
-            if (stage == Stage.WRITTEN) {
+            if (state instanceof Written) {
                 log.flush();
                 count.incrementAndGet();
                 stored();
@@ -328,12 +327,12 @@ public final class Committer {
                 }
                 stored();
             } else if (budget.isExhausted()) {
-                drop();
+                leaveToSnapshot();
             } else {
                 ByteBuffer commit = out.finish();
                 budget.add(commit.remaining());
                 log.append(commit, snapshot != null && snapshot.number == commits.open() - 1);
-                stage = Stage.WRITTEN;
+                enter(new Written());
             }
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
@@ -342,29 +341,25 @@ public final class Committer {
     }
 
     private void stored() {
-        stage = Stage.NONE;
         flushed = commits.open() - 1;
+        enter(new Appending());
     }
 
     private void storeAll() {
-        while (stage != Stage.NONE) {
+        while (state.isStoring()) {
             store();
         }
     }
 
     private void publish() {
-        if (commits.end() != null || flushed <= commits.durable() || !passesFences()) {
+        if (state() instanceof Ended || flushed <= commits.durable() || !passesFences()) {
             return;
         }
-        if (refusal != null && !dropped) {
-            refusal = null;
+        if (commits.isRefusing() && !(state instanceof AwaitingSnapshot)) { // else a later commit has failed
+            commits.admitAgain();
             LOG.info("Commits are written again");
         }
         commits.becameDurable(flushed);
-        Throwable later = refusal;
-        if (later != null) {
-            commits.refuse(later);
-        }
     }
 
     private boolean passesFences() {
@@ -387,56 +382,39 @@ public final class Committer {
 
     // Failures
 
-    /** Leaves it to a snapshot. */
-    private void drop() {
-        stage = Stage.NONE;
-        dropped = true;
+    private void leaveToSnapshot() {
         log.abandon();
+        enter(new AwaitingSnapshot());
     }
 
+    /** New work is refused until a snapshot has taken the place of the log, and a commit is published. */
     private void fail(Throwable cause) {
-        drop();
-        KayException reason = cause instanceof KayException known ? known : explain(cause);
-        if (refusal == null && (claim == null || !directory.isLost())) {
+        leaveToSnapshot();
+        KayException reason = WriteFailures.explain(directory, cause);
+        if (!commits.isRefusing() && (claim == null || !directory.isLost())) {
             LOG.error("A commit failed. Messages from outside are refused until a snapshot takes its place", reason);
         }
         failures.incrementAndGet();
-        refusal = reason;
         commits.refuse(reason);
         if (directory.isLost()) {
             commits.end(reason);
         }
     }
 
-    /** The files of a deposed owner fail in many ways, none of which tells the reason. */
-    private SnapshotException explain(Throwable cause) {
-        try {
-            directory.look();
-        } catch (SnapshotException e) {
-            return directory.isLost() ? e : unwritable(cause);
-        }
-        return unwritable(cause);
-    }
-
-    private SnapshotException unwritable(Throwable cause) {
-        return new SnapshotException("The commit log in " + directory.path().toAbsolutePath() + " cannot be written: "
-                + (cause instanceof IOException e ? FileProblems.of(e) + ". Make room, or make the directory writable"
-                        : cause),
-                cause);
-    }
-
     // Snapshots
 
     private CompletableFuture<?> requestSnapshot() {
         snapshotRequested = true;
-        return snapshots.take(mode == Mode.BUILT).thenAccept(failure -> locked(() -> {
+        return snapshots.take(phase == Phase.BUILT).thenAccept(failure -> locked(() -> {
             snapshotRequested = false;
-            if (!log.isOpen() && mode != Mode.ENDING) {
+            if (!state.hasLog() && phase != Phase.STOPPING) {
                 failure.ifPresent(this::fail);
             }
-            failedAt = time.nanoTime();
-            retryNanos = failure.isEmpty() && (log.isOpen() || refusal == null) ? 0
-                    : Math.clamp(2 * retryNanos, FIRST_RETRY_NANOS, LONGEST_RETRY_NANOS);
+            if (failure.isEmpty() && (state.hasLog() || !commits.isRefusing())) {
+                schedule.snapshotHelped();
+            } else {
+                schedule.snapshotFailed();
+            }
             commits.wake();
         }));
     }
@@ -454,18 +432,17 @@ public final class Committer {
             if (end != null) {
                 throw new SnapshotException("No snapshot was taken: " + end.getMessage(), end);
             }
-            SnapshotCommit commit = new SnapshotCommit(isLast ? log.prepareEnd() : log.prepare());
+            SnapshotCommit commit = new SnapshotCommit(isLast ? log.prepareEnd() : log.prepare(), commits.open());
             snapshot = commit;
             position.skipTo(commit.start.file());
             cutting.accept(() -> gather(commit));
             storeAll();
             leaveFile(isLast);
-            commit.logged = !dropped;
-            commit.written = budget.written();
-            commit.position = claim == null ? 0 : claim.position();
+            commit.logEndsAt(!(state instanceof AwaitingSnapshot), budget.written(),
+                    claim == null ? 0 : claim.position());
             out = new CommitOutput(MAX_BYTES); // one large commit must not take its memory for ever
         } catch (IOException e) {
-            throw unwritable(e);
+            throw WriteFailures.unwritable(directory, e);
         } finally {
             lock.unlock();
             commits.wake();
@@ -474,14 +451,21 @@ public final class Committer {
 
     private void leaveFile(boolean isLast) {
         if (isLast) {
-            mode = Mode.ENDING;
-            log.close();
-        } else if (log.isOpen()) {
+            phase = Phase.STOPPING;
+            closeLog();
+        } else if (state.hasLog()) {
             try {
                 log.roll();
             } catch (IOException | RuntimeException | Error e) {
                 fail(e);
             }
+        }
+    }
+
+    private void closeLog() {
+        log.close();
+        if (state.hasLog()) {
+            enter(new Closed());
         }
     }
 
@@ -494,7 +478,7 @@ public final class Committer {
     public void uploadSnapshot(String name) {
         if (claim != null) {
             try {
-                claim.upload(directory.complete(name), Objects.requireNonNull(snapshot).position);
+                claim.upload(directory.complete(name), Objects.requireNonNull(snapshot).position());
             } catch (RuntimeException | Error e) {
                 directory.tryRemove(directory.complete(name));
                 throw e;
@@ -505,8 +489,8 @@ public final class Committer {
     public void completeSnapshot(long number) {
         locked(() -> {
             SnapshotCommit commit = Objects.requireNonNull(snapshot);
-            budget.freed(commit.written);
-            if (!commit.logged) {
+            budget.freed(commit.written());
+            if (!commit.isLogged()) {
                 restart(commit, number);
             }
         });
@@ -518,9 +502,10 @@ public final class Committer {
             if (commit.start.exists()) {
                 log.restart(snapshotNumber);
             }
-            dropped = false;
+            assert commit.number == commits.open() - 1 : Invariants.broken("no cut is made while the log is away");
             flushed = commit.number;
-            if (refusal != null) {
+            enter(commit.start.exists() ? new Appending() : new Closed());
+            if (commits.isRefusing()) {
                 commits.want(commits.open()); // ends the refusal even if this commit was published before
             }
         } catch (IOException | RuntimeException | Error e) {
@@ -533,7 +518,7 @@ public final class Committer {
         locked(() -> snapshot = null);
         commits.wake();
         if (commit != null) {
-            commit.bases.forEach(CommitPart.Base::release);
+            commit.release();
         }
     }
 
@@ -545,12 +530,12 @@ public final class Committer {
      */
     public void start(boolean restored, Runnable startWorkers) {
         locked(() -> {
-            if (mode == Mode.BUILT) {
-                if (restored && !log.isOpen()) {
+            if (phase == Phase.BUILT) {
+                if (restored && !state.hasLog()) {
                     var _ = Interrupts.setAside(this::requestSnapshot);
                     publish();
                 }
-                mode = Mode.RUNNING;
+                phase = Phase.RUNNING;
             }
             startWorkers.run();
         });
@@ -562,10 +547,10 @@ public final class Committer {
         CompletableFuture<?> taken;
         lock.lock();
         try {
-            if (mode != Mode.REPLAYING) {
+            if (phase != Phase.REPLAYING) {
                 return;
             }
-            mode = Mode.RUNNING;
+            phase = Phase.RUNNING;
             taken = requestSnapshot();
         } finally {
             lock.unlock();
@@ -579,15 +564,15 @@ public final class Committer {
         CompletableFuture<?> fallback = CompletableFuture.completedFuture(null);
         lock.lock();
         try {
-            if (mode != Mode.RUNNING || commits.end() != null || stall != null) {
+            if (phase != Phase.RUNNING || state() instanceof Ended || state instanceof Stalled) {
                 return;
             }
             storeAll();
-            if (log.isOpen()) {
+            if (state.hasLog()) {
                 cut();
                 storeAll();
             }
-            if (!log.isOpen() && (dropped || demandDelay() != NEVER)) {
+            if (state instanceof AwaitingSnapshot || (state instanceof Unopened && demandDelay() != NEVER)) {
                 fallback = requestSnapshot();
             }
         } finally {
@@ -604,7 +589,7 @@ public final class Committer {
                 storeAll();
                 publish();
             } finally {
-                log.close();
+                closeLog();
                 commits.end(reason);
                 commits.wake();
             }

@@ -1,7 +1,6 @@
 package io.kay.image;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -16,34 +15,21 @@ import io.kay.snapshot.SnapshotWriter;
 import io.kay.snapshot.StoredSection;
 
 /**
- * The commit at the cut of one snapshot, and the section by which the snapshot leads to the commits after it. Only the
- * thread that takes the snapshot.
+ * The section by which a snapshot leads to the commits after it.
  *
  * <pre>
  * run (8) | first file (8) | whether it exists (1) | the sections of all {@link CommitPart.Base}s
  * </pre>
  */
-public final class SnapshotCommit {
+public final class CommitSection {
 
     private static final String SECTION = "commits";
     private static final int START_BYTES = 2 * Long.BYTES + 1;
     private static final int MOST_ON_HEAP = 1 << 20;
 
-    public final List<CommitPart.Base> bases = new ArrayList<>();
-    public final CommitLog.Start start;
-    public long number;
-    /** Whether the log has it. If not, it is durable only with the snapshot. */
-    public boolean logged;
-    /** Bytes that the run had logged by then. */
-    public long written;
-    /** Its place in the log of a remote store. */
-    public long position;
+    private CommitSection() {}
 
-    public SnapshotCommit(CommitLog.Start start) {
-        this.start = start;
-    }
-
-    public void write(SnapshotWriter writer) {
+    public static void write(SnapshotWriter writer, CommitLog.Start start, List<CommitPart.Base> bases) {
         try (CommitOutput out = CommitOutput.ofSnapshot()) {
             out.writeLong(start.run());
             out.writeLong(start.file());

@@ -1,0 +1,68 @@
+package io.kay.commit.run;
+
+import java.util.OptionalLong;
+
+import io.kay.commit.Commits;
+import io.kay.lifecycle.TimeSource;
+
+/** Says when the next commit is wanted, and how long to wait after a failure. Under the lock of its {@link Committer}. */
+final class CommitSchedule {
+
+    private static final long UNAWAITED_NANOS = 1_000_000_000;
+    private static final long FIRST_RETRY_NANOS = 50_000_000;
+    private static final long LONGEST_RETRY_NANOS = 2_000_000_000;
+
+    private final Commits commits;
+    private final TimeSource time;
+    /** When the first change after the last cut was seen. */
+    private OptionalLong changeSeen = OptionalLong.empty();
+    private long failedAt;
+    private long retryNanos;
+
+    CommitSchedule(Commits commits, TimeSource time) {
+        this.commits = commits;
+        this.time = time;
+    }
+
+    /**
+     * Nanoseconds until a commit is wanted, or {@link Committer#NEVER}.
+     *
+     * @param running whether changes for which nobody waits count too
+     */
+    long demandDelay(boolean running) {
+        if (commits.isWanted()) {
+            return 0;
+        }
+        if (!running || !commits.hasChanged()) {
+            return Committer.NEVER;
+        }
+        if (changeSeen.isEmpty()) {
+            changeSeen = OptionalLong.of(time.nanoTime());
+        }
+        return Math.max(0, UNAWAITED_NANOS - (time.nanoTime() - changeSeen.getAsLong()));
+    }
+
+    /** Nanoseconds until what has failed may be tried again. */
+    long retryDelay() {
+        return retryNanos == 0 ? 0 : Math.max(0, retryNanos - (time.nanoTime() - failedAt));
+    }
+
+    void cutMade() {
+        changeSeen = OptionalLong.empty();
+    }
+
+    /** The cut has waited long for its handlers already, so the delay does not grow. */
+    void cutFailed() {
+        failedAt = time.nanoTime();
+        retryNanos = FIRST_RETRY_NANOS;
+    }
+
+    void snapshotHelped() {
+        retryNanos = 0;
+    }
+
+    void snapshotFailed() {
+        failedAt = time.nanoTime();
+        retryNanos = Math.clamp(2 * retryNanos, FIRST_RETRY_NANOS, LONGEST_RETRY_NANOS);
+    }
+}

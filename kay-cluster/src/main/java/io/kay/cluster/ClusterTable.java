@@ -119,6 +119,7 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
             return new Outcome(this, outcome.refusal);
         }
         ClusterTable next = new Drains(outcome.table).withoutStuck();
+        assert TableInvariants.hold(this, next);
         boolean undisturbed = next.machines.equals(machines) && next.domains.equals(domains);
         return new ClusterTable(version + 1, next.voters, next.machines, next.domains, next.numbers,
                 undisturbed ? next.snapshots : next.snapshots.disturbed(), next.facts).accepted();

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.guard.Invariants;
 
 /** What the owner of one domain has yet to write, and what it knows to be durable. Any thread. */
 final class Backlog {
@@ -61,6 +62,7 @@ final class Backlog {
     }
 
     synchronized void uploaded(long number) {
+        assert number > snapshot : Invariants.broken("snapshots are uploaded in order");
         snapshot = number;
     }
 
@@ -79,6 +81,7 @@ final class Backlog {
      * @throws SnapshotException if the claim has ended, or the writer has failed for too long
      */
     synchronized void await(long position, long check, Supplier<Optional<SnapshotException>> outage) {
+        assert position <= position() && check <= checks : Invariants.broken("an owner waits only for what it asked for");
         boolean interrupted = false;
         try {
             while (head < position || passedChecks < check) {
@@ -131,7 +134,13 @@ final class Backlog {
                 checks);
     }
 
+    @SuppressWarnings("ReferenceEquality") // the very array that was appended
     synchronized void done(Step step) {
+        assert step.head == head : Invariants.broken("rows follow each other without a gap, and each counts once");
+        assert step.commit == null || step.commit == commits.peek()
+                : Invariants.broken("a row has only one possible body");
+        assert step.checks >= passedChecks : Invariants.broken("checks pass in order");
+        assert !lost.isDone() : Invariants.broken("nothing of a deposed owner becomes durable");
         if (step.commit != null) {
             commits.remove();
             head++;

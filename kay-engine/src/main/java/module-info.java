@@ -12,6 +12,7 @@ module io.kay.engine {
     exports io.kay;
     exports io.kay.annotation;
     exports io.kay.api;
+    exports io.kay.commits;
     exports io.kay.domain;
     exports io.kay.engine;
     exports io.kay.inspect;

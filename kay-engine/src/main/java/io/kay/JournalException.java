@@ -3,10 +3,11 @@ package io.kay;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal or a commit could not be written or read. A message that could not be written was not acknowledged.
- * {@link #mayTakeEffect} tells whether it was sent nevertheless.
+ * The journal could not be written or read. A message that could not be written was not acknowledged.
+ * {@link #mayTakeEffect} tells whether it was sent nevertheless. Commits fail with the subclass
+ * {@code io.kay.commits.CommitException}.
  */
-public final class JournalException extends KayException {
+public non-sealed class JournalException extends KayException {
 
     private static final long serialVersionUID = 1L;
 

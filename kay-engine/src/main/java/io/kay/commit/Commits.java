@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.JournalException;
+import io.kay.commits.CommitException;
 import io.kay.guard.Invariants;
 
 /**
@@ -84,12 +84,12 @@ public final class Commits {
     /**
      * Admits new work from outside.
      *
-     * @throws JournalException while commits fail
+     * @throws CommitException while commits fail
      */
     public void requireWritable() {
         Throwable reason = refusal;
         if (reason != null) {
-            throw new JournalException("The message was not sent, as commits cannot be written: " + reason.getMessage()
+            throw new CommitException("The message was not sent, as commits cannot be written: " + reason.getMessage()
                     + (end == null ? ". The system keeps trying; repeat the call later" : ""), reason);
         }
     }

@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.GateStatistics;
-import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.commit.Commits;
+import io.kay.commits.CommitException;
 import io.kay.guard.Durations;
 import io.kay.guard.Invariants;
 import io.kay.route.Scheduler;
@@ -27,8 +27,6 @@ public final class OutputGate implements Commits.Listener {
     /** What an output needs that follows from no state of this domain. */
     public static final long NO_COMMIT = 0;
 
-    /** A sender that does not want to wait for room must still wait for a flush. */
-    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
     /** Simulated time stands still for so many steps of a wait, so that only a commit that is stuck moves it. */
     private static final int TIMELESS_STEPS = 10_000;
     private static final long STEP_NANOS = 1_000_000;
@@ -76,7 +74,7 @@ public final class OutputGate implements Commits.Listener {
         this.commits = commits;
         this.execution = execution;
         this.workers = workers;
-        this.timeout = timeout.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : timeout;
+        this.timeout = timeout;
         commits.listen(this);
     }
 
@@ -155,7 +153,7 @@ public final class OutputGate implements Commits.Listener {
         if (end instanceof ActorSystemStoppedException) {
             throw new ActorSystemStoppedException(String.valueOf(end.getMessage()));
         } else if (end != null) {
-            throw new JournalException("The message was not sent, as commits have ended: " + end.getMessage(), end);
+            throw new CommitException("The message was not sent, as commits have ended: " + end.getMessage(), end);
         }
         commits.requireWritable();
     }
@@ -248,8 +246,8 @@ public final class OutputGate implements Commits.Listener {
             return KayException
                     .inDoubt(new ActorSystemStoppedException("The system stopped before the commit" + advice));
         }
-        return KayException.inDoubt(new JournalException(end == null
-                ? "No commit within " + timeout + " (kay.inbox.max-wait): " + delay() + advice
+        return KayException.inDoubt(new CommitException(end == null
+                ? "No commit within " + timeout + " (kay.commits.timeout): " + delay() + advice
                 : "Commits have ended: " + end.getMessage() + advice, end));
     }
 

@@ -7,8 +7,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.JournalException;
 import io.kay.KayException;
+import io.kay.commits.CommitException;
 import io.kay.door.Durability;
 import io.kay.door.Entry;
 import io.kay.door.OutputGate;
@@ -72,9 +72,9 @@ public final class Relayed implements Durability {
         long deadline = System.nanoTime() + Durations.nanos(timeout);
         while (!Interrupts.setAside(() -> peers.await(peer, deadline - System.nanoTime()))) {
             if (deadline - System.nanoTime() <= 0) {
-                throw KayException.inDoubt(new JournalException("Domain " + peer.domain()
+                throw KayException.inDoubt(new CommitException("Domain " + peer.domain()
                         + " has not confirmed a commit within "
-                        + timeout + " (kay.inbox.max-wait); the health of the cluster tells why. The call may"
+                        + timeout + " (kay.commits.timeout); the health of the cluster tells why. The call may"
                         + " take effect or not; repeat it only with a request id"));
             }
         }

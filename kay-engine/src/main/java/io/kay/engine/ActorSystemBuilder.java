@@ -76,6 +76,7 @@ public final class ActorSystemBuilder {
     private @Nullable SnapshotSettings snapshots;
     private @Nullable JournalSettings journal;
     private boolean commits;
+    private CommitSettings commit = CommitSettings.DEFAULT;
     private Set<String> discardFields = Set.of();
     private Duration keepBeforeUpgrade = UpgradeSettings.KEEP;
     private @Nullable DomainStore store;
@@ -299,6 +300,18 @@ public final class ActorSystemBuilder {
      */
     public ActorSystemBuilder commits(boolean value) {
         commits = value;
+        return this;
+    }
+
+    /**
+     * How long a sender waits for its commit before it gets a {@link io.kay.commits.CommitException}. By default as long
+     * as {@link #inboxWait}, but at least a second.
+     *
+     * @param value more than 0
+     * @return this
+     */
+    public ActorSystemBuilder commitTimeout(Duration value) {
+        commit = commit.timeout(value);
         return this;
     }
 
@@ -577,7 +590,7 @@ public final class ActorSystemBuilder {
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
                 List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun, tracing,
-                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun));
+                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun), commit);
     }
 
     private Engine buildWhole(boolean dryRun) {

@@ -187,7 +187,8 @@ final class Assembly {
                 full -> diagnosis().of(full));
         DomainIdentity identity = settings.identity();
         long run = identity == null ? 0 : Runs.of(identity);
-        OutputGate outputGate = new OutputGate(commits, execution, workers, settings.inboxWait());
+        OutputGate outputGate =
+                new OutputGate(commits, execution, workers, settings.commit().timeoutOr(settings.inboxWait()));
         HeldFrames heldFrames = new HeldFrames(commits, outputGate);
         Peers peers = new Peers(registry, workers);
         JournalSettings journal = persistence == null ? null : persistence.journalSettings();

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.JournalException;
 import io.kay.commit.StoredCommits;
+import io.kay.commits.CommitException;
 import io.kay.file.Disk;
 import io.kay.file.LogFile;
 import io.kay.file.Rollback;
@@ -54,7 +54,7 @@ public final class CommitLogReader implements AutoCloseable {
      * Adds the log to {@link #commits}, and flushes it, as its writer may have died before it could.
      *
      * @param start null if the snapshot was taken without commits
-     * @throws JournalException if a file is damaged, missing or unreadable, or belongs to another snapshot
+     * @throws CommitException if a file is damaged, missing or unreadable, or belongs to another snapshot
      */
     public void read(CommitLog.@Nullable Start start) {
         try {
@@ -68,7 +68,7 @@ public final class CommitLogReader implements AutoCloseable {
             }
             requireNoOtherLog();
         } catch (IOException e) {
-            throw new JournalException("The journal files in " + directory.path() + " cannot be read: " + e, e);
+            throw new CommitException("The journal files in " + directory.path() + " cannot be read: " + e, e);
         }
     }
 
@@ -156,12 +156,12 @@ public final class CommitLogReader implements AutoCloseable {
         }
     }
 
-    private JournalException withoutSnapshot(Path file) {
+    private CommitException withoutSnapshot(Path file) {
         return refused(file, "continues a snapshot or log that is missing");
     }
 
-    private JournalException refused(Path file, String why) {
-        return new JournalException("The commit log " + file.toAbsolutePath() + " " + why
+    private CommitException refused(Path file, String why) {
+        return new CommitException("The commit log " + file.toAbsolutePath() + " " + why
                 + ". Restore the directory from a copy. Or, to lose all that was acknowledged"
                 + (snapshot == null ? ", move all journal files away"
                         : " after the snapshot, move all journal files away and create the empty file "

@@ -105,6 +105,7 @@ final class ActorSystemFactory {
                 .forEach(type -> builder.panicScope(type.getKey(), type.getValue()));
         keep(properties.snapshot(), properties.journal(), directory, builder);
         builder.commits(properties.commits().enabled());
+        KayCommitProperties.apply(beanFactory.getBean(Environment.class), builder);
         KayUpgradeProperties.apply(beanFactory.getBean(Environment.class), builder);
         if (properties.memoryLimit() != null) {
             builder.memoryLimit(properties.memoryLimit().toBytes());

@@ -1,5 +1,6 @@
 package io.kay.commit;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,6 +23,7 @@ public final class Commits {
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final AtomicLong wanted = new AtomicLong();
     private final LongAdder requests = new LongAdder();
+    private volatile Duration interval = Duration.ofSeconds(1);
     private volatile long open = 1;
     private volatile long durable;
     private volatile boolean changed;
@@ -34,6 +36,12 @@ public final class Commits {
 
         /** This commit and all before it are durable. */
         void durable(long commit);
+
+        /** The open commit has got its first change. Unlike the others, several threads may call this at once. */
+        default void changed(long commit) {}
+
+        /** The cut of this commit is made. No handler runs. */
+        default void cut(long commit) {}
 
         /** No further commit will become durable, as the system has stopped or lost its directory. */
         default void ended(RuntimeException reason) {}
@@ -59,12 +67,24 @@ public final class Commits {
         }
     }
 
-    /** Something has changed for which nobody waits. A commit follows within about a second. */
+    /** Something has changed for which nobody waits. A commit begins within the {@link #interval}. */
     public void changed() {
         if (!changed) {
             changed = true;
+            long commit = open;
+            listeners.forEach(listener -> listener.changed(commit));
             wake();
         }
+    }
+
+    /** The longest time from a change to the beginning of its commit, unless an earlier commit is still under way. */
+    public Duration interval() {
+        return interval;
+    }
+
+    /** Sets the {@link #interval}. While the system is built. */
+    public void beginWithin(Duration time) {
+        interval = time;
     }
 
     public void listen(Listener listener) {
@@ -133,6 +153,7 @@ public final class Commits {
     public void endCut(long commit) {
         assert commit == open : Invariants.broken("each cut ends the open commit");
         open = commit + 1;
+        listeners.forEach(listener -> listener.cut(commit));
     }
 
     public void becameDurable(long commit) {

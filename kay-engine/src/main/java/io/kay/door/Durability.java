@@ -96,6 +96,11 @@ public interface Durability {
         return true;
     }
 
+    /** Whether a thread that waits for an answer completes its future itself, and so saves the callback thread. */
+    default boolean handsAnswersOver() {
+        return false;
+    }
+
     /** Where a worker has the continuations of futures run, given the threads for callbacks. */
     default Executor continuations(Executor callbacks) {
         return Runnable::run;

@@ -123,6 +123,11 @@ public final class OutputGate implements Commits.Listener {
         fencesReads = true;
     }
 
+    /** Whether another process may take the domain over. */
+    public boolean fencesReads() {
+        return fencesReads;
+    }
+
     /** Whether the open commit must contain all unread questions, as {@code together} acknowledges one. At a cut. */
     public boolean acknowledgesQuestions() {
         return withQuestions > commits.durable();

@@ -100,6 +100,11 @@ public final class JournalToCommits implements Durability {
     }
 
     @Override
+    public boolean handsAnswersOver() {
+        return commits.handsAnswersOver();
+    }
+
+    @Override
     public Executor continuations(Executor callbacks) {
         return commits.continuations(callbacks);
     }

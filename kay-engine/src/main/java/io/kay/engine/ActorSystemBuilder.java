@@ -24,6 +24,7 @@ import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
 import io.kay.api.Internal;
+import io.kay.commits.CommitSync;
 import io.kay.directory.Persistence;
 import io.kay.directory.StateLocation;
 import io.kay.directory.UpgradeSettings;
@@ -304,6 +305,29 @@ public final class ActorSystemBuilder {
     }
 
     /**
+     * Whether callers wait for their commit, which is the default, or are acknowledged up to an
+     * {@linkplain #commitInterval interval} before it. Only with {@link #commits}.
+     *
+     * @param value the new value
+     * @return this
+     */
+    public ActorSystemBuilder commitSync(CommitSync value) {
+        commit = commit.sync(value);
+        return this;
+    }
+
+    /**
+     * With {@link CommitSync#INTERVAL}, the longest time from a change to the beginning of its commit; 100 ms by default.
+     *
+     * @param value 1 ms to 1 hour
+     * @return this
+     */
+    public ActorSystemBuilder commitInterval(Duration value) {
+        commit = commit.interval(value);
+        return this;
+    }
+
+    /**
      * How long a sender waits for its commit before it gets a {@link io.kay.commits.CommitException}. By default as long
      * as {@link #inboxWait}, but at least a second.
      *
@@ -549,6 +573,7 @@ public final class ActorSystemBuilder {
     public Front buildFront() {
         requireUsableDomain();
         requireUsableCommits();
+        commit.requireUsableOnPods();
         workers(1).partitions(1).commits(false); // no handler runs there
         return new Front(Assembly.ofFront(settings(false), execution, types));
     }
@@ -569,6 +594,7 @@ public final class ActorSystemBuilder {
     }
 
     private void requireUsableCommits() {
+        commit.requireCommits(commits, snapshots != null);
         boolean remote = store != null || claimed != null;
         if (remote && (!commits || journal != null)) {
             throw new IllegalArgumentException("kay.store.type=jdbc (builder: store) keeps only commits. Set"

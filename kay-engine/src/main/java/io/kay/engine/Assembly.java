@@ -26,12 +26,15 @@ import io.kay.door.InboxRoom;
 import io.kay.door.Ingress;
 import io.kay.door.OutputGate;
 import io.kay.durability.Committed;
+import io.kay.durability.CommittedAtIntervals;
 import io.kay.durability.HeldFrames;
 import io.kay.durability.JournalToCommits;
 import io.kay.durability.Journaled;
+import io.kay.durability.LossWindow;
 import io.kay.durability.Peers;
 import io.kay.durability.Relayed;
 import io.kay.durability.Volatile;
+import io.kay.file.IdFile;
 import io.kay.guest.GuestHost;
 import io.kay.guest.GuestNumbers;
 import io.kay.image.ClockChanges;
@@ -196,7 +199,11 @@ final class Assembly {
         if (front) {
             durability = new Relayed(peers, outputGate.timeout());
         } else if (settings.commits()) {
-            Durability committed = new Committed(outputGate, heldFrames, peers, workers, settings.inboxWait());
+            Durability committed = switch (settings.commit().sync()) {
+                case ALWAYS -> new Committed(outputGate, heldFrames, peers, workers, settings.inboxWait());
+                case INTERVAL -> new CommittedAtIntervals(outputGate, heldFrames, peers, workers, settings.inboxWait(),
+                        lossWindow(outputGate, Objects.requireNonNull(persistence).ids()));
+            };
             durability = journaled == null ? committed : new JournalToCommits(journaled, committed);
         } else if (journaled != null) {
             durability = journaled;
@@ -279,6 +286,11 @@ final class Assembly {
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
                 timers, callbacks, results, ingress, scans, queryBudget, execution,
                 stored.snapshots().orElse(null), stored::journal);
+    }
+
+    private LossWindow lossWindow(OutputGate outputGate, IdFile ids) {
+        return LossWindow.of(commits, outputGate, execution, settings.commit().interval(),
+                () -> lifeCycle.phase() == LifeCycle.Phase.RUNNING && ids.isSaved());
     }
 
     private GuestHost guests(List<GuestType> guestTypes, @Nullable Persistence persistence) {

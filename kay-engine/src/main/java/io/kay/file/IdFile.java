@@ -63,7 +63,8 @@ public final class IdFile implements IdMarks {
     private long number;
     private long starts;
     private final Map<Integer, Noted> notes = new TreeMap<>();
-    private boolean failing;
+    /** Volatile: written under this, read without waiting for a write. */
+    private volatile boolean failing;
     private long failedAt;
 
     /**
@@ -222,6 +223,12 @@ public final class IdFile implements IdMarks {
         return starts;
     }
 
+    /** Whether the last {@link #save} is durable. If not, a crash may lose an id that no commit has, and repeat it. */
+    public boolean isSaved() {
+        ClaimedDomain claim = directory.claim();
+        return claim == null ? !failing : claim.hasSavedIds();
+    }
+
     @Override
     public synchronized void note(int type, int slots, int versions) {
         notes.merge(type, new Noted(slots, versions), (old, added) -> old.and(added.slots, added.versions));
@@ -231,7 +238,7 @@ public final class IdFile implements IdMarks {
     @SuppressWarnings("ByteBufferBackingArray") // a record fills its array
     public synchronized boolean save() {
         ClaimedDomain claim = directory.claim();
-        if (claim != null) { // it is durable before any later commit, so before any of these ids is acknowledged
+        if (claim != null) { // it is durable before any later commit
             number++;
             claim.saveIds(encode().array());
             return true;

@@ -64,6 +64,11 @@ public interface ClaimedDomain extends AutoCloseable {
      */
     void saveIds(byte[] record);
 
+    /** {@return whether the store is known to have the last record given to {@link #saveIds}} It must not wait. */
+    default boolean hasSavedIds() {
+        return failure().isEmpty();
+    }
+
     /**
      * Replaces the label, without waiting. An export writes it as {@code domain.properties}.
      *

@@ -20,6 +20,8 @@ public final class AskFuture extends SystemFuture<Object> {
     private final long askedAt;
     private final Duration timeout;
     private final long timeoutNanos;
+    /** Null unless the system hands answers over. */
+    private final @Nullable Handover handover;
 
     /**
      * An ask.
@@ -38,6 +40,7 @@ public final class AskFuture extends SystemFuture<Object> {
         this.askedAt = askedAt;
         this.timeout = timeout;
         this.timeoutNanos = Durations.nanos(timeout);
+        this.handover = results.durability.handsAnswersOver() ? new Handover(this) : null;
         results.created(this);
     }
 
@@ -100,14 +103,28 @@ public final class AskFuture extends SystemFuture<Object> {
     }
 
     @Override
+    boolean handOver(UserCode.Outcome<Object> outcome) {
+        return handover != null && handover.offer(outcome);
+    }
+
+    private void await() {
+        if (handover == null) {
+            pending.waits().await(this);
+        } else {
+            requireToCome();
+            handover.await(pending.waits());
+        }
+    }
+
+    @Override
     public Object join() {
-        pending.waits().await(this);
+        await();
         return super.join();
     }
 
     @Override
     public Object get() throws InterruptedException, ExecutionException {
-        pending.waits().await(this);
+        await();
         return super.get();
     }
 }

@@ -88,7 +88,9 @@ public final class HeldResults {
 
         @Override
         public void release() {
-            callbacks.run(() -> UserCode.complete(future, outcome));
+            if (!future.handOver(outcome)) {
+                callbacks.run(() -> UserCode.complete(future, outcome));
+            }
         }
 
         @Override

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.UserCode;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator.Scope;
 import io.kay.route.Tracing;
@@ -94,6 +95,11 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
         return decided;
     }
 
+    /** Gives an outcome that has passed the gate to a thread that waits for it. Returns false if none takes it. */
+    boolean handOver(UserCode.Outcome<T> outcome) {
+        return false;
+    }
+
     private static VarHandle decidedHandle() {
         try {
             return MethodHandles.lookup().findVarHandle(SystemFuture.class, "decided", boolean.class);
@@ -155,7 +161,7 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
                         : reason);
     }
 
-    private void requireToCome() {
+    final void requireToCome() {
         if (!isDone()) {
             results.awaits(this);
         }

@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
 import io.kay.SnapshotSettings;
+import io.kay.commits.CommitSync;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.HeldCommits;
@@ -19,12 +21,14 @@ import io.kay.route.GuestType;
 /** A page sees nothing that a crash could undo. */
 class GuestsWithCommitsTest {
 
-    @Test
-    void messagesAndAnswersLeaveInOrderAfterTheirCommitAndBeforeTheStop(@TempDir Path directory) {
+    @ParameterizedTest
+    @EnumSource
+    void messagesAndAnswersLeaveInOrderAfterTheirCommitAndBeforeTheStop(CommitSync sync, @TempDir Path directory) {
         Engine system = new ActorSystemBuilder().actorType(Board.class)
                 .guests(List.of(GuestType.of(Watcher.class)))
                 .snapshots(SnapshotSettings.in(directory))
                 .commits(true)
+                .commitSync(sync)
                 .start();
         Id<Board> board = system.spawn(new Board.Open());
         Page page = new Page(system);

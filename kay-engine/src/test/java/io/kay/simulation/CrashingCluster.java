@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotSettings;
+import io.kay.commits.CommitSync;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
@@ -26,6 +27,7 @@ final class CrashingCluster implements AutoCloseable {
 
     final Simulation simulation;
     private final Path root;
+    private final CommitSync sync;
     private final List<Domain> domains = new ArrayList<>();
     private long starts;
     /** The probability that a change of a running domain's disk fails. */
@@ -65,6 +67,7 @@ final class CrashingCluster implements AutoCloseable {
                     .domain(new DomainIdentity(number, incarnation, ++starts << 20, Map.of()))
                     .snapshots(SnapshotSettings.in(directory).onShutdown(false))
                     .commits(true)
+                    .commitSync(sync)
                     .execution(execution)
                     .build();
         }
@@ -104,6 +107,11 @@ final class CrashingCluster implements AutoCloseable {
     }
 
     CrashingCluster(long seed, Path parent, int size) throws IOException {
+        this(seed, parent, size, CommitSync.ALWAYS);
+    }
+
+    CrashingCluster(long seed, Path parent, int size, CommitSync sync) throws IOException {
+        this.sync = sync;
         this.simulation = Simulation.seeded(seed);
         this.root = Files.createTempDirectory(parent, "cluster").toRealPath();
         for (int i = 0; i < size; i++) {

@@ -115,6 +115,11 @@ final class JdbcClaim implements ClaimedDomain {
         awaitFiles();
     }
 
+    @Override
+    public boolean hasSavedIds() {
+        return !backlog.hasUnsavedFiles();
+    }
+
     private void awaitFiles() {
         try {
             check(writer::failure);

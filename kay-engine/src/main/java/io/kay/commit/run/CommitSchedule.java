@@ -8,13 +8,12 @@ import io.kay.lifecycle.TimeSource;
 /** Says when the next commit is wanted, and how long to wait after a failure. Under the lock of its {@link Committer}. */
 final class CommitSchedule {
 
-    private static final long UNAWAITED_NANOS = 1_000_000_000;
     private static final long FIRST_RETRY_NANOS = 50_000_000;
     private static final long LONGEST_RETRY_NANOS = 2_000_000_000;
 
     private final Commits commits;
     private final TimeSource time;
-    /** When the first change after the last cut was seen. */
+    /** The earliest time at which the open commit can have changed; empty if it was unchanged at the last look. */
     private OptionalLong changeSeen = OptionalLong.empty();
     private long failedAt;
     private long retryNanos;
@@ -34,12 +33,13 @@ final class CommitSchedule {
             return 0;
         }
         if (!running || !commits.hasChanged()) {
+            changeSeen = OptionalLong.empty();
             return Committer.NEVER;
         }
         if (changeSeen.isEmpty()) {
             changeSeen = OptionalLong.of(time.nanoTime());
         }
-        return Math.max(0, UNAWAITED_NANOS - (time.nanoTime() - changeSeen.getAsLong()));
+        return Math.max(0, commits.interval().toNanos() - (time.nanoTime() - changeSeen.getAsLong()));
     }
 
     /** Nanoseconds until what has failed may be tried again. */
@@ -47,8 +47,9 @@ final class CommitSchedule {
         return retryNanos == 0 ? 0 : Math.max(0, retryNanos - (time.nanoTime() - failedAt));
     }
 
+    /** Nobody looks for changes while a commit is written, so that time counts towards the interval. */
     void cutMade() {
-        changeSeen = OptionalLong.empty();
+        changeSeen = OptionalLong.of(time.nanoTime());
     }
 
     /** The cut has waited long for its handlers already, so the delay does not grow. */

@@ -31,12 +31,12 @@ final class IneffectiveProperties {
     }
 
     private void checkSwitches(KayProperties properties) {
-        for (String feature : List.of("kay.journal", "kay.cluster", "kay.browser")) {
+        for (String feature : List.of("kay.commits", "kay.journal", "kay.cluster", "kay.browser")) {
             String enabled = feature + ".enabled";
             // Who writes false knows it, as in a profile for tests.
             if (text(enabled).isEmpty()) {
                 report(feature, feature.equals("kay.journal") && properties.commits().enabled()
-                        ? "with commits, which are always flushed. Remove the settings of the journal"
+                        ? "with commits, which have kay.commits.sync. Remove the settings of the journal"
                         : "without " + enabled + ". Write " + enabled + "=true, or false if that is meant");
             }
         }
@@ -66,6 +66,9 @@ final class IneffectiveProperties {
         }
         if (properties.journal().enabled() && properties.journal().sync() != JournalSync.INTERVAL) {
             report("kay.journal.interval", "without kay.journal.sync=interval. Write that, or remove the interval");
+        }
+        if (properties.commits().enabled() && !text("kay.commits.sync").equalsIgnoreCase("interval")) {
+            report("kay.commits.interval", "without kay.commits.sync=interval. Write that, or remove the interval");
         }
         if (properties.commits().enabled() && properties.snapshot().verify() == Verification.BACKGROUND) {
             report("kay.snapshot.verify", "with commits, which verify the snapshot at the start. Remove it");

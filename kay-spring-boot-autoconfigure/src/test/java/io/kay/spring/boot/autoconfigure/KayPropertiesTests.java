@@ -182,7 +182,7 @@ class KayPropertiesTests {
                 "kay.cluster.insecure", "kay.cluster.join-timeout", "kay.cluster.machine", "kay.cluster.name",
                 "kay.cluster.patience", "kay.cluster.port", "kay.cluster.recovery", "kay.cluster.snapshot-interval",
                 "kay.cluster.ssl-bundle", "kay.cluster.voters", "kay.commits.enabled",
-                "kay.commits.timeout",
+                "kay.commits.interval", "kay.commits.sync", "kay.commits.timeout",
                 "kay.domain", "kay.inbox.limit", "kay.inbox.max-wait", "kay.inbox.total-limit", "kay.journal.enabled",
                 "kay.journal.file-size", "kay.journal.interval", "kay.journal.sync", "kay.machine", "kay.max-body-size",
                 "kay.max-message-size", "kay.memory-limit", "kay.name", "kay.packages",

@@ -46,6 +46,8 @@ class PropertyWarningsTests {
             kay.workers.count: 2                     | did you mean kay.workers?
             management.endpoint.kay.show-value: true | did you mean management.endpoint.kay.show-values?
             kay.journal.sync: always                 | kay.journal.sync has no effect without kay.journal.enabled
+            kay.commits.sync: interval               | kay.commits.sync has no effect without kay.commits.enabled
+            kay.commits: {enabled: on, interval: 1s} | kay.commits.interval has no effect without kay.commits.sync
             kay.cluster: {voters: [a], port: 1}      | kay.cluster.port, kay.cluster.voters have no effect without
             kay.browser.path: /pages                 | Write kay.browser.enabled=true
             kay.cluster.enabled: 1                   | kay.cluster.enabled is [1], which leaves it off

@@ -67,7 +67,8 @@ public final class Benchmarks {
                 BroadcastTable.linked(), BrowserTable.table(), BrowserTable.asks(), CompileTable.table(),
                 ScaleTable.table(), DurableTable.table(), TimerTables.fired(), TimerTables.pending(),
                 PostgresAskerTable.table(), PostgresSnapshotTable.table(), PostgresSizeTable.table(),
-                CommitTables.askers(), CommitTables.broadcast(), CommitTables.size(), TransferTable.table(),
+                CommitTables.askers(), CommitTables.interval(),
+                CommitTables.broadcast(), CommitTables.size(), TransferTable.table(),
                 QueryTables.queries(), QueryTables.asks(), TextTable.table());
     }
 

@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 import io.kay.CommitStatistics;
+import io.kay.Id;
 import io.kay.benchmarks.commits.Tallies.Durability;
 import io.kay.benchmarks.harness.Case;
 import io.kay.benchmarks.harness.Meter;
@@ -25,6 +27,8 @@ public final class CommitTables {
 
     private static final int MILLION = 1_000_000;
     private static final int CHANGES = 1_000;
+    /** A side whose calls each wait for a flush makes so many times fewer. */
+    private static final int FEWER_FLUSHES = 200;
     /** A commit has only the bytes that differ. Adding this changes all eight, adding 1 mostly one. */
     private static final long WIDE = 0x0101_0101_0101_0101L;
     private static final List<String> FLAGS = List.of("-Xmx2g");
@@ -61,6 +65,38 @@ public final class CommitTables {
                         return asker;
                     }));
             return new Outcome(figures, tallies.sum());
+        }
+    }
+
+    public static Table interval() {
+        return new Table("commits-interval", "One caller changes one of a million instances, for each call", FLAGS,
+                List.of(Metric.WALL, Metric.CPU),
+                List.of(intervalCase("ask", (engine, tally) -> engine.ask(tally, new Tally.Next()).join()),
+                        intervalCase("send", (engine, tally) -> engine.send(tally, new Tally.Add(1)))));
+    }
+
+    private static Case intervalCase(String name, BiConsumer<Engine, Id<Tally>> call) {
+        return new Case(name, new Scale(MILLION, 200_000, 5, 5),
+                List.of(new Side("commits interval", scale -> call(Durability.COMMITS_INTERVAL, call, 1, scale)),
+                        new Side("journal interval", scale -> call(Durability.JOURNAL_INTERVAL, call, 1, scale)),
+                        new Side("commits always", scale -> call(Durability.COMMITS, call, FEWER_FLUSHES, scale))));
+    }
+
+    /** A round spans several intervals, so it pays for their commits. Its result is 1 if each call has counted. */
+    private static Outcome call(Durability durability, BiConsumer<Engine, Id<Tally>> call, int fewer, Scale scale)
+            throws Exception {
+        try (Tallies tallies = new Tallies(durability, scale.count())) {
+            SplittableRandom random = new SplittableRandom(1);
+            int calls = Math.max(1, scale.rounds() / fewer);
+            long[] made = new long[1];
+            Map<String, Double> figures = Meter.perUnit(scale, calls, () -> {
+                for (int i = 0; i < calls; i++) {
+                    call.accept(tallies.engine, tallies.any(random));
+                }
+                tallies.await();
+                made[0] += calls;
+            });
+            return new Outcome(figures, tallies.sum() == made[0] ? 1 : 0);
         }
     }
 

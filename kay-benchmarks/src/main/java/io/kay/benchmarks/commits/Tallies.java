@@ -14,6 +14,7 @@ import io.kay.SnapshotSettings;
 import io.kay.benchmarks.kay.Kay;
 import io.kay.benchmarks.kay.Witnesses;
 import io.kay.benchmarks.snapshot.Copy;
+import io.kay.commits.CommitSync;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 
@@ -21,7 +22,7 @@ import io.kay.engine.Engine;
 final class Tallies implements AutoCloseable {
 
     enum Durability {
-        SNAPSHOTS, JOURNAL, COMMITS
+        SNAPSHOTS, JOURNAL, JOURNAL_INTERVAL, COMMITS, COMMITS_INTERVAL
     }
 
     private static final int TOGETHER = 10_000;
@@ -39,8 +40,13 @@ final class Tallies implements AutoCloseable {
         engine = Kay.builder(Tally.class)
                 .partitions(PARTITIONS)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(durability == Durability.JOURNAL ? JournalSettings.of(JournalSync.ALWAYS) : null)
-                .commits(durability == Durability.COMMITS)
+                .journal(switch (durability) {
+                    case JOURNAL -> JournalSettings.of(JournalSync.ALWAYS);
+                    case JOURNAL_INTERVAL -> JournalSettings.of(JournalSync.INTERVAL);
+                    case SNAPSHOTS, COMMITS, COMMITS_INTERVAL -> null;
+                })
+                .commits(durability == Durability.COMMITS || durability == Durability.COMMITS_INTERVAL)
+                .commitSync(durability == Durability.COMMITS_INTERVAL ? CommitSync.INTERVAL : CommitSync.ALWAYS)
                 .start();
         for (int first = 0; first < count; first += TOGETHER) {
             spawn(first, Math.min(first + TOGETHER, count));

@@ -5,8 +5,9 @@ kay:
   snapshot:
     directory: data
     interval: 1m
-  journal:
+  commits:
     enabled: true
+    sync: interval # a reading waits for no disk; a crash loses those of the last 100 ms
 
 management:
   endpoints.web.exposure.include: health, metrics, prometheus, kay, kayui
@@ -34,5 +35,8 @@ spring:
       consumer-batch-enabled: true
       batch-size: 1000
   sql.init.mode: always
+
+# The broker drops a batch when kay has acknowledged it, so kay must have it on disk by then.
+kay.commits.sync: always
 
 telemetry.read-model: true

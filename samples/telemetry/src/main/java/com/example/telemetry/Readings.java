@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.ActorSystem;
 
-/** Takes readings from the broker, which keeps them until kay's journal has them. So a crash loses none. */
+/** Takes readings from the broker, which keeps them until a commit has them. So a crash loses none. */
 @Component
 @Profile("connected")
 class Readings {

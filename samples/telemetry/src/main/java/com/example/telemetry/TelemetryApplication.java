@@ -32,7 +32,7 @@ public class TelemetryApplication {
     ApplicationRunner fleet(ActorSystem system, Actors<Device> devices, @Value("${telemetry.devices}") int size) {
         return _ -> {
             if (devices.count() < size) {
-                system.together(() -> IntStream.range(0, size) // one write to the journal instead of one for each
+                system.together(() -> IntStream.range(0, size) // waits for the disk once at most
                         .forEach(i -> system.send(new Device.Install(SITES.get(i % SITES.size()) + "-" + i),
                                 new Device.Reading(i % 50))));
             }

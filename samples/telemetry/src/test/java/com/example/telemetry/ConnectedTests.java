@@ -39,7 +39,7 @@ import io.kay.Actors;
 @Import(Containers.class)
 @ActiveProfiles("connected")
 @SpringBootTest(properties = {"telemetry.devices=0", "kay.snapshot.directory=", "kay.snapshot.interval=0",
-        "kay.journal.enabled=false", "kay.ask.timeout=4m"})
+        "kay.commits.enabled=false", "kay.ask.timeout=4m"})
 class ConnectedTests {
 
     @Autowired private ActorSystem system;

@@ -26,7 +26,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @Timeout(300)
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"telemetry.devices=0", "kay.snapshot.directory=", "kay.snapshot.interval=0",
-                "kay.journal.enabled=false",
+                "kay.commits.enabled=false",
                 "kay.ask.timeout=4m", "spring.mvc.async.request-timeout=4m"})
 class DeviceControllerTests {
 

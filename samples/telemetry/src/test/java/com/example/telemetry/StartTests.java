@@ -26,6 +26,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
+import io.kay.engine.Engine;
+
 /** Half a million devices, clients that do not wait until the application is ready, and a restart. */
 @Timeout(300)
 class StartTests {
@@ -112,6 +114,7 @@ class StartTests {
         // The second start restores them before the server accepts a connection.
         answers = sixFirstRequests("TOKYO-499999");
         try (ConfigurableApplicationContext application = start()) {
+            assertThat(application.getBean(Engine.class).crashCost()).contains("about the last 100 ms");
             assertThat(answers).allSatisfy(answer -> assertThat(answer.join().readings()).isBetween(8L, 13L));
             assertThat(get("TOKYO-499999").readings()).isEqualTo(13);
             assertThat(get("OSLO-2").readings()).isEqualTo(1);

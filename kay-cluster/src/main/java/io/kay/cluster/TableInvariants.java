@@ -18,7 +18,8 @@ final class TableInvariants {
             if (is != null) {
                 require(is.epoch() >= was.epoch(), "epochs only grow", was, after);
                 require(is.incarnation() >= was.incarnation(), "incarnations only grow", was, after);
-                require(!is.isRunning() || is.epoch() > was.epoch() || (was.isRunning() && is.owner().equals(was.owner())),
+                require(!is.isRunning() || is.epoch() > was.epoch()
+                        || (was.isRunning() && is.owner().equals(was.owner())),
                         "an epoch has one owner", was, after);
                 require(was.state() != ClusterDomain.State.LOST || is.state() == ClusterDomain.State.LOST,
                         "a lost domain stays lost", was, after);

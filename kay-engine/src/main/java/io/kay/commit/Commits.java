@@ -157,7 +157,8 @@ public final class Commits {
     }
 
     public void becameDurable(long commit) {
-        assert durable < commit && commit < open : Invariants.broken("commits become durable in order, after their cuts");
+        assert durable < commit && commit < open
+                : Invariants.broken("commits become durable in order, after their cuts");
         durable = commit;
         listeners.forEach(listener -> listener.durable(commit));
     }

@@ -48,8 +48,9 @@ record CommitSettings(CommitSync sync, Duration interval, @Nullable Duration tim
 
     void requireUsableOnPods() {
         if (sync == CommitSync.INTERVAL) {
-            throw new IllegalArgumentException("kay.commits.sync (builder: commitSync) is interval, but on pods each call"
-                    + " is a message to another domain, and so waits for its commit. Set it to always");
+            throw new IllegalArgumentException(
+                    "kay.commits.sync (builder: commitSync) is interval, but on pods each call"
+                            + " is a message to another domain, and so waits for its commit. Set it to always");
         }
     }
 

@@ -80,6 +80,7 @@ class OneChoiceTest {
                 .toList();
 
         assertThat(questions).containsExactlyInAnyOrder("allowsPlainSend", "maySpinForAnswer", "mayLeave", "mayConfirm",
+                "handsAnswersOver",
                 "recordsCaller", "ordersKeys", "stamps");
         assertThat(Stream.of(Commits.class, OutputGate.class).flatMap(type -> Arrays.stream(type.getMethods())))
                 .noneMatch(method -> method.getName().equals("isOn"));

@@ -81,7 +81,8 @@ final class Backlog {
      * @throws SnapshotException if the claim has ended, or the writer has failed for too long
      */
     synchronized void await(long position, long check, Supplier<Optional<SnapshotException>> outage) {
-        assert position <= position() && check <= checks : Invariants.broken("an owner waits only for what it asked for");
+        assert position <= position() && check <= checks
+                : Invariants.broken("an owner waits only for what it asked for");
         boolean interrupted = false;
         try {
             while (head < position || passedChecks < check) {

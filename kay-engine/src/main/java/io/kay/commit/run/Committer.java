@@ -218,7 +218,7 @@ public final class Committer {
         return switch (state()) {
             case Appending _ -> demandDelay();
             case Stalled _ -> schedule.retryDelay();
-            case Unopened _, Gathered _, Written _, AwaitingSnapshot _, Closed _, Ended _ -> NEVER;
+            case Unopened _,Gathered _,Written _,AwaitingSnapshot _,Closed _,Ended _ -> NEVER;
         };
     }
 
@@ -229,8 +229,8 @@ public final class Committer {
         return switch (state()) {
             case Unopened _ -> Math.max(demandDelay(), schedule.retryDelay());
             case AwaitingSnapshot _ -> schedule.retryDelay();
-            case Appending _, Stalled _ -> budget.wantsSnapshot() ? schedule.retryDelay() : NEVER;
-            case Gathered _, Written _, Closed _, Ended _ -> NEVER;
+            case Appending _,Stalled _ -> budget.wantsSnapshot() ? schedule.retryDelay() : NEVER;
+            case Gathered _,Written _,Closed _,Ended _ -> NEVER;
         };
     }
 

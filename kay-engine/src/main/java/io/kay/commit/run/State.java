@@ -42,8 +42,8 @@ sealed interface State {
     /** Whether the log is open, so that a commit needs no snapshot. */
     default boolean hasLog() {
         return switch (this) {
-            case Appending _, Gathered _, Written _, Stalled _ -> true;
-            case Unopened _, AwaitingSnapshot _, Closed _, Ended _ -> false;
+            case Appending _,Gathered _,Written _,Stalled _ -> true;
+            case Unopened _,AwaitingSnapshot _,Closed _,Ended _ -> false;
         };
     }
 

@@ -15,6 +15,7 @@ module io.kay.engine {
     exports io.kay.commits;
     exports io.kay.domain;
     exports io.kay.engine;
+    exports io.kay.failure;
     exports io.kay.inspect;
     exports io.kay.query;
     exports io.kay.reactive;

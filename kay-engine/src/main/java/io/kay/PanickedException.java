@@ -6,8 +6,11 @@ package io.kay;
  *
  * <p>A question that is refused because its recipient is paused already is not sent. Any other
  * {@linkplain #mayTakeEffect may take effect}.
+ *
+ * <p>The subclass {@code io.kay.failure.HandlerFailedException} is for failures that pause nothing. Applications should
+ * make no subclasses.
  */
-public sealed class PanickedException extends KayException permits QueuedBehindPanicException {
+public non-sealed class PanickedException extends KayException {
 
     private static final long serialVersionUID = 1L;
 

@@ -43,7 +43,7 @@ class PortableCoreTest {
 
     /** The types of these packages are in the core, unless only code outside handlers uses them. */
     private static final Set<String> PACKAGES = Set.of("io.kay", "io.kay.annotation", "io.kay.state", "io.kay.message",
-            "io.kay.dispatch");
+            "io.kay.dispatch", "io.kay.failure");
 
     /** Only code outside handlers uses these types, so nothing in the core may lead to them. */
     private static final Set<String> OUTSIDE = Set.of("io.kay.ActorSystem", "io.kay.Actors", "io.kay.AnswerPage",

@@ -30,12 +30,14 @@ public final class NoAnswer {
 
     private static KayException read(String question, long askedOf, Block block, int offset) {
         int outcome = offset + Envelope.size(Envelope.ANSWER);
+        byte[] description = new byte[offset + Envelope.length(block, offset) - outcome - 1];
+        block.copyTo(outcome + 1, description, 0, description.length);
+        KayException failure = FailureSummary.read(description);
+        if (failure != null) {
+            return failure;
+        }
         return switch (block.getByte(outcome)) {
-            case Envelope.PANICKED -> {
-                byte[] summary = new byte[offset + Envelope.length(block, offset) - outcome - 1];
-                block.copyTo(outcome + 1, summary, 0, summary.length);
-                yield PanicSummary.read(Id.domain(askedOf), summary);
-            }
+            case Envelope.PANICKED -> PanicSummary.read(Id.domain(askedOf), description);
             case Envelope.KEY_TAKEN -> {
                 InstanceOutcome outcomeOfBirth = InstanceOutcome.read(block, offset);
                 yield new KeyTakenException(outcomeOfBirth.text(), outcomeOfBirth.id());
@@ -43,7 +45,7 @@ public final class NoAnswer {
             case Envelope.REFUSED -> InstanceOutcome.read(block, offset).refusal();
             case Envelope.UNKNOWN -> {
                 UnknownMessageException unknown = unknown(question, Id.domain(askedOf));
-                boolean handled = offset + Envelope.length(block, offset) > outcome + 1; // an unreadable answer follows
+                boolean handled = description.length > 0; // an unreadable answer follows
                 yield handled ? KayException.inDoubt(unknown) : unknown;
             }
             case Envelope.INTERRUPTED -> new DomainLostException("Domain " + Id.domain(askedOf)

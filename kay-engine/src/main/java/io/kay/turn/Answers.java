@@ -12,12 +12,15 @@ import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.UnknownMessageException;
+import io.kay.failure.HandlerFailedException;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.panic.PanicSummary;
+import io.kay.reply.FailureSummary;
 import io.kay.reply.InstanceOutcome;
 import io.kay.reply.PendingReplies;
 import io.kay.route.Operation;
+import io.kay.route.OtherDomains;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 
@@ -127,6 +130,29 @@ final class Answers {
     void failed(MessageType question, int asker, long number) {
         if (Envelope.isAway(asker)) { // else the guest is gone since a restart
             noAnswer(question, asker, number, Envelope.PANICKED, NO_DESCRIPTION);
+        }
+    }
+
+    /**
+     * What askers are told if the handler of an instance threw, and its call is undone. For a question to many, pass it
+     * through {@link KayException#inDoubt}.
+     */
+    static HandlerFailedException failure(TurnState turn, long instance, MessageType handled, Throwable thrown) {
+        Class<?> message = handled.codec().type();
+        return FailureSummary.failure(
+                "The handler of " + turn.type().name() + " for " + message.getSimpleName() + " threw "
+                        + thrown.getClass().getName() + ", and that call is undone",
+                turn.time().micros() / 1000, turn.type().name(), instance, message.getName(), thrown);
+    }
+
+    /** A question or an awaited birth has {@linkplain #failure failed}, and nothing is paused. */
+    void failed(MessageType asked, int asker, long number, HandlerFailedException failure) {
+        if (asker == Envelope.ASKED_FROM_OUTSIDE) {
+            turn.completions().fail(number, failure);
+        } else if (Envelope.isAway(asker) && OtherDomains.isGuest(Envelope.domain(asker))) {
+            failed(asked, asker, number); // a page learns not even the class of the cause
+        } else {
+            noAnswer(asked, asker, number, FailureSummary.outcome(failure), FailureSummary.of(failure));
         }
     }
 

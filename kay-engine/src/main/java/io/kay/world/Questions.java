@@ -18,6 +18,7 @@ import io.kay.NoSuchInstanceException;
 import io.kay.PanickedException;
 import io.kay.RefusedException;
 import io.kay.door.Ingress;
+import io.kay.failure.HandlerFailedException;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -25,6 +26,7 @@ import io.kay.panic.PanicSummary;
 import io.kay.panic.Panics;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.AskFuture;
+import io.kay.reply.FailureSummary;
 import io.kay.reply.InstanceOutcome;
 import io.kay.reply.Results;
 import io.kay.route.EncodedMessage;
@@ -334,11 +336,13 @@ public final class Questions {
     /** Tells another domain why there are no answers, or no more of them. */
     void refuse(Outbox outbox, int asker, long number, MessageType type, @Nullable Throwable reason) {
         byte outcome = switch (reason) {
+            case HandlerFailedException failure -> FailureSummary.outcome(failure);
             case PanickedException _ -> Envelope.PANICKED;
             case RefusedException _ -> Envelope.REFUSED;
             case null, default -> Envelope.NO_INSTANCE;
         };
         byte[] description = switch (reason) {
+            case HandlerFailedException failure -> FailureSummary.of(failure);
             case PanickedException panicked -> PanicSummary.of(panicked.panic());
             case RefusedException refusal -> InstanceOutcome.of(refusal).bytes();
             case null, default -> new byte[0];

@@ -32,6 +32,7 @@ import io.kay.RequestConflictException;
 import io.kay.SendInterruptedException;
 import io.kay.SnapshotException;
 import io.kay.UnknownMessageException;
+import io.kay.failure.HandlerFailedException;
 import io.kay.query.InvalidQueryException;
 
 /**
@@ -109,6 +110,9 @@ final class Problems {
                 problem(HttpStatus.TOO_MANY_REQUESTS, "Too many messages are pending. Try again later.");
             case MessageTooLargeException _ ->
                 problem(HttpStatus.CONTENT_TOO_LARGE, "The request leads to a message that is too large.");
+            case HandlerFailedException failed -> problem(HttpStatus.INTERNAL_SERVER_ERROR, failed.mayTakeEffect()
+                    ? "The request has failed on the server. It may have taken effect, in whole or in part."
+                    : "The request has failed on the server, and nothing was changed.");
             case PanickedException _ -> problem(HttpStatus.SERVICE_UNAVAILABLE,
                     "This part of the application is paused after an error until an operator resolves it.");
             case IncompleteException _ ->

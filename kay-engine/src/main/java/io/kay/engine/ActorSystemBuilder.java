@@ -31,6 +31,7 @@ import io.kay.directory.UpgradeSettings;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
+import io.kay.failure.FailurePolicy;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Durations;
@@ -90,6 +91,7 @@ public final class ActorSystemBuilder {
     private Duration slowHandler = Duration.ofSeconds(1);
     private PanicScope panicScope = PanicScope.SYSTEM;
     private final PanicScopes panicScopes = new PanicScopes();
+    private final FailurePolicies.Builder failures = new FailurePolicies.Builder();
     private Execution execution = new ThreadedExecution(types.keySet());
     private Function<Path, SnapshotDirectory> opening = path -> SnapshotDirectory.open(path, execution.disk());
     private ThreadFactory threads = Thread::new;
@@ -491,6 +493,43 @@ public final class ActorSystemBuilder {
     }
 
     /**
+     * What happens when a handler throws, for the actor types without {@link io.kay.failure.OnFailure}; by default a
+     * panic.
+     *
+     * @param value the new value
+     * @return this
+     */
+    public ActorSystemBuilder failurePolicy(FailurePolicy value) {
+        failures.policy(value);
+        return this;
+    }
+
+    /**
+     * What happens when a handler of one actor type throws, instead of its annotation and the setting for all. The last
+     * call for a type counts.
+     *
+     * @param type the name of the type; if no type has exactly this name, case and separators do not matter
+     * @param value the new value
+     * @return this
+     */
+    public ActorSystemBuilder failurePolicy(String type, FailurePolicy value) {
+        failures.policy(type, value);
+        return this;
+    }
+
+    /**
+     * Overrides {@link io.kay.failure.OnFailure#keepOrder} for one actor type. The last call for a type counts.
+     *
+     * @param type the name of the type; if no type has exactly this name, case and separators do not matter
+     * @param value whether no message may overtake one that has failed
+     * @return this
+     */
+    public ActorSystemBuilder keepOrder(String type, boolean value) {
+        failures.keepOrder(type, value);
+        return this;
+    }
+
+    /**
      * Creates the worker threads; their names are set afterwards.
      *
      * @param value makes a thread that is not started
@@ -559,7 +598,7 @@ public final class ActorSystemBuilder {
      * @throws io.kay.route.DuplicateNameException if two actor types have the same name
      * @throws IllegalArgumentException if a number above 8191 is combined with guests or a cluster
      * @throws MemoryLimitException if the inboxes may hold more than the process may have
-     * @throws UnknownActorTypeException if a panic scope is set for an unknown actor type
+     * @throws UnknownActorTypeException if a panic scope or failure policy is set for an unknown actor type
      * @throws io.kay.SnapshotException if the snapshot cannot be restored
      * @throws io.kay.JournalException if the journal cannot be read or written
      */
@@ -595,6 +634,7 @@ public final class ActorSystemBuilder {
 
     private void requireUsableCommits() {
         commit.requireCommits(commits, snapshots != null);
+        failures.of(types.keySet()).requireNoJournal(journal != null);
         boolean remote = store != null || claimed != null;
         if (remote && (!commits || journal != null)) {
             throw new IllegalArgumentException("kay.store.type=jdbc (builder: store) keeps only commits. Set"
@@ -616,7 +656,8 @@ public final class ActorSystemBuilder {
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
                 List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun, tracing,
-                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun), commit);
+                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun), commit,
+                failures.of(types.keySet()));
     }
 
     private Engine buildWhole(boolean dryRun) {

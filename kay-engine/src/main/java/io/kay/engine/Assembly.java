@@ -158,6 +158,7 @@ final class Assembly {
     private Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
             @Nullable Persistence persistence, boolean front) {
         MemoryLimit.requireUsable(settings.memoryLimit());
+        settings.failures().requireNoReplay(persistence);
         HeapBudget queryBudget = execution.queryBudget();
         this.settings = settings;
         this.execution = execution;
@@ -177,6 +178,7 @@ final class Assembly {
                 settings.guestTypes() == null ? List.of() : settings.guestTypes(), numbers(persistence),
                 List.copyOf(types.keySet()), settings.partitions(),
                 type -> settings.panicScopes().getOrDefault(type, settings.panicScope()), workers, execution);
+        settings.failures().applyTo(registry);
         callbacks = new Callbacks(execution.callbacks(name));
         Sampling sampling = new Sampling();
         deadLetters = new DeadLetters(execution.deadLetters(settings.deadLetters()),

@@ -27,7 +27,7 @@ record Settings(String name, int domain, @Nullable DomainIdentity identity,
         Map<String, PanicScope> panicScopes, ThreadFactory threads,
         List<Consumer<? super DeadLetter>> deadLetters, List<PanicListener> panicListeners,
         LongConsumer allocations, long memoryLimit, int maxMessageBytes, boolean commits, @Nullable Tracing tracing,
-        UpgradeSettings upgrade, CommitSettings commit) {
+        UpgradeSettings upgrade, CommitSettings commit, FailurePolicies failures) {
 
     /** A number that a setting may have. */
     static int checked(String setting, int value, int min, int max) {

@@ -39,6 +39,9 @@ public final class RegisteredType<A> {
     private final @Nullable KeyFormat keyFormat;
     private final Mailbox[] mailboxes;
     private final PanicScope panicScope;
+    /** Set while the system is built. */
+    private boolean undoes;
+    private boolean keepsOrder;
     /** Volatile: written by threads that panic or resume, read by every owner before each user message. */
     private volatile boolean paused;
 
@@ -94,6 +97,22 @@ public final class RegisteredType<A> {
     /** What is paused when a handler throws. */
     public PanicScope panicScope() {
         return panicScope;
+    }
+
+    /** Gives it the policy {@link io.kay.failure.FailurePolicy#UNDO}. Before its partitions are made. */
+    public void undoFailures(boolean keepOrder) {
+        undoes = true;
+        keepsOrder = keepOrder;
+    }
+
+    /** Whether it has the policy {@link io.kay.failure.FailurePolicy#UNDO}. */
+    public boolean undoes() {
+        return undoes;
+    }
+
+    /** Whether it {@link #undoes}, and no message may overtake one that has failed. */
+    public boolean keepsOrder() {
+        return keepsOrder;
     }
 
     /** Whether only essential messages are handled. */

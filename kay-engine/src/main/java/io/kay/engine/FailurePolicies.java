@@ -1,0 +1,120 @@
+package io.kay.engine;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.directory.Persistence;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.failure.FailurePolicy;
+import io.kay.failure.OnFailure;
+import io.kay.route.Registry;
+import io.kay.route.TypeNames;
+
+/**
+ * Which actor types undo the calls that fail.
+ *
+ * @param undoing the names of those types
+ * @param ordered those of them that keep the order of their messages
+ */
+record FailurePolicies(SortedSet<String> undoing, Set<String> ordered) {
+
+    /** The settings as users write them. One thread. */
+    static final class Builder {
+
+        private FailurePolicy ofAll = FailurePolicy.PANIC;
+        private final SequencedMap<String, FailurePolicy> policies = new LinkedHashMap<>();
+        private final SequencedMap<String, Boolean> orders = new LinkedHashMap<>();
+
+        void policy(FailurePolicy policy) {
+            ofAll = Objects.requireNonNull(policy, "failurePolicy");
+        }
+
+        /** The last call for a type counts, however the name is written. */
+        void policy(String type, FailurePolicy policy) {
+            policies.putLast(type, Objects.requireNonNull(policy, "failurePolicy"));
+        }
+
+        void keepOrder(String type, boolean keep) {
+            orders.putLast(type, keep);
+        }
+
+        /**
+         * The policies of the types. A setting for one type overrides its annotation, and that the setting for all.
+         *
+         * @throws UnknownActorTypeException if a setting names another type
+         */
+        FailurePolicies of(Collection<ActorTypeDefinition<?>> types) {
+            List<String> names = types.stream().map(ActorTypeDefinition::name).sorted().toList();
+            Map<String, FailurePolicy> policyOf = byExactName("A failure policy", policies, names);
+            Map<String, Boolean> orderOf = byExactName("keepOrder", orders, names);
+            FailurePolicies found = new FailurePolicies(new TreeSet<>(), new TreeSet<>());
+            for (ActorTypeDefinition<?> type : types) {
+                OnFailure declared = type.type().getAnnotation(OnFailure.class);
+                String name = type.name();
+                if (policyOf.getOrDefault(name, declared == null ? ofAll : declared.value()) == FailurePolicy.UNDO) {
+                    found.undoing.add(name);
+                    if (orderOf.getOrDefault(name, declared != null && declared.keepOrder())) {
+                        found.ordered.add(name);
+                    }
+                }
+            }
+            return found;
+        }
+
+        private static <V> Map<String, V> byExactName(String setting, Map<String, V> written, List<String> names) {
+            Map<String, V> values = new HashMap<>();
+            written.forEach((name, value) -> {
+                String type = TypeNames.find(name, names);
+                if (type == null) {
+                    throw new UnknownActorTypeException(setting, name, names);
+                }
+                values.put(type, value);
+            });
+            return values;
+        }
+    }
+
+    /** Whether any type has the policy {@link FailurePolicy#UNDO}. */
+    boolean any() {
+        return !undoing.isEmpty();
+    }
+
+    /** Tells each type its policy. Before its partitions are made. */
+    void applyTo(Registry registry) {
+        registry.types()
+                .stream()
+                .filter(type -> undoing.contains(type.name()))
+                .forEach(type -> type.undoFailures(ordered.contains(type.name())));
+    }
+
+    /** Refuses a system that has the policy and a journal. */
+    void requireNoJournal(boolean journal) {
+        if (any() && journal) {
+            throw new IllegalArgumentException("kay.journal.enabled (builder: journal) is set, but " + undoing
+                    + " have the failure policy undo. A journal does not record which calls failed, so its replay could"
+                    + " carry out a call that was undone. Use commits instead: set kay.commits.enabled=true, and switch"
+                    + " the journal off (builder: commits, journal)");
+        }
+    }
+
+    /** Refuses a start that has the policy and must replay the journal of an earlier run. */
+    void requireNoReplay(@Nullable Persistence persistence) {
+        if (any() && persistence != null && persistence.needsReplay()) {
+            throw new IllegalArgumentException("The directory " + persistence.settings().directory() + " has a journal"
+                    + " to replay, but " + undoing + " have the failure policy undo. The replay would undo sends that"
+                    + " the recorded run has delivered. Start once with kay.failures.types." + undoing.first()
+                    + ".policy=panic (builder: failurePolicy) for each of these types, and stop in order; then remove"
+                    + " that setting");
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.kay.failure;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Says what happens when a handler of this actor type throws. It overrides {@code kay.failures.policy}, and the properties
+ * under {@code kay.failures.types.<Type>} override it. It has no effect in the page of a browser.
+ */
+@Documented
+@Inherited
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface OnFailure {
+
+    /** {@return the policy of the type} */
+    FailurePolicy value();
+
+    /**
+     * Whether no message may overtake one that has failed. With {@link FailurePolicy#UNDO}, a one-way message that fails
+     * is then not parked. It becomes a panic of its instance, which is already rolled back, and is retried after one
+     * second, ten seconds and a minute, and then at each start. Later messages to the instance wait, and questions to it
+     * fail at once. A panic keeps the order anyway.
+     *
+     * @return true to hold the instance; false to let later messages go on
+     */
+    boolean keepOrder() default false;
+}

@@ -17,6 +17,7 @@ module io.kay.engine {
     exports io.kay.engine;
     exports io.kay.failure;
     exports io.kay.inspect;
+    exports io.kay.parking;
     exports io.kay.query;
     exports io.kay.reactive;
     exports io.kay.run;

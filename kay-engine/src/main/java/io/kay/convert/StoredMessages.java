@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class StoredMessages {
     private final MessageReport report;
     private final KeptAnswers answers;
     private @Nullable JournaledRequests journaled;
+    private final Map<Class<?>, Function<Letter, @Nullable Letter>> carriers = new HashMap<>();
     private final Map<Short, Manifest.MessageEntry> entries = new HashMap<>();
     /** The classes of this file that {@link #discard} names. */
     private final Set<String> discarded = new HashSet<>();
@@ -59,6 +61,12 @@ public final class StoredMessages {
 
         public EncodedMessage message() {
             return EncodedMessage.at(type, block, offset);
+        }
+
+        /** The same envelope with another payload. */
+        public Letter with(byte[] payload) {
+            return new Letter(type, replace(block, offset, offset + Envelope.size(Envelope.kind(block, offset)),
+                    offset + Envelope.length(block, offset), MemorySegment.ofArray(payload)), 0, place);
         }
     }
 
@@ -203,7 +211,31 @@ public final class StoredMessages {
         if (changed) {
             report.converted(stored, MessageReport.Kind.MESSAGES);
         }
+        Function<Letter, @Nullable Letter> inside = carriers.get(letter.type().codec().type());
+        if (inside != null) {
+            return inside.apply(letter);
+        }
         return answers.concerns(letter.type()) ? withConvertedAnswer(letter) : letter;
+    }
+
+    /**
+     * Has the messages of a class, which carry other messages, converted further.
+     *
+     * @param conversion gives null for one that is discarded
+     */
+    public void convertInside(Class<?> carrier, Function<Letter, @Nullable Letter> conversion) {
+        carriers.put(carrier, conversion);
+    }
+
+    /** As {@link #read}, for a parked message. Unlike an inbox, it outlives the actor type of its recipient. */
+    @Nullable
+    public Letter readParked(Block block, int offset) {
+        RegisteredType<?> recipient = keys.registry().typeAnywhere(Envelope.recipient(block, offset));
+        if (recipient != null) {
+            return readFor(recipient, block, offset, "the parked messages of " + recipient.name());
+        }
+        Letter letter = read(block, offset, "the parked messages of a removed actor type");
+        return letter == null ? null : unhandled(letter);
     }
 
     private Letter withConvertedAnswer(Letter late) {

@@ -80,6 +80,7 @@ public final class ActorSystemBuilder {
     private boolean commits;
     private CommitSettings commit = CommitSettings.DEFAULT;
     private Set<String> discardFields = Set.of();
+    private Set<String> park = Set.of();
     private Duration keepBeforeUpgrade = UpgradeSettings.KEEP;
     private @Nullable DomainStore store;
     private @Nullable ClaimedDomain claimed;
@@ -350,6 +351,19 @@ public final class ActorSystemBuilder {
      */
     public ActorSystemBuilder discardFields(Set<String> value) {
         discardFields = Set.copyOf(value);
+        return this;
+    }
+
+    /**
+     * Parks the messages of some classes without calling their handlers, as {@code kay.failures.park} does. Their
+     * questions fail at once. Default: none.
+     *
+     * @param value each is a message class such as {@code Report.Render}, or an alarm such as {@code Report.deadline}.
+     *     With {@code @} and an id behind it, it applies to that instance only. An unknown name fails the build
+     * @return this builder
+     */
+    public ActorSystemBuilder park(Set<String> value) {
+        park = Set.copyOf(value);
         return this;
     }
 
@@ -656,7 +670,7 @@ public final class ActorSystemBuilder {
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
                 List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun, tracing,
-                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun), commit,
+                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun), commit, park,
                 failures.of(types.keySet()));
     }
 

@@ -3,7 +3,6 @@ package io.kay.engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -71,7 +70,6 @@ import io.kay.route.GuestType;
 import io.kay.route.MisdirectedMessages;
 import io.kay.route.Operations;
 import io.kay.route.OtherDomains;
-import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.TypeNumbers;
@@ -141,6 +139,7 @@ final class Assembly {
     final Queries queries;
     final Inspection inspection;
     final PanicResolver resolver;
+    final ParkingSetup parking;
     final StoredState stored;
     private final Map<ActorTypeDefinition<?>, Dependencies> dependencies;
 
@@ -160,6 +159,7 @@ final class Assembly {
         MemoryLimit.requireUsable(settings.memoryLimit());
         settings.failures().requireNoReplay(persistence);
         HeapBudget queryBudget = execution.queryBudget();
+        parking = new ParkingSetup(settings.park(), types.keySet(), _ -> false, persistence);
         this.settings = settings;
         this.execution = execution;
         String name = settings.name();
@@ -175,8 +175,8 @@ final class Assembly {
                         ? new OtherDomains(GuestIncarnations.all(), 0, settings.guestTypes() != null, outputs)
                         : new OtherDomains(GuestIncarnations.of(settings.domain()), GuestIncarnations.DOMAINS - 1,
                                 settings.guestTypes() != null, outputs),
-                settings.guestTypes() == null ? List.of() : settings.guestTypes(), numbers(persistence),
-                List.copyOf(types.keySet()), settings.partitions(),
+                settings.guestTypes() == null ? List.of() : settings.guestTypes(), parking.numbers(numbers(persistence)),
+                parking.types(types.keySet()), settings.partitions(),
                 type -> settings.panicScopes().getOrDefault(type, settings.panicScope()), workers, execution);
         settings.failures().applyTo(registry);
         callbacks = new Callbacks(execution.callbacks(name));
@@ -231,7 +231,8 @@ final class Assembly {
         List<PendingReplies> replies = new ArrayList<>();
         expiry = new AskExpiry(pendingAsks, replies, panics, timers, callbacks, execution);
         partitions = new Partitions(registry, new PartitionServices(storage, routing, deadLetters, panics, timers,
-                replies, expiry, diagnoses, ingress, workers, execution, execution, firstAsk));
+                replies, expiry, diagnoses, ingress, workers, execution, execution, firstAsk,
+                parking.intake(routing, storage, execution)));
         partitions.all().forEach(partition -> replies.add(partition.replies()));
         List<CommitPart> commitParts = new ArrayList<>(); // in the order in which they write
         if (settings.commits()) {
@@ -259,6 +260,7 @@ final class Assembly {
         StoredMessages messages =
                 orReturnMemory(() -> StoredMessages.of(newest, StoredKeys.of(registry, newest, settings.chunkBytes()),
                         persistence == null ? Set.of() : persistence.settings().discardMessages()));
+        parking.connect(partitions, results, callbacks, gate, messages);
         streams = endpoint == null ? null
                 : orReturnMemory(() -> StreamsReader.resume(endpoint, run, newest,
                         persistence == null ? new StoredCommits() : persistence.commits(), messages));
@@ -361,11 +363,6 @@ final class Assembly {
 
     /** Creates the actor objects, which needs their constructor arguments. */
     void createActors() {
-        for (RegisteredType<?> type : registry.types()) {
-            Dependencies arguments = Objects.requireNonNull(dependencies.get(type.definition()));
-            for (Partition partition : partitions.of(type)) {
-                partition.begin(type.definition().dispatcher(arguments, partition.store().tails()));
-            }
-        }
+        partitions.all().forEach(partition -> partition.begin(parking.dispatcher(partition, dependencies)));
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,7 @@ import io.kay.lifecycle.LifeCycle;
 import io.kay.link.DomainStreams;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.parking.ParkedMessages;
 import io.kay.persistence.Snapshots;
 import io.kay.remote.ClaimedDomain;
 import io.kay.route.KeyedRecipient;
@@ -127,6 +129,7 @@ public class Engine implements ActorSystem {
             parts.execution.started(domain(), name());
             parts.stored.replayed();
             parts.timers.start();
+            parts.parking.start(parts.panics, parts.resolver);
             if (parts.guests != null) {
                 parts.guests.forgetEarlier();
             }
@@ -496,6 +499,17 @@ public class Engine implements ActorSystem {
     @Override
     public CompletableFuture<Void> resume(long panic, ResumeAction action) {
         return parts.resolver.resume(panic, action);
+    }
+
+    /** {@return the one-way messages that could not be handled, in all domains} */
+    public ParkedMessages parked() {
+        return parts.parking.messages();
+    }
+
+    /** {@return how many messages are parked in the domains that this system shows, by name of the actor type} */
+    @Internal
+    public Map<String, Long> parkedHere() {
+        return ParkingSetup.counts(shown().stream().map(domain -> domain.parking));
     }
 
     // Snapshots

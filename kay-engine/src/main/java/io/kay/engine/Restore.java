@@ -79,6 +79,7 @@ final class Restore {
         ids = new IdReservations(parts.registry, found.ids(), newest, !found.journal().isEmpty());
         if (reader != null) {
             reader.correctIds();
+            parts.parking.restored();
         }
         Forwarding forwarded = parts.endpoint == null ? null : parts.endpoint.forwarding();
         forwarding = forwarded == null ? null : new ForwardingSection(parts.registry, forwarded);

@@ -3,6 +3,7 @@ package io.kay.engine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -27,7 +28,7 @@ record Settings(String name, int domain, @Nullable DomainIdentity identity,
         Map<String, PanicScope> panicScopes, ThreadFactory threads,
         List<Consumer<? super DeadLetter>> deadLetters, List<PanicListener> panicListeners,
         LongConsumer allocations, long memoryLimit, int maxMessageBytes, boolean commits, @Nullable Tracing tracing,
-        UpgradeSettings upgrade, CommitSettings commit, FailurePolicies failures) {
+        UpgradeSettings upgrade, CommitSettings commit, Set<String> park, FailurePolicies failures) {
 
     /** A number that a setting may have. */
     static int checked(String setting, int value, int min, int max) {

@@ -2,7 +2,6 @@ package io.kay.image;
 
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -30,7 +29,6 @@ import io.kay.convert.Backfills;
 import io.kay.convert.InstanceConversion;
 import io.kay.convert.KeyMigration;
 import io.kay.convert.LayoutMigration;
-import io.kay.convert.LetterCursor;
 import io.kay.convert.StoredMessages;
 import io.kay.convert.StoredRequests;
 import io.kay.door.Ingress;
@@ -198,9 +196,7 @@ public final class ImageReader {
     }
 
     private void gone(Manifest.Type type) {
-        long instances = count(type);
-        // A birth was acknowledged too. Beside instances there is no need to count it, and it may only repeat a key.
-        instances = instances > 0 ? instances : stores(type).stream().mapToLong(this::unreadBirths).sum();
+        long instances = StoredInstances.of(type, snapshot, commits);
         if (instances > 0 && !discarded.contains(type.name())) {
             throw new SnapshotException("Snapshot " + manifest.name() + " contains " + instances + " instances of "
                     + type.name() + ", which is no longer an actor type. If its class was renamed, annotate it with"
@@ -214,23 +210,6 @@ public final class ImageReader {
         }
         requests.gone(type);
         gone.add(type.number());
-    }
-
-    private long unreadBirths(Manifest.Store store) {
-        String name = store.type() + "-" + store.partition();
-        try (StoredSection user = snapshot.openSection("user-" + name);
-                StoredSection essential = snapshot.openSection("essential-" + name)) {
-            List<InputStream> queues = commits.isPresent()
-                    ? QueuesReader.unread(commits, Section.key(store.type(), store.partition()), user, essential)
-                    : List.of(user.stream(), essential.stream());
-            long births = 0;
-            for (InputStream queue : queues) {
-                for (LetterCursor letters = new LetterCursor(queue); letters.next();) {
-                    births += Envelope.isSpawn(Envelope.kind(letters.block(), letters.offset())) ? 1 : 0;
-                }
-            }
-            return births;
-        }
     }
 
     private List<Manifest.Store> stores(Manifest.Type type) {

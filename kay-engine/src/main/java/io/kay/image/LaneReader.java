@@ -146,6 +146,7 @@ final class LaneReader {
         if (Envelope.isFromGuest(from, at)) {
             Envelope.markFromGuest(to, start);
         }
+        Envelope.attempts(to, start, Envelope.attempts(from, at));
         to.copyFrom(from, at + Envelope.size(before), start + Envelope.size(kind), payload);
         Envelope.length(to, start, length);
         if (to.messages() == 0) {

@@ -22,14 +22,14 @@ import io.kay.Excerpt;
 import io.kay.Id;
 
 /**
- * Stores the state that a panic shows to people, without a layout: it must outlive any number of new versions. Each value
+ * Stores the state that a panic or a parked message shows to people, without a layout: it must outlive any number of new versions. Each value
  * begins with a letter for its class.
  */
-final class ShownValues {
+public final class ShownValues {
 
     private ShownValues() {}
 
-    static void write(DataOutputStream out, @Nullable Object value) throws IOException {
+    public static void write(DataOutputStream out, @Nullable Object value) throws IOException {
         switch (value) {
             case Map<?, ?> map -> {
                 out.write(map instanceof SortedMap ? 'T' : 'M');
@@ -87,7 +87,7 @@ final class ShownValues {
         };
     }
 
-    static Object read(DataInputStream in) throws IOException {
+    public static Object read(DataInputStream in) throws IOException {
         int letter = in.readByte();
         return switch (letter) {
             case 'T' -> entries(in, new TreeMap<>());

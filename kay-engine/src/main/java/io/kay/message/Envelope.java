@@ -78,6 +78,11 @@ public final class Envelope {
     private static final byte FROM_GUEST = 2;
     /** Flag: only its answer acknowledges the question, so a crash may lose it while it is unread. */
     private static final byte TRANSIENT = 4;
+    /** The most attempts that an envelope counts. */
+    public static final int MAX_ATTEMPTS = 7;
+    /** Three bits of the flags: how often the message was parked. */
+    private static final int ATTEMPTS_SHIFT = 3;
+    private static final int ATTEMPTS = MAX_ATTEMPTS << ATTEMPTS_SHIFT;
 
     /** The asker of a question from outside. */
     public static final int ASKED_FROM_OUTSIDE = -1;
@@ -285,6 +290,17 @@ public final class Envelope {
         block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | TRANSIENT));
     }
 
+    /** How often the message was parked, up to {@link #MAX_ATTEMPTS}. */
+    public static int attempts(Block block, int offset) {
+        return (block.getByte(offset + FLAGS) & ATTEMPTS) >> ATTEMPTS_SHIFT;
+    }
+
+    /** Sets how often the message was parked. */
+    public static void attempts(Block block, int offset, int attempts) {
+        int others = block.getByte(offset + FLAGS) & ~ATTEMPTS;
+        block.putByte(offset + FLAGS, (byte) (others | Math.min(attempts, MAX_ATTEMPTS) << ATTEMPTS_SHIFT));
+    }
+
     /** Sets the recipient of a message. */
     public static void recipient(Block block, int offset, long recipient) {
         block.putLong(offset + RECIPIENT, recipient);
@@ -305,7 +321,7 @@ public final class Envelope {
     /** Makes a message from another domain one of this domain. */
     public static void adopt(Block block, int offset, short tag, long recipient) {
         block.putShort(offset + TAG, tag);
-        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) & (FROM_GUEST | TRANSIENT)));
+        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) & (FROM_GUEST | TRANSIENT | ATTEMPTS)));
         block.putLong(offset + RECIPIENT, recipient);
     }
 

@@ -23,7 +23,7 @@ public final class MessageTypes {
 
     private final IdentityHashMap<Class<?>, MessageType> byClass = new IdentityHashMap<>();
     private final MessageType[] byTag;
-    private final Map<Integer, MessageType> questions = new HashMap<>();
+    private final Map<Integer, MessageType> questions;
     private final Map<String, String> keys;
 
     public MessageTypes(Collection<? extends MessageCodec<?>> codecs) {
@@ -37,6 +37,7 @@ public final class MessageTypes {
      */
     public MessageTypes(Collection<? extends MessageCodec<?>> codecs, Map<String, String> keys) {
         this.keys = keys;
+        this.questions = new HashMap<>();
         Map<Class<?>, MessageCodec<?>> distinct = new LinkedHashMap<>();
         codecs.forEach(codec -> distinct.put(codec.type(), codec));
         List<MessageCodec<?>> sorted = distinct.values()
@@ -59,6 +60,22 @@ public final class MessageTypes {
                 }
             }
         }
+    }
+
+    /**
+     * The messages of a system, and behind them some that never leave it. The tags of the others travel, so they must not
+     * depend on these.
+     *
+     * @param local no questions
+     */
+    public MessageTypes(MessageTypes shared, List<MessageCodec<?>> local) {
+        keys = shared.keys;
+        byTag = new MessageType[shared.size() + local.size()];
+        for (short tag = 0; tag < byTag.length; tag++) {
+            byTag[tag] = tag < shared.size() ? shared.of(tag) : new MessageType(tag, local.get(tag - shared.size()));
+            byClass.put(byTag[tag].codec().type(), byTag[tag]);
+        }
+        questions = shared.questions;
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -84,8 +85,11 @@ public final class Registry {
         this.homes = new KeyHomes(domain);
         this.fronts = new Fronts(domain);
         List<ActorTypeDefinition<?>> sorted = distinctNames(definitions);
-        messages = new MessageTypes(Stream.concat(sorted.stream().flatMap(type -> type.handled().stream()),
-                guestTypes.stream().flatMap(type -> type.messages().stream())).toList(), KeySchema.entries(sorted));
+        messages = new MessageTypes(
+                new MessageTypes(Stream.concat(handled(sorted, type -> !numbers.isLocal(type)),
+                        guestTypes.stream().flatMap(type -> type.messages().stream())).toList(),
+                        KeySchema.entries(sorted)),
+                handled(sorted, numbers::isLocal).toList());
         finder = MessageFinder.of(messages);
         spawned = new RegisteredType<?>[messages.size()];
         int[] counts = sorted.stream()
@@ -126,6 +130,10 @@ public final class Registry {
             Id<?> address = all.computeIfAbsent(guest.type(), type -> allOf(numbers.ofTrait(type.getName())));
             atGuests.set(Id.type(address.bits()));
         }
+    }
+
+    private static Stream<MessageCodec<?>> handled(List<ActorTypeDefinition<?>> types, Predicate<String> byName) {
+        return types.stream().filter(type -> byName.test(type.name())).flatMap(type -> type.handled().stream());
     }
 
     private static List<ActorTypeDefinition<?>> distinctNames(List<ActorTypeDefinition<?>> definitions) {

@@ -19,6 +19,9 @@ import io.kay.Id;
  */
 public final class TypeNumbers {
 
+    /** The number of the built-in type whose ids and messages never leave their domain. No cluster has to agree on it. */
+    public static final int LOCAL = Id.MAX_TYPE;
+
     private static final Logger LOG = LoggerFactory.getLogger(TypeNumbers.class);
 
     private final Map<String, Integer> types = new HashMap<>();
@@ -28,6 +31,7 @@ public final class TypeNumbers {
     private final List<Retired> retired = new ArrayList<>();
     private final Set<Integer> taken = new HashSet<>();
     private int next = 1;
+    private @Nullable String local;
 
     /**
      * An actor type or trait that is no longer in the system. Its number must never be given to another one.
@@ -65,6 +69,28 @@ public final class TypeNumbers {
                 sinceSnapshot.put(name, number);
             }
         });
+    }
+
+    /**
+     * Names the type that has the number {@link #LOCAL}. It is not retired while the system lacks it, as it may return.
+     *
+     * @param present whether the system has it
+     */
+    public void local(String name, boolean present) {
+        boolean inSnapshot = types.remove(name, LOCAL);
+        boolean inCluster = sinceSnapshot.remove(name, LOCAL);
+        if (present && !taken.add(LOCAL) && !inSnapshot && !inCluster) {
+            throw new IllegalArgumentException("Too many actor types and traits; " + name + " needs the last of "
+                    + Id.MAX_TYPE + " numbers, which count removed ones too");
+        }
+        if (present) {
+            local = name;
+            types.put(name, LOCAL);
+        }
+    }
+
+    boolean isLocal(String type) {
+        return type.equals(local);
     }
 
     int ofType(String name) {

@@ -5,6 +5,7 @@ import io.kay.door.Durability;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.reply.PendingAsks;
+import io.kay.route.Attempts;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyHomes;
@@ -48,7 +49,9 @@ final class KeyForwarder {
         } else if (BirthPair.isAt(block, offset)) {
             outbox.reservePair(registry.lane(to, message.type()), BirthPair.span(block, offset));
         }
-        if (kind == Envelope.MESSAGE) {
+        if (Envelope.attempts(block, offset) > 0) {
+            Attempts.send(outbox, registry, kind, to, message, Envelope.attempts(block, offset));
+        } else if (kind == Envelope.MESSAGE) {
             outbox.send(to, message);
         } else {
             boolean awaited = kind != Envelope.SPAWN;

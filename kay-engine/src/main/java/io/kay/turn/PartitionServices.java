@@ -28,9 +28,10 @@ import io.kay.timer.Timers;
  * @param sender holds the messages of external senders, and takes the marks of grace periods
  * @param turns the turns of all workers
  * @param firstAsk where the numbers of questions begin
+ * @param parking takes the one-way messages that could not be handled
  */
 public record PartitionServices(ChunkStorage storage, Routing routing, DeadLetters deadLetters, Panics panics,
         Timers timers,
         List<PendingReplies> replies, AskExpiry expiry, Diagnosis.Source diagnoses, Ingress sender,
         BirthWaitlist.TurnsUnderWay turns, TurnExecution execution, TimeSource time,
-        long firstAsk) {}
+        long firstAsk, Parking parking) {}

@@ -1,0 +1,166 @@
+package io.kay.engine;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.ResumeAction;
+import io.kay.convert.StoredMessages;
+import io.kay.directory.Persistence;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.Dependencies;
+import io.kay.dispatch.Dispatcher;
+import io.kay.image.StoredInstances;
+import io.kay.ingress.DomainGate;
+import io.kay.lifecycle.Callbacks;
+import io.kay.lifecycle.TimeSource;
+import io.kay.link.DomainCalls;
+import io.kay.panic.Panics;
+import io.kay.parking.ParkedMessage;
+import io.kay.parking.ParkedMessages;
+import io.kay.parking.run.Parked;
+import io.kay.parking.run.ParkingLot;
+import io.kay.parking.run.SetAside;
+import io.kay.reply.Results;
+import io.kay.route.Routing;
+import io.kay.route.TypeNumbers;
+import io.kay.snapshot.SnapshotReader;
+import io.kay.store.ChunkStorage;
+import io.kay.turn.PanicResolver;
+import io.kay.turn.Parking;
+import io.kay.turn.Partition;
+import io.kay.turn.Partitions;
+import io.kay.turn.SetAsideException;
+
+/**
+ * Decides whether a system parks messages, and builds what that needs, step by step with the other parts. Each domain
+ * decides by itself, from its settings and from what it has stored.
+ */
+final class ParkingSetup {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ParkedMessage.class);
+
+    private final Set<String> entries;
+    private final SetAside setAside;
+    private final Predicate<ActorTypeDefinition<?>> undoes;
+    private final boolean on;
+    private @Nullable ParkingLot lot;
+    private @Nullable Supplier<ParkedMessages> messages;
+
+    /**
+     * The parking of one system.
+     *
+     * @param entries those of {@code kay.failures.park}
+     * @param undoes whether an actor type undoes failed calls
+     * @throws IllegalArgumentException if an entry is wrong, or the system would park messages and has a journal
+     */
+    ParkingSetup(Set<String> entries, Collection<ActorTypeDefinition<?>> types,
+            Predicate<ActorTypeDefinition<?>> undoes, @Nullable Persistence persistence) {
+        this.entries = entries;
+        this.setAside = new SetAside(entries, types);
+        this.undoes = undoes;
+        String reason = !entries.isEmpty() ? "kay.failures.park (builder: park) is set"
+                : types.stream().anyMatch(undoes) ? "an actor type has the failure policy undo"
+                        : hasStored(persistence) ? "the snapshot contains parked messages" : null;
+        if (reason != null && persistence != null && persistence.journalSettings() != null) {
+            throw new IllegalArgumentException("kay.journal.enabled (builder: journal) is set, and " + reason + ". A"
+                    + " journal cannot keep parked messages: its replay would not repeat their retries and drops. Set"
+                    + " kay.commits.enabled=true instead (builder: commits); commits take over what the journal"
+                    + " contains");
+        }
+        this.on = reason != null;
+    }
+
+    private static boolean hasStored(@Nullable Persistence persistence) {
+        SnapshotReader newest = persistence == null ? null : persistence.newest();
+        return persistence != null && newest != null && newest.manifest()
+                .types()
+                .stream()
+                .anyMatch(type -> type.name().equals(Parked.NAME) && type.number() == TypeNumbers.LOCAL
+                        && StoredInstances.of(type, newest, persistence.commits()) > 0);
+    }
+
+    /** The actor types of the system: those of the application, and perhaps the built-in one. */
+    List<ActorTypeDefinition<?>> types(Collection<ActorTypeDefinition<?>> ofApplication) {
+        return Stream.concat(ofApplication.stream(), on ? Stream.of(ParkingLot.TYPE) : Stream.empty()).toList();
+    }
+
+    /** Gives the built-in type its number. */
+    TypeNumbers numbers(TypeNumbers numbers) {
+        numbers.local(Parked.NAME, on);
+        return numbers;
+    }
+
+    /** What the partitions call. */
+    Parking intake(Routing routing, ChunkStorage storage, TimeSource time) {
+        setAside.check(routing.registry());
+        lot = on ? new ParkingLot(routing, storage, time) : null;
+        return lot == null ? Parking.NONE : lot.intake();
+    }
+
+    /** Before anything is restored. */
+    void connect(Partitions partitions, Results results, Callbacks callbacks, @Nullable DomainGate gate,
+            StoredMessages stored) {
+        DomainCalls calls = gate == null ? new DomainCalls() : gate.calls();
+        if (lot != null) {
+            lot.connect(partitions, results, calls, stored, type -> undoes.test(type.definition()));
+        }
+        messages = () -> ParkingLot.all(lot, partitions.registry(), calls, results, callbacks);
+    }
+
+    /** After the instances are restored, and before the upgrade is accepted. */
+    void restored() {
+        if (lot != null) {
+            lot.restored();
+        }
+    }
+
+    /** Makes the dispatcher of a partition. */
+    Dispatcher dispatcher(Partition partition, Map<ActorTypeDefinition<?>, Dependencies> ofApplication) {
+        ActorTypeDefinition<?> type = partition.type().definition();
+        Dependencies arguments =
+                lot != null && type.equals(ParkingLot.TYPE) ? lot.dependencies() : ofApplication.get(type);
+        return setAside.guard(type, type.dispatcher(Objects.requireNonNull(arguments), partition.store().tails()));
+    }
+
+    /** The system runs. An open panic whose handler is set aside is retried, which rolls it back and parks its message. */
+    void start(Panics panics, PanicResolver resolver) {
+        if (lot == null) {
+            return;
+        }
+        lot.start();
+        if (!setAside.isEmpty()) {
+            LOG.warn("kay.failures.park is set, so no handler is called for {}", new TreeSet<>(entries));
+            Set<Long> covered = panics.open()
+                    .stream()
+                    .filter(open -> setAside.covers(open) && !(open.panic().cause() instanceof SetAsideException))
+                    .map(open -> open.panic().number())
+                    .collect(Collectors.toSet());
+            var _ = resolver.resume(panic -> covered.contains(panic.number()), ResumeAction.RETRY_MESSAGE);
+        }
+    }
+
+    ParkedMessages messages() {
+        return Objects.requireNonNull(messages).get();
+    }
+
+    /** How many messages are parked in some domains, by name of the actor type. */
+    static Map<String, Long> counts(Stream<ParkingSetup> domains) {
+        Map<String, Long> sum = new TreeMap<>();
+        domains.flatMap(domain -> Stream.ofNullable(domain.lot))
+                .forEach(lot -> lot.counts().forEach((type, count) -> sum.merge(type, count, Long::sum)));
+        return sum;
+    }
+}

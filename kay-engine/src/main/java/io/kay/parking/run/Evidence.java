@@ -1,0 +1,89 @@
+package io.kay.parking.run;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.guard.Text;
+import io.kay.image.ShownValues;
+import io.kay.message.TraceContext;
+import io.kay.state.RowView;
+
+/**
+ * What people want to know about the last failure of a message. It needs no layout, so it outlives all upgrades.
+ *
+ * @param micros when it failed, since 1970
+ * @param trace the {@linkplain io.kay.message.TraceContext#text context} of the message; empty if it had none
+ * @param before an excerpt of the state before the call
+ * @param changed those of these fields that the call has changed
+ */
+record Evidence(long micros, String causeClass, String causeMessage, String trace, SequencedMap<String, Object> before,
+        SequencedMap<String, Object> changed) {
+
+    /** These keep 100,000 parked messages of a type with large instances at a few hundred megabytes. */
+    private static final int TEXT_LENGTH = 200;
+    private static final int STATE_BYTES = 2048;
+    private static final int TRACE_LENGTH = 1024;
+    private static final String LEFT_OUT = "(too large to keep)";
+
+    static Evidence of(long micros, Throwable cause, @Nullable TraceContext trace, @Nullable RowView before,
+            @Nullable RowView after) {
+        SequencedMap<String, Object> was = before == null ? new LinkedHashMap<>() : before.read();
+        SequencedMap<String, Object> changed = after == null || before == null ? new LinkedHashMap<>() : after.read();
+        changed.entrySet().removeIf(field -> Objects.deepEquals(field.getValue(), was.get(field.getKey())));
+        shorten(was, changed);
+        return new Evidence(micros, cause.getClass().getName(),
+                Text.line(Objects.requireNonNullElse(Text.message(cause), ""), TEXT_LENGTH),
+                trace == null || trace.text().length() > TRACE_LENGTH ? "" : trace.text(), was, changed);
+    }
+
+    /** Changed fields get the room first. */
+    private static void shorten(Map<String, Object> before, Map<String, Object> changed) {
+        int room = STATE_BYTES;
+        for (String name : Stream.concat(changed.keySet().stream(), before.keySet().stream()).distinct().toList()) {
+            int bytes = size(name) + size(before.get(name)) + (changed.containsKey(name) ? size(changed.get(name)) : 0);
+            if (bytes <= room) {
+                room -= bytes;
+            } else if (room > 0) {
+                before.replace(name, LEFT_OUT);
+                changed.replace(name, LEFT_OUT);
+                room -= size(name) + size(LEFT_OUT);
+            } else {
+                before.remove(name);
+                changed.remove(name);
+            }
+        }
+    }
+
+    private static int size(@Nullable Object value) {
+        return Bytes.of(out -> ShownValues.write(out, value)).length;
+    }
+
+    byte[] bytes() {
+        return Bytes.of(out -> {
+            out.writeLong(micros);
+            out.writeUTF(causeClass);
+            out.writeUTF(causeMessage);
+            out.writeUTF(trace);
+            ShownValues.write(out, before);
+            ShownValues.write(out, changed);
+        });
+    }
+
+    @SuppressWarnings("unchecked") // written as maps by name
+    static Evidence read(byte[] bytes) {
+        return Bytes.read(bytes, in -> new Evidence(in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(),
+                (SequencedMap<String, Object>) ShownValues.read(in),
+                (SequencedMap<String, Object>) ShownValues.read(in)));
+    }
+
+    /** The context in which a retry is sent. */
+    @Nullable
+    TraceContext context() {
+        return trace.isEmpty() ? null : new TraceContext(trace, null);
+    }
+}

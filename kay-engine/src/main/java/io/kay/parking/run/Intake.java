@@ -1,0 +1,117 @@
+package io.kay.parking.run;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Id;
+import io.kay.guard.Text;
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.Envelope;
+import io.kay.parking.ParkedMessage;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
+import io.kay.route.Outbox;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.state.RowView;
+import io.kay.turn.Parking;
+import io.kay.turn.TurnState;
+
+/** Takes failed messages from the turns of one domain, and spawns an instance of {@link Parked} for each. Any worker. */
+final class Intake implements Parking {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ParkedMessage.class);
+
+    private final Registry registry;
+    private final TimeSource time;
+    private final Occupancy occupancy;
+    private final StackTraces traces;
+    private final Map<RegisteredType<?>, Reports> reports = new ConcurrentHashMap<>();
+
+    /** Lets one line a second for an actor type into the log. */
+    private static final class Reports {
+
+        private static final long PAUSE_NANOS = 1_000_000_000;
+
+        private long total;
+        private long reported;
+        private long last;
+
+        /** Counts a message. Returns how many were left out since the last line, or -1 to leave this one out. */
+        synchronized long add(long now) {
+            if (total++ > 0 && now - last < PAUSE_NANOS) {
+                return -1;
+            }
+            long others = total - reported - 1;
+            reported = total;
+            last = now;
+            return others;
+        }
+    }
+
+    Intake(Registry registry, TimeSource time, Occupancy occupancy, StackTraces traces) {
+        this.registry = registry;
+        this.time = time;
+        this.occupancy = occupancy;
+        this.traces = traces;
+    }
+
+    @Override
+    public boolean park(TurnState turn, byte[] letter, Throwable cause, boolean automatic, @Nullable RowView before,
+            @Nullable RowView after) {
+        UserCode.Outcome<Letter> parked = UserCode.call(() -> spawn(turn, letter, cause, automatic, before, after));
+        Letter taken = parked.value();
+        if (taken != null) {
+            UserCode.log(() -> report(turn.type(), taken, cause));
+        } else if (parked.failure() != null) {
+            Throwable failure = parked.failure();
+            UserCode.log(() -> LOG.error("A message to {} could not be parked", turn.type().name(), failure));
+        }
+        return taken != null;
+    }
+
+    private @Nullable Letter spawn(TurnState turn, byte[] bytes, Throwable cause, boolean automatic,
+            @Nullable RowView before, @Nullable RowView after) {
+        Outbox outbox = turn.runner().outbox();
+        int attempts = Envelope.attempts(EncodedMessage.open(bytes), 0) + 1;
+        Letter letter = Letter.read(bytes, registry.messages());
+        long digest = traces.add(cause);
+        ParkedBirth birth = new ParkedBirth(letter.bytes(),
+                Evidence.of(turn.time().micros(), cause, outbox.trace(), before, after).bytes(), digest,
+                traces.unlessStored(digest), attempts, automatic);
+        int size = birth.letter().length + birth.evidence().length;
+        String obstacle = occupancy.take(turn.type(), size, attempts > 1);
+        if (obstacle != null) {
+            UserCode.log(() -> LOG.error("{} cannot park {}, as {}. Retry or drop parked messages, then resume its"
+                    + " panic", turn.type().name(), letter.messageClass(), obstacle));
+            return null;
+        }
+        boolean sent = false;
+        try {
+            var _ = outbox.spawn(birth);
+            sent = true;
+        } finally {
+            if (!sent) {
+                occupancy.remove(turn.type(), size);
+            }
+        }
+        turn.mark().raise();
+        return letter;
+    }
+
+    private void report(RegisteredType<?> type, Letter letter, Throwable cause) {
+        long others = reports.computeIfAbsent(type, _ -> new Reports()).add(time.nanoTime());
+        if (others >= 0) {
+            long to = letter.last().to();
+            LOG.warn("{}{} did not handle {}. The message is parked{}. Retry or drop it by ParkedMessages, or at"
+                    + " /actuator/kay/parked", type.name(), KeySuffix.isNamedBy(to) ? "" : " " + new Id<>(to),
+                    letter.messageClass(), others == 0 ? "" : ", as were " + others + " others since the last report",
+                    Text.loggable(cause));
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.kay.parking.run;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
+
+import io.kay.Id;
+import io.kay.guard.UserCode;
+import io.kay.message.Block;
+import io.kay.message.MessageCodec;
+import io.kay.parking.ParkedMessage;
+import io.kay.route.EncodedMessage;
+import io.kay.state.RowAlarm;
+
+/** A parked message as users see it. It decodes only what they ask for. Immutable. */
+final class ListedMessage implements ParkedMessage {
+
+    /** The trace ids of W3C's and B3's headers, and of the MDC. */
+    private static final Pattern TRACE_ID =
+            Pattern.compile("(?i)(?:traceparent=\\p{XDigit}{2}-|\\bb3=|trace-?id=)(\\p{XDigit}{16,32})");
+
+    private final int domain;
+    private final ParkedEntry entry;
+    private final String stackTrace;
+    private final Map<String, MessageCodec<?>> codecs;
+
+    ListedMessage(int domain, ParkedEntry entry, String stackTrace, Map<String, MessageCodec<?>> codecs) {
+        this.domain = domain;
+        this.entry = entry;
+        this.stackTrace = stackTrace;
+        this.codecs = codecs;
+    }
+
+    long number() {
+        return entry.number();
+    }
+
+    @Override
+    public String id() {
+        return domain + "-" + entry.number();
+    }
+
+    @Override
+    public String type() {
+        return entry.type();
+    }
+
+    @Override
+    public Optional<Id<?>> recipient() {
+        return Optional.<Id<?>>of(new Id<>(entry.recipient())).filter(id -> !id.isNone());
+    }
+
+    @Override
+    public Optional<String> key() {
+        return entry.key();
+    }
+
+    @Override
+    public String messageClass() {
+        return entry.contents().getLast().className();
+    }
+
+    @Override
+    public boolean is(Class<?> type) {
+        return entry.contents().stream().anyMatch(content -> content.className().equals(type.getName()));
+    }
+
+    @Override
+    public Optional<Object> message() {
+        return decode(entry.contents().getLast());
+    }
+
+    @Override
+    public Optional<Object> birth() {
+        return entry.contents().size() > 1 ? decode(entry.contents().getFirst()) : Optional.empty();
+    }
+
+    private Optional<Object> decode(ParkedEntry.Content content) {
+        MessageCodec<?> codec = codecs.get(content.className());
+        if (codec == null || !codec.schema().equals(content.schema())) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(UserCode.<Object>call(() -> {
+            Block block = EncodedMessage.open(content.payload());
+            var _ = codec.check(block, 0, block.capacity()); // it may come from another process
+            return codec.read(block, 0);
+        }).value());
+    }
+
+    @Override
+    public int attempts() {
+        return entry.attempts();
+    }
+
+    @Override
+    public Instant firstFailure() {
+        return instant(entry.number());
+    }
+
+    @Override
+    public Instant lastFailure() {
+        return instant(Math.max(entry.number(), evidence().micros()));
+    }
+
+    @Override
+    public Optional<Instant> nextRetry() {
+        return entry.nextRetry() == RowAlarm.UNSET ? Optional.empty() : Optional.of(instant(entry.nextRetry()));
+    }
+
+    private static Instant instant(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+
+    @Override
+    public boolean isRetriedAutomatically() {
+        return entry.automatic();
+    }
+
+    private Evidence evidence() {
+        return Evidence.read(entry.evidence());
+    }
+
+    @Override
+    public String causeClass() {
+        return evidence().causeClass();
+    }
+
+    @Override
+    public String causeMessage() {
+        return evidence().causeMessage();
+    }
+
+    @Override
+    public String stackTrace() {
+        return stackTrace;
+    }
+
+    @Override
+    public Optional<String> traceId() {
+        return TRACE_ID.matcher(evidence().trace()).results().findFirst().map(found -> found.group(1));
+    }
+
+    @Override
+    public SequencedMap<String, Object> before() {
+        return evidence().before();
+    }
+
+    @Override
+    public SequencedMap<String, Object> after() {
+        Evidence evidence = evidence();
+        SequencedMap<String, Object> after = new LinkedHashMap<>(evidence.before());
+        after.putAll(evidence.changed());
+        return after;
+    }
+
+    /** Without values, so that it can be logged. */
+    @Override
+    public String toString() {
+        return "parked message " + id() + ": " + messageClass() + " to " + type()
+                + recipient().map(id -> " " + id).orElse("") + " failed with " + causeClass();
+    }
+}

@@ -1,0 +1,67 @@
+package io.kay.parking.run;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.guard.Digits;
+import io.kay.route.RegisteredType;
+import io.kay.store.ChunkStorage;
+
+/** How many messages of each actor type are parked in one domain, or on their way there. Any thread. */
+final class Occupancy {
+
+    /** The most parked messages of one actor type. */
+    static final int LIMIT = 100_000;
+
+    private final ChunkStorage storage;
+    private final long memory;
+    private final Map<RegisteredType<?>, AtomicLong> byType = new ConcurrentHashMap<>();
+    private final AtomicLong bytes = new AtomicLong();
+
+    Occupancy(ChunkStorage storage) {
+        this.storage = storage;
+        this.memory = storage.limit();
+    }
+
+    /**
+     * Takes a place. Parked messages get a quarter of the memory at most, and leave instances the last eighth of theirs.
+     *
+     * @param again whether the message had a place, which a newer one may have taken during its retry
+     * @return why there is none; null if it was taken
+     */
+    @Nullable
+    String take(RegisteredType<?> type, int size, boolean again) {
+        if (!again && (bytes.get() + size > memory / 4 || storage.allocatedBytes() + size > memory / 8 * 5)) {
+            return "memory is short";
+        }
+        if (add(type, size) > (again ? 2 * LIMIT : LIMIT)) {
+            remove(type, size);
+            return Digits.grouped(LIMIT) + " messages of the type are parked";
+        }
+        return null;
+    }
+
+    /** Counts a message whatever the limits are. Returns how many its type has. */
+    long add(RegisteredType<?> type, int size) {
+        bytes.addAndGet(size);
+        return byType.computeIfAbsent(type, _ -> new AtomicLong()).incrementAndGet();
+    }
+
+    void remove(RegisteredType<?> type, int size) {
+        bytes.addAndGet(-size);
+        Objects.requireNonNull(byType.get(type)).decrementAndGet();
+    }
+
+    /** By name of the actor type; only those that have any. */
+    Map<String, Long> counts() {
+        Map<String, Long> counts = new TreeMap<>();
+        byType.forEach((type, count) -> counts.put(type.name(), count.get()));
+        counts.values().removeIf(count -> count == 0);
+        return counts;
+    }
+}

@@ -1,0 +1,121 @@
+package io.kay.parking.run;
+
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.guard.Text;
+import io.kay.guard.UserCode;
+import io.kay.link.DomainCalls;
+import io.kay.parking.ParkedMessage;
+import io.kay.reply.Results;
+import io.kay.route.Mailbox;
+import io.kay.route.Registry;
+import io.kay.turn.Partition;
+import io.kay.turn.TurnState;
+
+/** Answers the {@link ParkedProtocol} for one domain, between two turns of its parked messages. Any thread. */
+final class ParkedService implements DomainCalls.Service {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ParkedMessage.class);
+    private static final int PAGE_BYTES = 2 << 20;
+    /** The most turns that a request waits for unread births. It should see what failed before it was made. */
+    private static final int CATCH_UP_TURNS = 16;
+
+    private final Partition partition;
+    private final ParkedRows rows;
+    private final Retries retries;
+    private final Registry registry;
+    private final Results results;
+
+    ParkedService(Partition partition, ParkedRows rows, Retries retries, Registry registry, Results results) {
+        this.partition = partition;
+        this.rows = rows;
+        this.retries = retries;
+        this.registry = registry;
+        this.results = results;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> answer(byte[] request) {
+        CompletableFuture<byte[]> response = results.of("parked messages", List.of(partition.mailbox()));
+        submit(ParkedProtocol.Request.read(request), response, CATCH_UP_TURNS);
+        return response.exceptionally(failure -> Bytes.of(out -> out.writeUTF(Text.line(Text.of(failure), 500))));
+    }
+
+    private void submit(ParkedProtocol.Request request, CompletableFuture<byte[]> response, int turnsLeft) {
+        Mailbox mailbox = partition.mailbox();
+        mailbox.execute(() -> {
+            TurnState turn = partition.turn();
+            if (turnsLeft > 0 && turn.hasUnread() && !mailbox.isPaused()) {
+                turn.completions().afterTurn(() -> submit(request, response, turnsLeft - 1));
+                return;
+            }
+            UserCode.Outcome<byte[]> outcome = UserCode.call(() -> Bytes.of(out -> carryOut(request, out)));
+            turn.completions().afterTurn(() -> results.release(response, outcome.value(), outcome.failure()));
+        }, response::completeExceptionally);
+    }
+
+    private void carryOut(ParkedProtocol.Request request, DataOutputStream out) throws IOException {
+        out.writeUTF("");
+        partition.turn().time().expire();
+        switch (request.verb()) {
+            case COUNT -> out.writeLong(filled().count());
+            case LIST -> list(request.numbers()[0], request.numbers()[1], out);
+            case RETRY -> out.writeLong(logged("retried", retries.retry(among(request.numbers()))));
+            case DROP -> out.writeLong(logged("dropped", retries.drop(among(request.numbers()))));
+        }
+    }
+
+    private static int logged(String done, int count) {
+        if (count > 0) {
+            UserCode.log(() -> LOG.info("{} parked {} {}", count, count == 1 ? "message is" : "messages are", done));
+        }
+        return count;
+    }
+
+    private IntStream filled() {
+        return IntStream.range(0, rows.count()).filter(rows::isFilled);
+    }
+
+    private IntPredicate among(long[] numbers) {
+        long[] sorted = LongStream.of(numbers).sorted().toArray();
+        return row -> Arrays.binarySearch(sorted, rows.number(row)) >= 0;
+    }
+
+    private void list(long after, long limit, DataOutputStream out) throws IOException {
+        Comparator<Integer> order = Comparator.comparingLong(rows::number);
+        PriorityQueue<Integer> oldest = new PriorityQueue<>(order.reversed());
+        filled().filter(row -> rows.number(row) > after).forEach(row -> {
+            if (oldest.size() < limit || rows.number(row) < rows.number(oldest.element())) {
+                oldest.add(row);
+            }
+            if (oldest.size() > limit) {
+                oldest.remove();
+            }
+        });
+        out.writeLong(rows.newest());
+        Set<Long> digests = new HashSet<>();
+        for (Iterator<Integer> next = oldest.stream().sorted(order).iterator(); next.hasNext()
+                && out.size() < PAGE_BYTES;) {
+            ParkedEntry entry = ParkedEntry.of(rows, next.next(), registry);
+            out.writeBoolean(true);
+            entry.write(out);
+            Bytes.writeArray(out, digests.add(entry.digest()) ? rows.stackTrace(entry.digest()) : StackTraces.NONE);
+        }
+        out.writeBoolean(false);
+    }
+}

@@ -1,0 +1,131 @@
+package io.kay.parking.run;
+
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Fate;
+import io.kay.Id;
+import io.kay.World;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.AlarmDefinition;
+import io.kay.dispatch.Dependencies;
+import io.kay.dispatch.Dispatcher;
+import io.kay.message.Block;
+import io.kay.state.AlarmClock;
+import io.kay.state.RowAccess;
+import io.kay.state.RowAlarm;
+import io.kay.state.Rows;
+import io.kay.state.StateReader;
+import io.kay.state.Tails;
+
+/**
+ * What the processor would write for {@link Parked}; none runs on this module. The type has one partition, so that its
+ * owner can retry messages in their order. Its dependency is the {@link Retries} of that partition.
+ */
+final class ParkedType extends ActorTypeDefinition<Parked> {
+
+    ParkedType() {
+        super(Parked.class, Parked.NAME, 1, ParkedRows.LAYOUT, List.of(), List.of(ParkedBirth.CODEC));
+    }
+
+    @Override
+    public List<AlarmDefinition> alarms() {
+        return List.of(new AlarmDefinition("nextRetry", ParkedRows.NEXT_RETRY, 0, false));
+    }
+
+    @Override
+    public Dispatcher dispatcher(Dependencies dependencies, Tails tails) {
+        return new Handlers(dependencies.get(0, Retries.class), tails);
+    }
+
+    private static final class Handlers extends Dispatcher {
+
+        private final Retries retries;
+        private final Tails tails;
+        private @Nullable AlarmClock clock;
+        private @Nullable MemorySegment chunk;
+        private long row;
+        /** The alarm is all that a call overwrites; a birth starts afresh when it is retried. */
+        private long alarmBefore;
+
+        Handlers(Retries retries, Tails tails) {
+            this.retries = retries;
+            this.tails = tails;
+        }
+
+        @Override
+        public void at(MemorySegment rows, long offset) {
+            chunk = rows;
+            row = offset;
+            alarmBefore = rows.get(RowAccess.LONG, offset + ParkedRows.NEXT_RETRY);
+            tails.enter();
+        }
+
+        @Override
+        public void leave() {
+            chunk = null;
+            tails.leave();
+        }
+
+        @Override
+        public long row() {
+            return row;
+        }
+
+        @Override
+        public long id() {
+            return chunk == null ? Id.none().bits() : StateReader.id(chunk, row);
+        }
+
+        @Override
+        public void before(MemorySegment image) {
+            image.set(RowAccess.LONG, ParkedRows.NEXT_RETRY, alarmBefore);
+        }
+
+        @Override
+        public void alarmClock(AlarmClock alarms) {
+            clock = alarms;
+        }
+
+        @Override
+        public void setAlarm(int alarm, long due) {
+            Objects.requireNonNull(chunk).set(RowAccess.LONG, row + ParkedRows.NEXT_RETRY, due);
+        }
+
+        @Override
+        public void spawn(int handler, Block block, int offset, World world) {
+            retryAt(retries.born(id(), ParkedBirth.CODEC.read(block, offset)));
+        }
+
+        @Override
+        public Fate alarm(int alarm, World world) {
+            long next = retries.due(id());
+            if (next == RowAlarm.NEVER) {
+                return Fate.DIE;
+            }
+            retryAt(next);
+            return Fate.LIVE;
+        }
+
+        private void retryAt(long due) {
+            if (due != RowAlarm.UNSET) {
+                Objects.requireNonNull(clock).dueEarlier(id(), due);
+                setAlarm(0, due);
+            }
+        }
+
+        @Override
+        public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store, int from, int to,
+                World world) {
+            throw unknown(handler);
+        }
+
+        @Override
+        public int broadcast(int handler, Object message, MemorySegment rows, long first, int count, World world) {
+            throw unknown(handler);
+        }
+    }
+}

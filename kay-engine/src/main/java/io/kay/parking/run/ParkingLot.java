@@ -1,0 +1,116 @@
+package io.kay.parking.run;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.convert.StoredMessages;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.Dependencies;
+import io.kay.lifecycle.Callbacks;
+import io.kay.lifecycle.TimeSource;
+import io.kay.link.DomainCalls;
+import io.kay.parking.ParkedMessages;
+import io.kay.reply.Results;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.route.Routing;
+import io.kay.store.ChunkStorage;
+import io.kay.turn.Parking;
+import io.kay.turn.Partition;
+import io.kay.turn.Partitions;
+
+/**
+ * The parts that park the messages of one domain. They need the partitions, which need the {@link #intake}; so they are
+ * built in two steps. A domain's parked messages are its own: the type and its births never reach another domain.
+ */
+public final class ParkingLot {
+
+    /** The definition of {@link Parked}. */
+    public static final ActorTypeDefinition<Parked> TYPE = new ParkedType();
+
+    private final Routing routing;
+    private final Occupancy occupancy;
+    private final StackTraces traces = new StackTraces();
+    private final Intake intake;
+    private @Nullable Built built;
+
+    private record Built(Partition partition, ParkedRows rows, Retries retries, ParkedService service,
+            ParkedConversion conversion) {}
+
+    /** The lot of a domain that has the {@link #TYPE}. */
+    public ParkingLot(Routing routing, ChunkStorage storage, TimeSource time) {
+        this.routing = routing;
+        this.occupancy = new Occupancy(storage);
+        this.intake = new Intake(routing.registry(), time, occupancy, traces);
+    }
+
+    /** What turns call. */
+    public Parking intake() {
+        return intake;
+    }
+
+    /**
+     * The second step, before anything is restored.
+     *
+     * @param stored the messages of the snapshot
+     * @param undoes whether an actor type undoes failed calls
+     */
+    public void connect(Partitions partitions, Results results, DomainCalls calls, StoredMessages stored,
+            Predicate<RegisteredType<?>> undoes) {
+        Registry registry = routing.registry();
+        Partition partition =
+                partitions.of(registry.spawned(registry.messages().ofClass(ParkedBirth.class))).getFirst();
+        ParkedRows rows = new ParkedRows(partition.store(), registry, occupancy, traces);
+        Retries retries = new Retries(partition, rows, routing, undoes);
+        ParkedConversion conversion = new ParkedConversion(stored, registry, occupancy);
+        built = new Built(partition, rows, retries, new ParkedService(partition, rows, retries, registry, results),
+                conversion);
+        stored.convertInside(ParkedBirth.class, conversion::birth);
+        calls.serve(ParkedProtocol.SERVICE, built.service);
+    }
+
+    private Built built() {
+        return Objects.requireNonNull(built);
+    }
+
+    /** Converts the parked messages, after all instances are restored. */
+    public void restored() {
+        Partition partition = built().partition;
+        built().rows.restore(built().conversion::letter);
+        partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
+    }
+
+    /** What the dispatcher of the {@link #TYPE} needs. */
+    public Dependencies dependencies() {
+        return new Dependencies() {
+            @Override
+            public <T> T get(int index, Class<T> type) {
+                return type.cast(built().retries);
+            }
+        };
+    }
+
+    /** Retries what waits for a start. */
+    public void start() {
+        built().partition.mailbox().execute(built().retries::started, _ -> {
+        });
+    }
+
+    /** How many messages are parked, by name of the actor type. Any thread. */
+    public Map<String, Long> counts() {
+        return occupancy.counts();
+    }
+
+    /**
+     * The parked messages of all domains.
+     *
+     * @param own null if this domain parks nothing
+     */
+    public static ParkedMessages all(@Nullable ParkingLot own, Registry registry, DomainCalls calls, Results results,
+            Callbacks callbacks) {
+        return new AllParkedMessages(registry, calls, own == null ? null : own.built().service, results, callbacks);
+    }
+}

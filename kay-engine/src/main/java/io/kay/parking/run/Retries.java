@@ -1,0 +1,179 @@
+package io.kay.parking.run;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.message.Envelope;
+import io.kay.message.TraceContext;
+import io.kay.route.Outbox;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.route.Routing;
+import io.kay.state.KeyFormat;
+import io.kay.state.RowAlarm;
+import io.kay.turn.Partition;
+import io.kay.turn.TurnState;
+
+/** The handlers of {@link Parked}. A retry sends the message and ends its instance in one step. Owner only. */
+final class Retries {
+
+    /** The delay after the first, second and third failure, in microseconds. */
+    private static final long[] BACKOFF = {1_000_000, 10_000_000, 60_000_000};
+    private static final long WHILE_PAUSED = 10_000_000;
+    /** How long, and for how many retries, the first failure is remembered. Nothing tells that a retry has succeeded. */
+    private static final long REMEMBERED_MICROS = 600_000_000;
+    private static final int REMEMBERED = Occupancy.LIMIT;
+
+    private final Partition partition;
+    private final TurnState turn;
+    private final ParkedRows rows;
+    private final Registry registry;
+    private final boolean traced;
+    private final Predicate<RegisteredType<?>> undoes;
+    /** The retries under way, oldest first, by the hash of their letter. Equal letters take the following hashes. */
+    private final SequencedMap<Long, Sent> sent = new LinkedHashMap<>();
+
+    private record Sent(long number, long micros) {}
+
+    /**
+     * The handlers of one domain.
+     *
+     * @param undoes whether a type undoes failed calls. For any other, an automatic retry would end in a panic
+     */
+    Retries(Partition partition, ParkedRows rows, Routing routing, Predicate<RegisteredType<?>> undoes) {
+        this.partition = partition;
+        this.turn = partition.turn();
+        this.rows = rows;
+        this.registry = routing.registry();
+        this.traced = routing.tracing() != null;
+        this.undoes = undoes;
+    }
+
+    /** Keeps a message. Returns when it is to be retried, or {@link RowAlarm#UNSET}. */
+    long born(long id, ParkedBirth birth) {
+        Letter letter = Letter.read(birth.letter(), registry.messages());
+        long failed = Evidence.read(birth.evidence()).micros();
+        Sent earlier = birth.attempts() > 1 ? earlier(letter, birth.attempts() - 1) : null;
+        rows.fill(rows.find(id), earlier == null ? Math.max(failed, rows.newest() + 1) : earlier.number, letter, birth);
+        return birth.automatic() && birth.attempts() <= BACKOFF.length && undoes.test(letter.recipientType(registry))
+                ? failed + BACKOFF[birth.attempts() - 1]
+                : RowAlarm.UNSET;
+    }
+
+    /** Takes the last of equal letters, so that their hashes stay without gaps. */
+    private @Nullable Sent earlier(Letter letter, int attempts) {
+        long first = hash(letter, attempts);
+        long free = freeHash(first);
+        return free == first ? null : sent.remove(free - 1);
+    }
+
+    private static long hash(Letter letter, int attempts) {
+        return KeyFormat.mixed(letter.hash() + Math.min(attempts, Envelope.MAX_ATTEMPTS));
+    }
+
+    /** A hash that is not taken and follows one that is, unless it is the first. By bisection, as all may be equal. */
+    private long freeHash(long first) {
+        long taken = -1;
+        long free = 0;
+        for (; sent.containsKey(first + free); free = 2 * free + 1) {
+            taken = free;
+        }
+        while (free - taken > 1) {
+            long middle = (taken + free) / 2;
+            if (sent.containsKey(first + middle)) {
+                taken = middle;
+            } else {
+                free = middle;
+            }
+        }
+        return first + free;
+    }
+
+    /**
+     * The backoff of a message is over. Behind a panic it would be out of reach of a drop, so it stays parked then.
+     *
+     * @return {@link RowAlarm#NEVER} if it was sent, and its instance must die; else the new value of its alarm
+     */
+    long due(long id) {
+        int row = rows.find(id);
+        Letter letter = rows.letter(row);
+        RegisteredType<?> type = letter.recipientType(registry);
+        if (!undoes.test(type)) {
+            return RowAlarm.UNSET;
+        }
+        if (type.isPaused()) {
+            return turn.time().micros() + WHILE_PAUSED;
+        }
+        send(row, letter);
+        return RowAlarm.NEVER;
+    }
+
+    /** Retries the messages whose backoff an earlier process has used up. */
+    void started() {
+        var _ = retry(row -> {
+            RegisteredType<?> type = rows.letter(row).recipientType(registry);
+            return rows.isAutomatic(row) && rows.nextRetry(row) == RowAlarm.UNSET && undoes.test(type)
+                    && !type.isPaused();
+        });
+    }
+
+    /** Sends the messages of some rows again, and returns their number. Between two handlers. */
+    int retry(IntPredicate which) {
+        return end(which, this::send);
+    }
+
+    /** Gives the messages of some rows up, and returns their number. Between two handlers. */
+    int drop(IntPredicate which) {
+        return end(which, (row, letter) -> {
+            rows.handOnStackTrace(row);
+            rows.exclude(row, letter);
+        });
+    }
+
+    private int end(IntPredicate which, BiConsumer<Integer, Letter> ending) {
+        List<Long> ids = IntStream.range(0, rows.count())
+                .filter(rows::isFilled)
+                .filter(which)
+                .boxed()
+                .sorted(Comparator.comparingLong(rows::number))
+                .map(rows::id)
+                .toList();
+        for (long id : ids) {
+            int row = rows.find(id);
+            ending.accept(row, rows.letter(row));
+            rows.remove(row);
+        }
+        return ids.size();
+    }
+
+    private void send(int row, Letter letter) {
+        rows.handOnStackTrace(row);
+        remember(row, letter);
+        Outbox outbox = turn.runner().outbox();
+        TraceContext before = outbox.trace();
+        outbox.trace(traced ? Evidence.read(rows.evidence(row)).context() : before);
+        try {
+            letter.send(outbox, registry, rows.attempts(row));
+        } finally {
+            outbox.trace(before);
+        }
+        rows.exclude(row, letter);
+    }
+
+    private void remember(int row, Letter letter) {
+        long now = turn.time().micros();
+        while (sent.size() >= REMEMBERED
+                || (!sent.isEmpty() && now - sent.firstEntry().getValue().micros > REMEMBERED_MICROS)) {
+            sent.pollFirstEntry();
+        }
+        sent.put(freeHash(hash(letter, rows.attempts(row))), new Sent(rows.number(row), now));
+    }
+}

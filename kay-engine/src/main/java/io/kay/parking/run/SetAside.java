@@ -1,0 +1,171 @@
+package io.kay.parking.run;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.kay.Id;
+import io.kay.InvalidIdException;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.AlarmDefinition;
+import io.kay.dispatch.Dispatcher;
+import io.kay.guard.Spelling;
+import io.kay.guard.Text;
+import io.kay.message.LateAnswer;
+import io.kay.panic.PanicCase;
+import io.kay.panic.PanicEvidence;
+import io.kay.route.EncodedMessage;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+
+/** The handlers that {@code kay.failures.park} keeps from being called. Immutable. */
+public final class SetAside {
+
+    private static final String SETTING = "kay.failures.park (builder: park) contains ";
+
+    /**
+     * One entry, as it applies to one actor type.
+     *
+     * @param handler the number of the handler; those of alarms follow those of messages
+     * @param instance the bits of the only id to which it applies; those of none for all
+     */
+    record Rule(String entry, ActorTypeDefinition<?> type, int handler, long instance) {
+
+        boolean covers(int called, long id) {
+            return called == handler && (instance == Id.none().bits() || instance == id);
+        }
+    }
+
+    private final List<Rule> rules = new ArrayList<>();
+
+    /**
+     * Reads the setting.
+     *
+     * @param entries each is a message class, or {@code Type.alarm}; {@code @} and an id may follow
+     * @throws IllegalArgumentException if one names nothing, or several things
+     */
+    public SetAside(Collection<String> entries, Collection<ActorTypeDefinition<?>> types) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        Map<String, List<Rule>> byName = new TreeMap<>();
+        for (ActorTypeDefinition<?> type : types) {
+            List<String> names = names(type);
+            for (int handler = 0; handler < names.size(); handler++) {
+                byName.computeIfAbsent(names.get(handler), _ -> new ArrayList<>()).add(new Rule("", type, handler, 0));
+            }
+        }
+        byName.remove("");
+        for (String written : entries) {
+            String entry = written.strip();
+            int at = entry.indexOf('@');
+            long instance = at < 0 ? Id.none().bits() : instance(entry, entry.substring(at + 1));
+            for (Rule found : Objects.requireNonNull(
+                    byName.get(fullName(at < 0 ? entry : entry.substring(0, at), byName.keySet())))) {
+                rules.add(new Rule(entry, found.type, found.handler, instance));
+            }
+        }
+    }
+
+    /** By number of the handler; empty for those of the engine. */
+    private static List<String> names(ActorTypeDefinition<?> type) {
+        return Stream.concat(
+                type.handled().stream().map(codec -> codec.type() == LateAnswer.class ? "" : codec.type().getName()),
+                type.alarms()
+                        .stream()
+                        .map(alarm -> alarm.idle() ? type.type().getName() + ".idle"
+                                : alarm.name().startsWith("#") ? "" : type.type().getName() + "." + alarm.name()))
+                .map(name -> name.replace('$', '.'))
+                .toList();
+    }
+
+    private static String fullName(String written, Set<String> known) {
+        String name = written.replace('$', '.');
+        List<String> found = known.contains(name) ? List.of(name)
+                : known.stream().filter(full -> full.endsWith("." + name)).toList();
+        if (found.size() > 1) {
+            throw new IllegalArgumentException(
+                    SETTING + written + ", which means several things: " + found + ". Use the full name");
+        }
+        if (found.isEmpty()) {
+            List<String> simple = known.stream().map(full -> full.replaceFirst("^(\\p{Ll}[^.]*\\.)+", "")).toList();
+            throw new IllegalArgumentException(SETTING + "'" + Text.line(written, 200) + "'"
+                    + Spelling.hint(name, simple) + ", which is neither a message that an actor type handles nor an"
+                    + " alarm. Write a class as Report.Render and an alarm as Report.deadline, or remove the entry");
+        }
+        return found.getFirst();
+    }
+
+    private static long instance(String entry, String text) {
+        String problem = SETTING + Text.line(entry, 200) + ", but what follows the @ is not the id of an instance."
+                + " Write it as the log and the inspector do, such as Report.Render@0.1.5.1";
+        try {
+            Id<?> id = Id.parse(text);
+            if (!id.isNone() && !id.isAll()) {
+                return id.bits();
+            }
+        } catch (InvalidIdException e) {
+            throw new IllegalArgumentException(problem, e);
+        }
+        throw new IllegalArgumentException(problem);
+    }
+
+    public boolean isEmpty() {
+        return rules.isEmpty();
+    }
+
+    /**
+     * Checks the ids of the entries.
+     *
+     * @throws IllegalArgumentException if one belongs to a type without that handler
+     */
+    public void check(Registry registry) {
+        for (Rule rule : rules) {
+            RegisteredType<?> type = registry.typeAnywhere(rule.instance);
+            if (rule.instance != Id.none().bits() && rules.stream()
+                    .noneMatch(same -> same.entry.equals(rule.entry) && type != null
+                            && same.type.equals(type.definition()))) {
+                throw new IllegalArgumentException(SETTING + rule.entry + ", but that id belongs to "
+                        + (type == null ? "no actor type" : type.name()) + ". Use the id of an instance of "
+                        + rule.type.name());
+            }
+        }
+    }
+
+    /** The dispatcher to use for a type: the generated one, unless an entry applies to it. */
+    public Dispatcher guard(ActorTypeDefinition<?> type, Dispatcher generated) {
+        List<Rule> ofType = rules.stream().filter(rule -> rule.type.equals(type)).toList();
+        return ofType.isEmpty() ? generated : new SetAsideCalls(type, generated, (handler, id) -> {
+            for (Rule rule : ofType) {
+                if (rule.covers(handler, id)) {
+                    return rule.entry;
+                }
+            }
+            return null;
+        });
+    }
+
+    /** Whether an entry applies to the handler that an open panic would call again. */
+    public boolean covers(PanicCase open) {
+        RegisteredType<?> type = open.mailbox().type();
+        PanicEvidence evidence = open.evidence();
+        EncodedMessage message = evidence.encoded();
+        List<AlarmDefinition> alarms = type.definition().alarms();
+        int handler = message != null ? type.handler(message.type().tag())
+                : IntStream.range(0, alarms.size())
+                        .filter(alarm -> evidence.kind() == PanicEvidence.Kind.ALARM
+                                && evidence.message().equals("alarm " + alarms.get(alarm).name()))
+                        .map(alarm -> type.definition().handled().size() + alarm)
+                        .findAny()
+                        .orElse(RegisteredType.NO_HANDLER);
+        return rules.stream()
+                .anyMatch(rule -> rule.type.equals(type.definition())
+                        && rule.covers(handler, evidence.instance().bits()));
+    }
+}

@@ -1,0 +1,24 @@
+package io.kay.route;
+
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+
+/** Sends messages that were parked before. Their envelopes say how often, so that the backoff grows. */
+public final class Attempts {
+
+    private Attempts() {}
+
+    /**
+     * Sends an encoded message to one recipient.
+     *
+     * @param kind {@link Envelope#MESSAGE} or {@link Envelope#SPAWN}
+     */
+    public static void send(Outbox outbox, Registry registry, byte kind, long to, EncodedMessage message,
+            int attempts) {
+        int lane = registry.lane(to, message.type());
+        int end = outbox.write(lane, kind, to, Outbox.UNUSED, Outbox.UNUSED, message);
+        Block block = outbox.block(lane);
+        Envelope.attempts(block, block.end(), attempts);
+        outbox.append(lane, end, kind == Envelope.SPAWN);
+    }
+}

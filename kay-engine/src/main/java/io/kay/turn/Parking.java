@@ -1,0 +1,37 @@
+package io.kay.turn;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.message.Block;
+import io.kay.route.BirthPair;
+import io.kay.state.RowView;
+
+/** Keeps the one-way messages that could not be handled, until they are retried or dropped. Any worker, in a turn. */
+public interface Parking {
+
+    /** That of a system which parks nothing. */
+    Parking NONE = (_, _, _, _, _, _) -> false;
+
+    /**
+     * Parks a message, and logs that. Call it in the turn that has read the message, after the failed call is undone and
+     * before the next safepoint: it sends through the turn's outbox, so each cut finds the message in one place. Never
+     * throws.
+     *
+     * @param letter the message with its envelope, whose flags count the earlier attempts: see {@link #letter}. For one
+     *     instance of a broadcast it is {@code message.letter(Envelope.MESSAGE, id)}. A birth gets a new id when it is
+     *     retried, so nobody may know its present one
+     * @param automatic whether it is retried after a backoff, and at each start
+     * @param before the state before the call, null if there is no instance. Take both views before the rollback
+     * @param after the state as the call left it
+     * @return false if too many messages of the type are parked, or memory is short. The caller must then panic
+     */
+    boolean park(TurnState turn, byte[] letter, Throwable cause, boolean automatic, @Nullable RowView before,
+            @Nullable RowView after);
+
+    /** A copy of the message at an offset, and of its follower if it is a birth that has one. */
+    static byte[] letter(Block block, int offset) {
+        byte[] letter = new byte[BirthPair.span(block, offset)];
+        block.copyTo(offset, letter, 0, letter.length);
+        return letter;
+    }
+}

@@ -83,6 +83,7 @@ import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
 import io.kay.turn.CommitMarks;
 import io.kay.turn.PanicResolver;
+import io.kay.turn.PanicRetries;
 import io.kay.turn.Partition;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.Partitions;
@@ -159,7 +160,8 @@ final class Assembly {
         MemoryLimit.requireUsable(settings.memoryLimit());
         settings.failures().requireNoReplay(persistence);
         HeapBudget queryBudget = execution.queryBudget();
-        parking = new ParkingSetup(settings.park(), types.keySet(), _ -> false, persistence);
+        parking = new ParkingSetup(settings.park(), types.keySet(),
+                type -> settings.failures().undoing().contains(type.name()), persistence);
         this.settings = settings;
         this.execution = execution;
         String name = settings.name();
@@ -274,6 +276,7 @@ final class Assembly {
                 endpoint == null ? new DomainCalls() : endpoint.calls());
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution);
+        PanicRetries.serve(partitions, resolver, callbacks);
         stored = persistence == null ? StoredState.none()
                 : orReturnMemory(() -> restore(persistence, messages, journaled));
         if (settings.commits() && persistence != null) {

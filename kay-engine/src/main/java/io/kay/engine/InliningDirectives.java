@@ -47,10 +47,11 @@ final class InliningDirectives {
 
     /**
      * The loops over a block of another domain. Inlined into the link, they lie so deep that the JIT no longer inlines
-     * the accesses to memory. Also the part of an ask that would use up what the JIT allows for the handler.
+     * the accesses to memory. Also the part of an ask that would use up what the JIT allows for the handler, and the part
+     * of a send that only types with the policy undo need.
      */
     static final List<String> APART = List.of("io/kay/ingress/Adoption.adoptAll", "io/kay/ingress/Arrivals.deliver",
-            "io/kay/world/TurnWorld.awaitAnswer");
+            "io/kay/world/TurnWorld.awaitAnswer", "io/kay/turn/UndoableCall.follow");
     /**
      * The generated loops. Inlined into the engine, one uses up what the JIT allows before it reaches sending. It would also
      * be compiled by the directive of the engine's method, which knows no handlers.

@@ -172,6 +172,16 @@ public final class Inspection {
         return slowCalls.count(type.name());
     }
 
+    /** The number of calls of an actor type since the start that have failed and are undone. */
+    long failures(ActorTypeDefinition<?> type) {
+        return registry.types()
+                .stream()
+                .filter(each -> each.name().equals(type.name()))
+                .flatMap(each -> each.mailboxes().stream())
+                .mapToLong(mailbox -> mailbox.counters().failures())
+                .sum();
+    }
+
     /** The workers, in order. */
     List<WorkerView> workers() {
         return workers.all()

@@ -169,6 +169,16 @@ public final class Inspector {
         return definition(type).map(inspection::slowCalls).orElse(0L);
     }
 
+    /**
+     * {@return the number of calls of an actor type that have failed under the policy undo; 0 for an unknown type} A
+     * refusal counts only if nobody learns of it, so that its message is kept.
+     *
+     * @param type name of the actor type
+     */
+    public long failures(String type) {
+        return definition(type).map(inspection::failures).orElse(0L);
+    }
+
     /** {@return the workers} */
     public List<WorkerView> workers() {
         return inspection.workers();

@@ -117,6 +117,13 @@ public final class Block {
         end = newEnd;
     }
 
+    /** Takes back the messages behind an offset, which nobody has read, and keeps this many. */
+    @Internal
+    public void truncate(int newEnd, int kept) {
+        messages = kept;
+        end = newEnd;
+    }
+
     /** Declares this empty block full of messages that were written to its bytes elsewhere. */
     public void load(int loadedMessages, int loadedBytes) {
         messages = loadedMessages;

@@ -37,4 +37,7 @@ public interface Asker {
 
     /** The function that makes a message from a reply threw: as if a handler of the asking instance had thrown. */
     void panicked(Throwable thrown, long instance, String reply);
+
+    /** The function given to {@code thenSend} threw, in a type with the policy undo. Nothing is paused. */
+    void failed(Throwable thrown, long instance, String reply);
 }

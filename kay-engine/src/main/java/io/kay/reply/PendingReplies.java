@@ -148,6 +148,7 @@ public final class PendingReplies {
     public Delivery expect(PendingReply<Object> reply) {
         long number = ++numbers;
         begun(reply);
+        reply.delivery = number;
         delivered.put(number, reply);
         return new Delivery(this, number);
     }
@@ -222,6 +223,19 @@ public final class PendingReplies {
         var _ = take(reply.number());
     }
 
+    /** The call that asked is undone: neither message of the reply is sent, also not after a crash. */
+    public void abandon(PendingReply<?> reply) {
+        reply.forget();
+        if (byAsker != null) {
+            byAsker.complete(reply);
+        }
+        if (reply.number() != 0) {
+            cancel(reply);
+        } else if (delivered.remove(reply.delivery) != null) {
+            ended(reply);
+        }
+    }
+
     void succeed(PendingReply<Object> reply, @Nullable Object value) {
         arrived(reply, value, null);
     }
@@ -253,7 +267,9 @@ public final class PendingReplies {
             reply.trace = null;
         }
         try {
-            if (failure == null) {
+            if (failure == null && mailbox.type().undoes()) {
+                reply.succeedOrFail(value, partition.world());
+            } else if (failure == null) {
                 reply.succeed(value, partition.world());
             } else {
                 reply.fail(failure, partition.world());

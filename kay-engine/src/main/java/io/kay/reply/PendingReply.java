@@ -58,6 +58,8 @@ public final class PendingReply<R> implements Reply<R> {
     private @Nullable Object failureMessage;
     /** The context of the handler that waits. An answer may come in another one, or in none. */
     @Nullable TraceContext trace;
+    /** The number of its {@link PendingReplies.Delivery}, if it has one. */
+    long delivery;
 
     /** A reply not yet in use. */
     PendingReply(Asker partition, @Nullable ReplyLog<PendingReply<?>> log, @Nullable AwaitedReplies byAsker) {
@@ -227,6 +229,20 @@ public final class PendingReply<R> implements Reply<R> {
         }
     }
 
+    /** As {@link #succeed}. If the function throws, the reply fails with what it threw. */
+    void succeedOrFail(@Nullable R value, World world) {
+        Function<? super Throwable, ?> otherwise = onFailure;
+        try {
+            succeed(value, world);
+        } catch (Throwable thrown) { // any of them: JVM errors are failures too
+            partition.failed(thrown, asker, "reply to " + what());
+            onFailure = otherwise;
+            if (otherwise != null) {
+                fail(thrown, world);
+            }
+        }
+    }
+
     /** Sends the message for a failure. This object may then be reused for another reply. */
     void fail(Throwable reason, World world) {
         Function<? super Throwable, ?> function = onFailure;
@@ -241,7 +257,7 @@ public final class PendingReply<R> implements Reply<R> {
         }
     }
 
-    private void forget() {
+    void forget() {
         onValue = null;
         onFailure = null;
         failureMessage = null;

@@ -22,6 +22,8 @@ public final class Counters {
     private final AtomicLongArray published = new AtomicLongArray(TURN_NANOS + 1);
     private final LongAdder rejected = new LongAdder();
     private final LongAdder misdirected = new LongAdder();
+    /** Apart from the others, so that a turn without a failure publishes nothing more. */
+    private final LongAdder failures = new LongAdder();
 
     // The owner's own counts. No other thread may read them.
 
@@ -63,6 +65,16 @@ public final class Counters {
     /** A message was not enqueued because the type does not understand it. Any thread. */
     void misdirected() {
         misdirected.increment();
+    }
+
+    /** A call has failed, and is undone. */
+    public void failed() {
+        failures.increment();
+    }
+
+    /** {@return the number of calls that have failed and are undone} */
+    public long failures() {
+        return failures.sum();
     }
 
     /** {@return the number of instances alive} */

@@ -112,7 +112,7 @@ public final class MisdirectedMessages {
 
     /** A question to such an address. Returns the reason why it has no answer. */
     public NoSuchInstanceException refuse(long to, MessageType type, Object question) {
-        unrouted(to, type, () -> question);
+        registry.calls().whenKept(() -> unrouted(to, type, () -> question));
         return new NoSuchInstanceException("No instance answers " + name(type) + ": " + why(to, type));
     }
 

@@ -38,7 +38,16 @@ public final class Outbox {
     private final int many;
     /** By lane. */
     private final @Nullable Block[] open;
-    private final boolean[] isTouched;
+    /** By lane: the last epoch in which it was written to. Its first write in each epoch takes the slow path. */
+    private final long[] written;
+    /** Grows when the touched lanes are forgotten, and with each call that can be undone. */
+    private long epoch = 1;
+    /** The lanes that were written to since this epoch are touched. */
+    private long touchedSince = 1;
+    /** Null until a call can be undone. */
+    private @Nullable OutboxMarks marks;
+    private boolean marking;
+    private boolean holding;
     private final int[] touched;
     private int touchedCount;
     private int uses;
@@ -70,7 +79,7 @@ public final class Outbox {
         this.finder = registry.finder();
         this.many = registry.lanes();
         this.open = new Block[many + 1];
-        this.isTouched = new boolean[many + 1];
+        this.written = new long[many + 1];
         this.touched = new int[many + 1];
     }
 
@@ -404,7 +413,7 @@ public final class Outbox {
 
     private Block room(int lane, int bytes) {
         Block block = open[lane];
-        return block != null && block.free() >= bytes && isTouched[lane] ? block : touch(lane, bytes);
+        return block != null && block.free() >= bytes && written[lane] == epoch ? block : touch(lane, bytes);
     }
 
     private Block touch(int lane, int bytes) {
@@ -420,11 +429,14 @@ public final class Outbox {
             block.trace(trace);
             open[lane] = block;
         }
-        if (!isTouched[lane]) {
-            isTouched[lane] = true;
+        if (written[lane] < touchedSince) {
             touched[touchedCount++] = lane;
             uses++;
         }
+        if (marking) {
+            marks().mark(lane, block);
+        }
+        written[lane] = epoch;
         return block;
     }
 
@@ -441,6 +453,48 @@ public final class Outbox {
     /** The ids that its producer may give to new instances. */
     public FreeIds ids() {
         return free;
+    }
+
+    // Calls that can be undone
+
+    /** What is written from here on can be {@linkplain #truncate taken back}, and blocks are held instead of published. */
+    public void beginMarks() {
+        if (marks == null) {
+            marks = new OutboxMarks(many + 1);
+        }
+        marking = true;
+        epoch++;
+    }
+
+    private OutboxMarks marks() {
+        return Objects.requireNonNull(marks);
+    }
+
+    /** Takes back all that was written since {@link #beginMarks}. */
+    public void truncate(OutboxMarks.Withdrawn withdrawn) {
+        marks().truncateHeld(withdrawn);
+        for (int i = 0; i < touchedCount; i++) {
+            Block block = open[touched[i]];
+            if (block != null && written[touched[i]] == epoch) {
+                marks().truncate(touched[i], block, withdrawn);
+            }
+        }
+    }
+
+    /** Holds no further blocks. The caller publishes those that {@link #nextHeld} gives it. */
+    public void endMarks() {
+        marking = false;
+    }
+
+    public boolean isHolding() {
+        return holding;
+    }
+
+    /** Takes the first of the held blocks, which may be empty; null if there is none. */
+    public OutboxMarks.@Nullable Held nextHeld() {
+        OutboxMarks.Held next = marks().nextHeld();
+        holding = next != null;
+        return next;
     }
 
     // For its publisher
@@ -480,17 +534,17 @@ public final class Outbox {
 
     /** The publisher has seen to all lanes that were written to. */
     public void forgetTouched() {
-        if (touchedCount == 1) { // a short turn would notice what it costs to enter the loop
-            isTouched[touched[--touchedCount]] = false;
-        }
-        while (touchedCount > 0) {
-            isTouched[touched[--touchedCount]] = false;
-        }
+        touchedCount = 0;
+        touchedSince = ++epoch;
     }
 
-    /** Takes the open block of a lane away; null if it holds no message. */
+    /** Takes the open block of a lane away; null if it has no message, or must wait for the end of a call. */
     public @Nullable Block take(int lane) {
         Block block = open[lane];
+        if (marking && block != null) {
+            hold(lane, block);
+            return null;
+        }
         open[lane] = null;
         if (block != null && block.messages() == 0) {
             blocks.release(block);
@@ -500,5 +554,14 @@ public final class Outbox {
             tap.publishes(lane, block);
         }
         return block;
+    }
+
+    private void hold(int lane, Block block) {
+        marks().hold(lane, block, written[lane] == epoch);
+        holding = true;
+        open[lane] = null;
+        if (block.messages() > 0) {
+            tap.publishes(lane, block); // now, as a watch records only while its call runs
+        }
     }
 }

@@ -61,6 +61,7 @@ public final class Registry {
     /** By lane, so that senders need not read from a partition, which its owner writes to constantly. */
     private final Inbox[] inboxes;
     private final MessageFinder finder;
+    private final RunningCalls calls = new RunningCalls();
     private final IdentityHashMap<Class<?>, Id<?>> all = new IdentityHashMap<>();
     /** The numbers of the types and traits whose instances live at guests. */
     private final BitSet atGuests = new BitSet();
@@ -204,6 +205,10 @@ public final class Registry {
     /** The other domains that this one can reach. */
     public OtherDomains others() {
         return others;
+    }
+
+    public RunningCalls calls() {
+        return calls;
     }
 
     public Fronts fronts() {

@@ -123,6 +123,14 @@ public final class SlotReservations {
         return marks == null ? id : successor(id);
     }
 
+    /** Takes back ids that user code has seen, but whose instances are never born. Their slots get the next version. */
+    public void retire(long[] ids) {
+        long[] next = Arrays.stream(ids).map(this::successor).filter(id -> id != RETIRED).toArray();
+        for (int at = 0; at < next.length; at += RANGE) {
+            recycle(Arrays.copyOfRange(next, at, Math.min(next.length, at + RANGE)));
+        }
+    }
+
     /** Takes back a batch of ids with versions never used before. The array is not copied. */
     void recycle(long[] ids) {
         add(ids, versions.getOpaque());

@@ -43,6 +43,15 @@ public final class HandlerTimers extends TimerSetter {
 
         /** The running handler sets or cancels a timer. */
         void changesTimers();
+
+        /** Whether the running call can be undone. */
+        boolean isUndoable();
+
+        /** Runs an action once the running call has succeeded; at once if it cannot be undone. */
+        void whenKept(Runnable action);
+
+        /** Runs an action if the running call is undone. */
+        void ifUndone(Runnable action);
     }
 
     public HandlerTimers(Timers all, PartitionTimers own, PartitionTime time, Turn turn) {
@@ -65,34 +74,62 @@ public final class HandlerTimers extends TimerSetter {
     @Override
     Timer set(TimerSpec spec) {
         turn.changesTimers();
-        if (unstarted.size() == MAX_UNSTARTED) {
+        if (spec.name() != null) {
+            TimerCommand command = TimerCommand.set(spec, SystemTime.plus(turn.now(), spec.interval()));
+            turn.whenKept(() -> setNamed(command)); // it replaces the former timer, which cannot be undone
+            return NOT_SET; // its name cancels it
+        }
+        if (turn.isUndoable()) {
+            turn.whenKept(this::startIfMany);
+        } else {
+            startIfMany();
+        }
+        beginDelays();
+        TimerHandle timer = homes.homeOf(spec.to(), own).add(spec, SystemTime.plus(since, spec.interval()), null);
+        if (turn.isUndoable()) {
+            turn.ifUndone(() -> timer.home().cancel(timer, false));
+        }
+        added(timer);
+        return timer;
+    }
+
+    private void setNamed(TimerCommand command) {
+        startIfMany();
+        beginDelays();
+        TimerHandle timer = command(command);
+        if (timer != null) {
+            added(timer);
+        }
+    }
+
+    private void startIfMany() {
+        if (unstarted.size() >= MAX_UNSTARTED) {
             turn.publish();
             start();
         }
-        boolean recorded = system.ticks().isRecorded();
-        if (unstarted.isEmpty() || recorded) {
+    }
+
+    private void beginDelays() {
+        if (unstarted.isEmpty() || system.ticks().isRecorded()) {
             since = time.uptime();
         }
-        TimerHandle timer = spec.name() != null
-                ? command(TimerCommand.set(spec, SystemTime.plus(turn.now(), spec.interval())))
-                : homes.homeOf(spec.to(), own).add(spec, SystemTime.plus(since, spec.interval()), null);
-        if (timer == null) {
-            return NOT_SET;
-        }
+    }
+
+    private void added(TimerHandle timer) {
         unstarted.add(timer);
-        if (recorded && timer.home().equals(own)) { // a tick later in this turn must see it, as it will in a replay
+        // A tick later in this turn must see it, as it will in a replay.
+        if (system.ticks().isRecorded() && timer.home().equals(own)) {
             synchronized (own) {
                 own.schedule(timer, 0);
             }
         }
-        return timer;
     }
 
     @Override
     void cancel(String name) {
         if (turn.isInHandler()) {
             turn.changesTimers();
-            var _ = command(TimerCommand.cancel(name));
+            turn.whenKept(() -> command(TimerCommand.cancel(name)));
         } else {
             outside.cancel(name);
         }

@@ -18,6 +18,10 @@ record TimerHandle(PartitionTimers home, long number, int row) implements Timer 
 
     @Override
     public void cancel() {
+        home.system.registry.calls().whenKept(this::cancelNow);
+    }
+
+    private void cancelNow() {
         try (Entry entry = home.system.ingress.admit(TimerHost.CHANGE)) {
             if (entry.isJournaled()) {
                 home.cancel(this, entry);

@@ -20,6 +20,7 @@ final class AlarmPass {
     private final AlarmIndex index;
     private final AlarmRules rules;
     private final PanicRecorder panics;
+    private final FailedCalls failures;
     private final RequestTables requests;
     private final IdleExpiry idle;
     private final OwedAnswers owed;
@@ -31,13 +32,14 @@ final class AlarmPass {
     /** A bit for each alarm of that instance that the unfinished tick has fired. */
     private long fired;
 
-    AlarmPass(TurnState turn, PanicRecorder panics, IdleExpiry idle, OwedAnswers owed) {
+    AlarmPass(TurnState turn, PanicRecorder panics, FailedCalls failures, IdleExpiry idle, OwedAnswers owed) {
         this.turn = turn;
         this.store = turn.store();
         this.alarms = turn.alarms();
         this.index = store.alarms();
         this.rules = alarms.rules();
         this.panics = panics;
+        this.failures = failures;
         this.requests = new RequestTables(turn);
         this.idle = idle;
         this.owed = owed;
@@ -113,12 +115,18 @@ final class AlarmPass {
                 return;
             }
             turn.beforeCalls(MessageKind.ALARM, alarm, row);
+            turn.beginCall();
             died = rules.fire(alarm, store.chunk(row), store.offset(row), turn.dispatcher(), turn.world()) == Fate.DIE;
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
             turn.probe().after(1);
-            var _ = panics.panicOnAlarm(thrown, firing, rules.subject(alarm));
+            if (turn.undoEffects()) {
+                failures.alarm(thrown, firing, alarm);
+            } else {
+                var _ = panics.panicOnAlarm(thrown, firing, rules.subject(alarm));
+            }
             return;
         }
+        turn.endCall();
         turn.probe().after(1);
         turn.counters().handled++;
         if (turn.watches().contains(firing)) {

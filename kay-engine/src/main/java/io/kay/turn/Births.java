@@ -84,9 +84,11 @@ final class Births {
         Dispatcher dispatcher = turn.dispatcher();
         dispatcher.at(store.chunk(row), store.offset(row));
         turn.beforeCalls(MessageKind.SPAWNING, Envelope.tag(block, offset), row);
+        turn.beginCall();
         dispatcher.spawn(turn.type().handler(Envelope.tag(block, offset)), block, offset + Envelope.size(kind),
                 turn.world());
         turn.probe().after(1);
+        turn.endCall();
         turn.counters().handled++;
         waitlist.born(id);
         if (keys != null) {
@@ -112,6 +114,9 @@ final class Births {
             return false;
         }
         long owner = store.id(row);
+        if (turn.undoes() && isAskedWith(block, offset) && !turn.paused().isBeingResumed(owner, panics)) {
+            return false; // its question fails at once, and is not queued
+        }
         if (Envelope.isAwaitedSpawn(Envelope.kind(block, offset)) && !turn.paused().isBeingResumed(owner, panics)) {
             if (turn.deferred().count(owner) == 0) {
                 return false;

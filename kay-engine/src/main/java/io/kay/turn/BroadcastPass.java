@@ -57,7 +57,7 @@ public final class BroadcastPass {
         /** All answers have been delivered. */
         void finished();
 
-        /** No more answers will follow, because a handler refused to answer or panicked. */
+        /** No more answers will follow, because a handler refused to answer, failed or panicked. */
         void failed(KayException reason);
 
         /** No more answers will follow, because the system stopped. */
@@ -166,8 +166,8 @@ public final class BroadcastPass {
             shared = decoded();
             return true;
         } catch (Throwable unreadable) { // any of them: the record's constructor is user code
-            if (answers != null) {
-                return true; // the first instance fails to read it, which tells the asker
+            if (answers != null || turn.undoes()) {
+                return true; // each instance fails to read it, which tells the asker or parks a copy
             }
             if (!restored) {
                 throw unreadable;
@@ -314,19 +314,24 @@ public final class BroadcastPass {
         turn.alarms().updateIndex();
         Dispatcher dispatcher = turn.dispatcher();
         Object handled = shared;
+        if (handled == null || turn.undoes()) {
+            dispatcher.at(chunk, row); // if the next steps throw, a rollback must not undo what the previous call wrote
+        }
+        turn.beginCallsOnRows();
         if (handled == null) {
-            dispatcher.at(chunk, row); // if decoding throws, a rollback must not undo what the previous call wrote
             handled = decoded();
         }
         turn.beforeCalls(isBroadcast() ? MessageKind.BROADCAST : MessageKind.COLLECT, message.type().tag(), first);
+        int living = count;
         if (passes.requests().takes(handler)) {
-            return request(first, handled) == Fate.DIE ? 0 : 1;
+            living = request(first, handled) == Fate.DIE ? 0 : 1;
+        } else if (answers == null) {
+            living = dispatcher.broadcast(handler, handled, chunk, row, count, turn.world());
+        } else {
+            dispatcher.collect(handler, handled, chunk, row, count, turn.world(), taken(answers));
         }
-        if (answers == null) {
-            return dispatcher.broadcast(handler, handled, chunk, row, count, turn.world());
-        }
-        dispatcher.collect(handler, handled, chunk, row, count, turn.world(), taken(answers));
-        return count;
+        turn.endCall();
+        return living;
     }
 
     private Fate request(int row, Object handled) {
@@ -372,11 +377,11 @@ public final class BroadcastPass {
 
     /** Handles what a handler threw. Returns whether the pass ends or waits because of it. */
     private boolean failed(Throwable thrown, long id, Supplier<long[]> rest) {
-        KayException reason = passes.panics().failed(thrown, id, message);
         if (answers != null) {
-            answers.failed(reason);
+            answers.failed(passes.failures().askedOfMany(thrown, id, message));
             return true;
         }
+        passes.failures().broadcast(thrown, id, message);
         return !from.essential && turn.isPaused() && !suspend(rest.get());
     }
 

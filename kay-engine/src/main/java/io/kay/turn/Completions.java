@@ -23,6 +23,7 @@ public final class Completions {
     private final Runnable between;
     private final Outputs outputs;
     private final Executor viewers;
+    private final UndoableCall call;
     /** The commit that the answers need; negative if their turn did not reach its end. */
     private long mark = -1;
     private final ArrayDeque<Runnable> actions = new ArrayDeque<>();
@@ -55,12 +56,14 @@ public final class Completions {
      * @param between called before each callback: a safepoint
      * @param outputs notes that answers and other results leave the system
      * @param viewers completes the results of inspection
+     * @param call holds back the answers of a call that can be undone
      */
-    public Completions(PendingAsks asks, Runnable between, Outputs outputs, Executor viewers) {
+    public Completions(PendingAsks asks, Runnable between, Outputs outputs, Executor viewers, UndoableCall call) {
         this.asks = asks;
         this.between = between;
         this.outputs = outputs;
         this.viewers = viewers;
+        this.call = call;
     }
 
     /** Delivers an answer to an external asker after the turn. */
@@ -74,6 +77,14 @@ public final class Completions {
     }
 
     private void add(long ask, @Nullable Object answer, @Nullable Throwable failure) {
+        if (call.isOpen()) { // taking the ask cannot be undone
+            call.whenKept(() -> take(ask, answer, failure));
+        } else {
+            take(ask, answer, failure);
+        }
+    }
+
+    private void take(long ask, @Nullable Object answer, @Nullable Throwable failure) {
         AskFuture future = asks.take(ask);
         if (future != null) {
             answers.add(new Answer(this, future, answer, failure));

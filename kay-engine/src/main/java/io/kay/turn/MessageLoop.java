@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Fate;
 import io.kay.Id;
+import io.kay.Panic;
 import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
@@ -57,6 +58,7 @@ final class MessageLoop {
     private final MessageBatch batch;
     private final GuestFailures guests;
     private final Births births;
+    private final FailedMessages failures;
     private final RefusalLog refusals;
     private final NamedRecipients named;
     private final KeyForwarder forwarder;
@@ -98,6 +100,7 @@ final class MessageLoop {
         this.forwarder = new KeyForwarder(turn, routing.registry(), services.sender().durability());
         this.refusals = new RefusalLog(turn, services.timers());
         this.births = new Births(turn, waitlist, answers, forwarder, refusals, requests, services);
+        this.failures = new FailedMessages(passes.failures(), births, waitlist, answers, messages);
     }
 
     private boolean paused(InboxReader from) {
@@ -149,7 +152,7 @@ final class MessageLoop {
             } catch (Throwable thrown) { // everything: JVM errors are panics too
                 probe.failed(thrown);
                 probe.after(1);
-                panic(thrown, from, block, current);
+                failed(thrown, from, block, current);
             }
             read(from, block);
             if (waits) {
@@ -292,6 +295,7 @@ final class MessageLoop {
                         Envelope.tag(block, batch.offset(message)), batch.rows[message]);
                 message = requests.takes(batch.handler(message)) ? receive(block, message)
                         : receive(block, message, alone ? message + 1 : batch.sameHandler(message));
+                turn.endCall();
             }
         }
     }
@@ -308,6 +312,7 @@ final class MessageLoop {
         turn.dispatcher().reached(message);
         turn.alarms().renew(row);
         turn.dispatcher().at(store.chunk(row), store.offset(row));
+        turn.beginCall();
         Fate fate;
         try {
             fate = requests.handleSent(row, sent, sent.untyped().read(block, batch.payloads[message]));
@@ -340,6 +345,7 @@ final class MessageLoop {
         if (hasAlarms) {
             turn.alarms().renew(batch.rows, first, to);
         }
+        turn.beginCall();
         try {
             end = dispatcher.receive(batch.handler(first), block, batch.payloads, batch.rows, store, first, to,
                     turn.world());
@@ -369,8 +375,10 @@ final class MessageLoop {
     private void broadcast(InboxReader from, Block block, int offset) {
         turn.mark().raise();
         MessageType sent = messages.of(Envelope.tag(block, offset));
-        new BroadcastPass(passes, type.handler(sent.tag()), EncodedMessage.readAt(sent, block, offset), from, null)
-                .run();
+        // Under the policy undo the pass decodes it, so that a failure there is one of each instance.
+        EncodedMessage message =
+                turn.undoes() ? EncodedMessage.at(sent, block, offset) : EncodedMessage.readAt(sent, block, offset);
+        new BroadcastPass(passes, type.handler(sent.tag()), message, from, null).run();
     }
 
     private void notFound(InboxReader from, Block block, int offset) {
@@ -432,11 +440,7 @@ final class MessageLoop {
         long recipient = store.id(row);
         PanickedException standing = from.essential ? null : turn.paused().reason(recipient);
         if (standing != null) {
-            if (!turn.paused().isBeingResumed(recipient, panics)) {
-                answers.panicked(asked, Envelope.asker(block, offset), Envelope.number(block, offset), false,
-                        new QueuedBehindPanicException(standing.panic()));
-            }
-            turn.deferred().add(recipient, block, offset);
+            askPaused(recipient, standing.panic(), block, offset);
             return;
         }
         int handler = type.handler(asked.tag());
@@ -448,11 +452,13 @@ final class MessageLoop {
         }
         Dispatcher dispatcher = turn.dispatcher();
         dispatcher.at(store.chunk(row), store.offset(row));
+        turn.beginCall();
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));
         turn.beforeCalls(MessageKind.QUESTION, asked.tag(), row);
         if (requests.takes(handler)) {
             handled(row, block, offset, requests.handleAsked(row, asked, question,
                     requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset))));
+            turn.endCall();
             return;
         }
         Object answer = Answers.present(dispatcher.answer(handler, question, turn.world()), type, question);
@@ -463,6 +469,23 @@ final class MessageLoop {
             turn.watches().handled(row, EncodedMessage.shown(asked, block, payload), false);
         }
         answers.answer(asked, Envelope.asker(block, offset), Envelope.number(block, offset), answer);
+        turn.endCall();
+    }
+
+    /** A question meets a paused instance. It waits for the resume, unless its type has the policy undo. */
+    private void askPaused(long recipient, Panic panic, Block block, int offset) {
+        boolean resumed = turn.paused().isBeingResumed(recipient, panics);
+        boolean queued = resumed || !turn.undoes();
+        if (!resumed) {
+            answers.panicked(messages.of(Envelope.tag(block, offset)), Envelope.asker(block, offset),
+                    Envelope.number(block, offset), false,
+                    queued ? new QueuedBehindPanicException(panic) : new PanickedException(panic));
+        }
+        if (queued) {
+            turn.deferred().add(recipient, block, offset);
+        } else {
+            counters.handled++;
+        }
     }
 
     /** Tells another domain who has a key. */
@@ -546,6 +569,20 @@ final class MessageLoop {
         return refusal != null;
     }
 
+    private void skipFollower(Block block, int birth) {
+        counters.handled++;
+        reached(block, block.readOffset(), birth + BirthPair.span(block, birth), 1);
+    }
+
+    /** Ends the message at an offset, whose handling threw. */
+    private void failed(Throwable thrown, InboxReader from, Block block, int offset) {
+        if (!turn.undoEffects() || !failures.takes(thrown, block, offset)) {
+            panic(thrown, from, block, offset);
+        } else if (failures.end(thrown, named.id(block, offset), block, offset)) {
+            skipFollower(block, offset);
+        }
+    }
+
     private void panic(Throwable thrown, InboxReader from, Block block, int offset) {
         byte kind = Envelope.kind(block, offset);
         if (kind == Envelope.TICK) {
@@ -561,8 +598,7 @@ final class MessageLoop {
         if (refusal != null) {
             births.refused(refusal, block, offset);
             if (Births.isAskedWith(block, offset)) {
-                counters.handled++;
-                reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
+                skipFollower(block, offset);
             }
             return;
         }

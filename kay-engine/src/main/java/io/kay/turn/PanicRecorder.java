@@ -71,7 +71,7 @@ public final class PanicRecorder {
      * Ends a call for one of many instances whose handler threw. Returns why: it refused a question, or panicked. Either
      * way, the other instances may have handled it.
      */
-    public KayException failed(Throwable thrown, long instance, EncodedMessage handled) {
+    KayException failed(Throwable thrown, long instance, EncodedMessage handled) {
         if (ExceededLimits.isCause(handled.type(), thrown)) {
             boolean asked = handled.type().codec().kind() == MessageCodec.Kind.QUESTION;
             return KayException.inDoubt(limits.refuse(thrown, instance, handled, asked));
@@ -142,16 +142,21 @@ public final class PanicRecorder {
         } catch (Throwable whileLooking) { // the panic itself must never be lost
             PanicEvidence.noteFailure(thrown, whileLooking);
         }
-        return panic(new PanicEvidence(thrown, new Id<>(instance), what, null, PanicEvidence.Kind.REPLY, null, is, is));
+        return panic(new PanicEvidence(thrown, new Id<>(instance), what, null, PanicEvidence.Kind.REPLY, null, is, is),
+                turn.undoes() ? PanicScope.INSTANCE : turn.type().panicScope());
     }
 
     /** Records a panic that may come from something other than an instance's handler. */
     public PanickedException panic(PanicEvidence evidence) {
+        return panic(evidence, turn.type().panicScope());
+    }
+
+    /** The same with another scope than that of the type. */
+    PanickedException panic(PanicEvidence evidence, PanicScope wanted) {
         Counters counters = turn.counters();
         counters.panics++;
         turn.mark().raiseAll();
         turn.dispatcher().leave();
-        PanicScope wanted = turn.type().panicScope();
         boolean alone = wanted == PanicScope.INSTANCE && !evidence.instance().isNone();
         PanicScope scope = alone ? PanicScope.INSTANCE
                 : wanted == PanicScope.SYSTEM ? PanicScope.SYSTEM : PanicScope.TYPE;

@@ -62,6 +62,7 @@ public final class Partition implements Asker {
     private final OutboxFetcher gate;
     private final BirthWaitlist waitlist;
     private final PanicRecorder panics;
+    private final FailedCalls failures;
     private final Requests requests;
     private final Passes passes;
     private final AlarmPass alarmPass;
@@ -105,12 +106,13 @@ public final class Partition implements Asker {
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
                 new ExceededLimits(turn, services));
+        this.failures = new FailedCalls(turn, panics, services);
         this.requests = new Requests(turn, services);
-        this.passes = new Passes(turn, panics, requests, blocks, time, execution);
+        this.passes = new Passes(turn, panics, failures, requests, blocks, time, execution);
         this.hasAlarms = !type.definition().alarms().isEmpty();
         this.ownTimers = timers.of(mailbox);
         OwedAnswers owed = requests.answers().owed();
-        this.alarmPass = new AlarmPass(turn, panics, new IdleExpiry(turn, replies, ownTimers, owed), owed);
+        this.alarmPass = new AlarmPass(turn, panics, failures, new IdleExpiry(turn, replies, ownTimers, owed), owed);
         this.handlerTimers = new HandlerTimers(timers, ownTimers, turn.time(), new TimerTurn(turn));
         this.orphans = new OrphanSweep(ownTimers, store);
         this.leftovers = new Leftovers(store);
@@ -131,6 +133,9 @@ public final class Partition implements Asker {
         requests.answers().owed().begin();
         firings.announceAlarms();
         orphans.restored();
+        if (turn.undoes()) {
+            failures.held().begin();
+        }
     }
 
     /** What all threads see of it. Any thread. */
@@ -157,6 +162,10 @@ public final class Partition implements Asker {
 
     public PanicRecorder panics() {
         return panics;
+    }
+
+    public FailedCalls failures() {
+        return failures;
     }
 
     public PendingReplies replies() {
@@ -205,6 +214,9 @@ public final class Partition implements Asker {
             loop.handle(turn.user(), Math.min(runner.turnMessages(), budget.calls()));
         }
         turn.dispatcher().leave();
+        if (turn.undoes()) {
+            failures.endTurn();
+        }
         waitlist.endTurn();
         untidy = store.tidy();
         if (hasAlarms || ownTimers.isUsed()) {
@@ -268,6 +280,7 @@ public final class Partition implements Asker {
      * runs again only when it is scheduled, at the latest by a resume.
      */
     public void leaveAfterFailure(Runner runner) {
+        turn.endCall(); // its state stays too
         handlerTimers.start();
         if (runner.runsNext(mailbox)) {
             return;
@@ -319,6 +332,7 @@ public final class Partition implements Asker {
      */
     public void cutShort(StackTraceElement[] stack) {
         turn.dispatcher().flush();
+        var _ = turn.undoEffects(); // and what follows is no failure of a call, as a retry might end the process again
         ExitDetector.Call call = ExitDetector.call(stack);
         Throwable panic = durability.panicOnExit(() -> ExitDetector.cause(stack));
         if (call == ExitDetector.Call.BROADCAST) {
@@ -387,6 +401,11 @@ public final class Partition implements Asker {
     @Override
     public void panicked(Throwable thrown, long instance, String reply) {
         var _ = panics.panicOnReply(thrown, instance, reply);
+    }
+
+    @Override
+    public void failed(Throwable thrown, long instance, String reply) {
+        failures.reply(thrown, instance, reply);
     }
 
     // Between two turns

@@ -21,6 +21,7 @@ public final class Passes {
 
     private final TurnState turn;
     private final PanicRecorder panics;
+    private final FailedCalls failures;
     private final Requests requests;
     private final BlockPool blocks;
     private final TimeSource time;
@@ -37,10 +38,11 @@ public final class Passes {
     private @Nullable BroadcastPass standing;
     private long numbers;
 
-    Passes(TurnState turn, PanicRecorder panics, Requests requests, BlockPool blocks, TimeSource time,
-            TurnExecution execution) {
+    Passes(TurnState turn, PanicRecorder panics, FailedCalls failures, Requests requests, BlockPool blocks,
+            TimeSource time, TurnExecution execution) {
         this.turn = turn;
         this.panics = panics;
+        this.failures = failures;
         this.requests = requests;
         this.blocks = blocks;
         this.time = time;
@@ -56,6 +58,10 @@ public final class Passes {
 
     PanicRecorder panics() {
         return panics;
+    }
+
+    FailedCalls failures() {
+        return failures;
     }
 
     Requests requests() {

@@ -33,6 +33,16 @@ final class RequestLimits {
     /** The size of the table in the last warning. One that has doubled since does not wait for the pause to end. */
     private int warnedBytes;
 
+    /** Under the policy undo, a message that meets a full table. A retry within a minute would find it full again. */
+    static final class TableFull extends IllegalStateException {
+
+        private static final long serialVersionUID = 1L;
+
+        TableFull(String message) {
+            super(message);
+        }
+    }
+
     RequestLimits(TurnState turn, TimeSource time) {
         this.turn = turn;
         this.time = time;
@@ -58,7 +68,7 @@ final class RequestLimits {
      *
      * @param bytes what its instance remembers so far
      * @throws LimitExceededException to refuse a question that was asked
-     * @throws IllegalStateException for a panic, which keeps a message that was sent
+     * @throws IllegalStateException to keep a message that was sent: by a panic, or parked
      */
     void requireRoom(int row, MessageType type, int bytes, boolean asked) {
         if (bytes <= WARNING_BYTES) {
@@ -68,6 +78,10 @@ final class RequestLimits {
         if (asked && bytes > RequestTable.MAX_BYTES) {
             throw new LimitExceededException(full(type, RequestTable.MAX_BYTES) + "; try again later with the same id, "
                     + REMEDY);
+        }
+        if (bytes > RequestTable.MAX_BYTES_OF_SENT && turn.undoes()) {
+            throw new TableFull(full(type, RequestTable.MAX_BYTES_OF_SENT) + ". This message is not handled yet; retry it"
+                    + " when older requests have expired. To prevent this, " + REMEDY);
         }
         if (bytes > RequestTable.MAX_BYTES_OF_SENT) {
             throw new IllegalStateException(full(type, RequestTable.MAX_BYTES_OF_SENT) + ". This message is not handled"
@@ -87,9 +101,10 @@ final class RequestLimits {
             warnedBytes = bytes;
             UserCode.log(() -> LOG.warn(
                     "{} {} remembers {} MiB of requests. At {} MiB it refuses new questions, and at {}"
-                            + " MiB a new message is a panic; {}",
+                            + " MiB a new message is {}; {}",
                     turn.type().name(), new Id<>(turn.store().id(row)),
-                    bytes >> MIB, RequestTable.MAX_BYTES >> MIB, RequestTable.MAX_BYTES_OF_SENT >> MIB, REMEDY));
+                    bytes >> MIB, RequestTable.MAX_BYTES >> MIB, RequestTable.MAX_BYTES_OF_SENT >> MIB,
+                    turn.undoes() ? "a failure" : "a panic", REMEDY));
         }
     }
 }

@@ -21,7 +21,10 @@ public interface Runner {
 
     Outbox outbox();
 
-    /** Publishes what the turn has sent so far. */
+    /** The effects of the running call, if its type has the policy undo. */
+    UndoableCall call();
+
+    /** Publishes what the turn has sent so far, or has it wait for the end of a call that can be undone. */
     void publishSent();
 
     /** The world of the handlers. */

@@ -37,4 +37,19 @@ final class TimerTurn implements HandlerTimers.Turn {
     public void changesTimers() {
         turn.mark().raise();
     }
+
+    @Override
+    public boolean isUndoable() {
+        return turn.runner().call().isOpen();
+    }
+
+    @Override
+    public void whenKept(Runnable action) {
+        turn.runner().call().whenKept(action);
+    }
+
+    @Override
+    public void ifUndone(Runnable action) {
+        turn.runner().call().ifUndone(action);
+    }
 }

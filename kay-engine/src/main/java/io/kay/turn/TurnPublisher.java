@@ -13,10 +13,11 @@ import io.kay.route.SendProbe;
  * Publishes a worker's outbox when the turn ends, and a full block earlier. Blocks with births are published before all
  * others, so that no message overtakes the birth of an instance whose id it carries.
  */
-public final class TurnPublisher implements Outbox.Publisher {
+public final class TurnPublisher implements Outbox.Publisher, UndoableCall.Publisher {
 
     private final Registry registry;
     private final Outbox outbox;
+    private final UndoableCall call;
     /** When the turn began. Cached, as a clock read takes as long as handling a few messages. */
     private long now;
 
@@ -41,10 +42,16 @@ public final class TurnPublisher implements Outbox.Publisher {
     public TurnPublisher(Routing routing, SendProbe probe) {
         this.registry = routing.registry();
         this.outbox = new Outbox(routing, this, probe);
+        this.call = new UndoableCall(outbox, routing, this);
     }
 
     public Outbox outbox() {
         return outbox;
+    }
+
+    /** While it is open, this class publishes nothing: the outbox holds the blocks. */
+    public UndoableCall call() {
+        return call;
     }
 
     /** A turn begins. */
@@ -59,7 +66,7 @@ public final class TurnPublisher implements Outbox.Publisher {
 
     @Override
     public void report(Runnable deadLetter) {
-        deadLetter.run();
+        call.whenKept(deadLetter);
     }
 
     @Override
@@ -113,9 +120,17 @@ public final class TurnPublisher implements Outbox.Publisher {
     /** Publishes the open block of a lane and has its partition scheduled. */
     public void publish(int lane, @Nullable NextTurn next) {
         Block block = outbox.take(lane);
-        if (block == null) {
-            return;
+        if (block != null) {
+            publish(lane, block, next);
         }
+    }
+
+    @Override
+    public void publishHeld(int lane, Block block) {
+        publish(lane, block, null);
+    }
+
+    private void publish(int lane, Block block, @Nullable NextTurn next) {
         long since = block.filledSince();
         outbox.shelf().publish(block, registry.inbox(lane));
         if (registry.leaves(lane)) {

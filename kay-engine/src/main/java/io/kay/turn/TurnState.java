@@ -45,6 +45,7 @@ public final class TurnState {
     private final Cause cause;
     private final CommitMark mark;
     private final CallProbe probe;
+    private final boolean undoes;
     /** Set when the system starts, before the worker's thread starts. */
     private @Nullable Dispatcher dispatcher;
     /** The worker of the current or last turn. */
@@ -63,6 +64,7 @@ public final class TurnState {
         this.cause = new Cause(clock, mailbox.counters());
         this.mailbox = mailbox;
         this.type = mailbox.type();
+        this.undoes = type.undoes();
         this.counters = mailbox.counters();
         this.store = store;
         this.alarms = new Alarms(type.definition(), store, paused, clock);
@@ -184,6 +186,41 @@ public final class TurnState {
      */
     public boolean beforeCalls(MessageKind kind, int subject, int first) {
         return probe.isOn() && probe.before(kind, subject, !watches.isEmpty() && watches.contains(store.id(first)));
+    }
+
+    /** Whether the type has the policy undo. Without it, the next four methods do nothing. */
+    public boolean undoes() {
+        return undoes;
+    }
+
+    /** A call follows whose effects can be undone, or a batch of them. The dispatcher moves to its row, or is there. */
+    public void beginCall() {
+        if (undoes) {
+            runner().call().begin(dispatcher(), false);
+        }
+    }
+
+    /** As {@link #beginCall}, for the calls of one message on consecutive rows. */
+    void beginCallsOnRows() {
+        if (undoes) {
+            runner().call().begin(dispatcher(), true);
+        }
+    }
+
+    /** Nothing can fail the last call any longer, so its effects happen. */
+    public void endCall() {
+        if (undoes) {
+            runner().call().end();
+        }
+    }
+
+    /**
+     * Withdraws the effects of the call that has failed; {@link #undo} restores its state.
+     *
+     * @return false if the type lacks the policy, or if the engine has failed outside a call
+     */
+    boolean undoEffects() {
+        return undoes && runner().call().undo();
     }
 
     public Watches watches() {

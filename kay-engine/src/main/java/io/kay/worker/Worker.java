@@ -31,6 +31,7 @@ import io.kay.turn.Partition;
 import io.kay.turn.Partitions;
 import io.kay.turn.Runner;
 import io.kay.turn.TurnPublisher;
+import io.kay.turn.UndoableCall;
 import io.kay.world.TurnWorld;
 
 /**
@@ -104,7 +105,8 @@ public class Worker implements Runnable, Runner {
         this.publisher = publisher;
         this.world = new TurnWorld(this, publisher.outbox(), services.world());
         Executor viewers = services.world().sender().durability().continuations(services.callbacks()::run);
-        this.completions = new Completions(services.asks(), this::standIfWanted, services.outputs(), viewers);
+        this.completions = new Completions(services.asks(), this::standIfWanted, services.outputs(), viewers,
+                publisher.call());
         this.ready = ready;
         this.next = new NextPartition(workers, index, ready, services.partitions());
         this.search = new WorkSearch(workers, parked, safepoint, services.asks());
@@ -178,6 +180,11 @@ public class Worker implements Runnable, Runner {
     @Override
     public Outbox outbox() {
         return publisher.outbox();
+    }
+
+    @Override
+    public final UndoableCall call() {
+        return publisher.call();
     }
 
     @Override

@@ -97,6 +97,7 @@ public final class PageOperation<R> implements Operation {
                     turn.store().touchOnly(row, 1);
                 }
                 Dispatcher dispatcher = turn.at(row);
+                turn.beginCall();
                 if (decoded == null || asked.codec().carriesArrays()) {
                     decoded = question.decode(blocks);
                 }
@@ -107,6 +108,7 @@ public final class PageOperation<R> implements Operation {
                                 : dispatcher.answer(handler, decoded, turn.world())));
                 turn.probe().after(1);
                 answers.add(answer);
+                turn.endCall();
                 turn.counters().handled++;
                 if (turn.watches().contains(turn.store().id(row))) {
                     turn.watches().handled(row, question.shown(blocks), false);
@@ -114,7 +116,7 @@ public final class PageOperation<R> implements Operation {
             }
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
             turn.probe().after(1);
-            KayException reason = partition.panics().failed(thrown, turn.store().id(row), question);
+            KayException reason = partition.failures().askedOfMany(thrown, turn.store().id(row), question);
             turn.completions().afterTurn(() -> results.release(result, null, reason, turn.mark().commit()));
             return;
         }

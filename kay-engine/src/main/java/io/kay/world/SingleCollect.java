@@ -28,6 +28,11 @@ public final class SingleCollect {
                 folded.completeExceptionally(failure);
             }
         });
+        UserCode.whenDone(folded, (_, _) -> {
+            if (folded.isCancelled()) {
+                answer.cancel(false);
+            }
+        });
         return folded;
     }
 }

@@ -43,12 +43,14 @@ import io.kay.route.Registry;
 import io.kay.timer.Repeat;
 import io.kay.turn.Partition;
 import io.kay.turn.Runner;
+import io.kay.turn.UndoableCall;
 
 /** The world of the handlers that one worker runs. */
 public final class TurnWorld implements World {
 
     private final Runner worker;
     private final Outbox outbox;
+    private final UndoableCall call;
     private final Services services;
     private @Nullable Partition partition;
 
@@ -65,6 +67,7 @@ public final class TurnWorld implements World {
     public TurnWorld(Runner worker, Outbox outbox, Services services) {
         this.worker = worker;
         this.outbox = outbox;
+        this.call = worker.call();
         this.services = services;
     }
 
@@ -82,6 +85,9 @@ public final class TurnWorld implements World {
         if (partition == null || !worker.isCurrentThread()) {
             throw new IllegalStateException("A World can be used only in the handler that received it, on its"
                     + " thread; elsewhere use ActorSystem");
+        }
+        if (call.isOpen()) {
+            call.follow();
         }
         return partition;
     }
@@ -168,6 +174,7 @@ public final class TurnWorld implements World {
         if (refused != null) {
             PendingReply<Object> reply = asker.replies().unnumbered();
             reply.expect(asker.turn().dispatcher().id(), question.getClass(), to.bits(), type.essential(), nanos);
+            abandonIfUndone(asker, reply);
             outbox.operation(asker.mailbox(), false, asker.replies().expect(reply).of(null, refused));
             return typed(reply);
         }
@@ -180,8 +187,15 @@ public final class TurnWorld implements World {
     private PendingReply<Object> awaitAnswer(Partition asker, long to, MessageType type, long nanos) {
         PendingReply<Object> reply = asker.replies().add(services.time.nanoTime() + nanos);
         reply.expect(asker.turn().dispatcher().id(), type.codec().type(), to, type.essential(), nanos);
+        abandonIfUndone(asker, reply);
         services.expiry.begin();
         return reply;
+    }
+
+    private void abandonIfUndone(Partition asker, PendingReply<?> reply) {
+        if (call.isOpen()) {
+            call.ifUndone(() -> asker.replies().abandon(reply));
+        }
     }
 
     @Override
@@ -280,7 +294,7 @@ public final class TurnWorld implements World {
         Objects.requireNonNull(work, "work");
         CompletableFuture<R> future = new CompletableFuture<>();
         Callable<R> traced = BlockingTasks.within(services.sender.routing().tracing(), outbox.trace(), work);
-        worker.completions().afterTurn(() -> services.offloaded.run(traced, future));
+        call.whenKept(() -> worker.completions().afterTurn(() -> services.offloaded.run(traced, future)));
         return deliver(null, future);
     }
 
@@ -290,9 +304,19 @@ public final class TurnWorld implements World {
         PendingReply<Object> reply = asker.replies().unnumbered();
         reply.expect(asker.turn().dispatcher().id(), question, Id.none().bits(), false, Durations.MAX_NANOS);
         PendingReplies.Delivery delivery = asker.replies().expect(reply);
+        if (call.isOpen()) {
+            abandonIfUndone(asker, reply);
+            call.ifUndone(() -> future.cancel(false)); // ends the wait for answers that were never asked for
+            call.whenKept(() -> deliverWhenDone(future, asker, delivery));
+        } else {
+            deliverWhenDone(future, asker, delivery);
+        }
+        return typed(reply);
+    }
+
+    private void deliverWhenDone(CompletableFuture<?> future, Partition asker, PendingReplies.Delivery delivery) {
         UserCode.whenDone(future,
                 (value, failure) -> services.sender.deliver(asker.mailbox(), delivery.of(value, failure)));
-        return typed(reply);
     }
 
     @Override

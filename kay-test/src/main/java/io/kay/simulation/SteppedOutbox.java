@@ -25,7 +25,12 @@ final class SteppedOutbox extends SendProbe {
 
     @Override
     public void sent(long to, Object message) {
+        Trace trace = execution.probe().trace();
+        int before = trace.events().size();
         sends.sent(to, message);
+        if (trace.events().size() > before) {
+            publisher.call().ifUndone(() -> trace.withdraw(before));
+        }
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class Trace {
 
     /** What happened to a message. */
     public enum Kind {
-        /** Its sender wrote it; it may not have been published yet. */
+        /** Its sender wrote it; it may not have been published yet. A call that is undone leaves no such event. */
         SENT,
         /** Its handler was called. */
         HANDLED,
@@ -48,6 +48,11 @@ public final class Trace {
 
     void sent(Id<?> from, long to, @Nullable String key, Object message) {
         add(Kind.SENT, from, new Id<>(to), key, message);
+    }
+
+    /** Removes a send whose call is undone. Later events move up, so the last send must be withdrawn first. */
+    void withdraw(int index) {
+        events.remove(index);
     }
 
     void handled(Id<?> to, Object message) {

@@ -1,0 +1,222 @@
+package io.kay.turn;
+
+import java.util.ArrayDeque;
+import java.util.stream.LongStream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.dispatch.Dispatcher;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.route.Outbox;
+import io.kay.route.OutboxMarks;
+import io.kay.route.RegisteredType;
+import io.kay.route.Routing;
+import io.kay.route.RunningCalls;
+
+/**
+ * The effects of the handler call that a worker runs for a type with the policy undo. Messages stay in the outbox, which
+ * can truncate them. Any other effect either waits for the success of the call, or leaves an action that withdraws it.
+ *
+ * <p>A call is open from {@link #begin} to {@link #end} or {@link #undo}. It does not end when its handler returns, as its
+ * answer may still fail. No call is open at a cut or at the end of a turn.
+ *
+ * <p>Generated loops run many calls without telling where one ends. So each effect first {@linkplain #follow follows} the
+ * dispatcher: if that has moved on, the call before has succeeded. The worker's thread only.
+ */
+public final class UndoableCall implements RunningCalls.Call {
+
+    private final Outbox outbox;
+    private final Routing routing;
+    private final Publisher publisher;
+    private final ArrayDeque<Runnable> onSuccess = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> onFailure = new ArrayDeque<>();
+    /** Whether one of the two has an action. */
+    private boolean hasActions;
+    private boolean open;
+    /** The thread of the last call. Only that thread writes it, so no other one ever reads itself here. */
+    private @Nullable Thread thread;
+    private @Nullable Dispatcher handlers;
+    /** Whether the calls of the loop differ by their rows, or else by their messages. */
+    private boolean byRow;
+    private long position;
+    private @Nullable Throwable lost;
+
+    /** Takes a block to its inbox. */
+    interface Publisher {
+
+        void publishHeld(int lane, Block block);
+    }
+
+    UndoableCall(Outbox outbox, Routing routing, Publisher publisher) {
+        this.outbox = outbox;
+        this.routing = routing;
+        this.publisher = publisher;
+    }
+
+    /**
+     * A call follows, or a loop of them.
+     *
+     * @param onRows whether they handle one message on many rows
+     */
+    @SuppressWarnings("ReferenceEquality") // storing a reference costs the barriers of the garbage collector
+    void begin(Dispatcher dispatcher, boolean onRows) {
+        end();
+        if (handlers != dispatcher) {
+            handlers = dispatcher;
+        }
+        if (thread != Thread.currentThread()) {
+            if (thread == null) {
+                routing.registry().calls().add(this);
+            }
+            thread = Thread.currentThread();
+        }
+        byRow = onRows;
+        position = position();
+        outbox.beginMarks();
+        open = true;
+    }
+
+    @SuppressWarnings("NullAway") // begin has set the dispatcher
+    private long position() {
+        return byRow ? handlers.row() : handlers.reached();
+    }
+
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public boolean isOnThisThread() {
+        return thread == Thread.currentThread() && open;
+    }
+
+    /** Precedes each effect while a call is open: if a later call runs by now, keeps what was done so far. */
+    public void follow() {
+        long now = position();
+        if (now != position) {
+            if (hasActions || outbox.isHolding()) {
+                try {
+                    end();
+                } finally {
+                    open = true;
+                }
+            }
+            outbox.beginMarks();
+            position = now;
+        }
+    }
+
+    /** Runs an action once the open call has succeeded, and never if it fails. If none is open, runs it at once. */
+    @Override
+    public void whenKept(Runnable action) {
+        if (open) {
+            follow();
+            hasActions = true;
+            onSuccess.add(action);
+        } else {
+            action.run();
+        }
+    }
+
+    /** Runs an action if the open call fails, before those that came earlier. Does nothing if none is open. */
+    public void ifUndone(Runnable action) {
+        if (open) {
+            follow();
+            hasActions = true;
+            onFailure.addFirst(action);
+        }
+    }
+
+    /** The open call has succeeded, if there is one. */
+    void end() {
+        if (open) {
+            open = false;
+            outbox.endMarks();
+            if (outbox.isHolding()) {
+                publishHeld();
+            }
+            if (hasActions) {
+                onFailure.clear();
+                runAll(onSuccess);
+            }
+        }
+    }
+
+    /** The open call has failed: none of its effects happens. Returns whether there was one. */
+    boolean undo() {
+        if (!open) {
+            return false;
+        }
+        follow();
+        open = false;
+        onSuccess.clear();
+        Withdrawal withdrawal = new Withdrawal();
+        outbox.truncate(withdrawal);
+        outbox.endMarks();
+        publishHeld();
+        runAll(onFailure);
+        withdrawal.retireIds();
+        return true;
+    }
+
+    private void publishHeld() {
+        for (OutboxMarks.Held held; (held = outbox.nextHeld()) != null;) {
+            if (held.block().messages() == 0) {
+                outbox.shelf().release(held.block());
+            } else {
+                publisher.publishHeld(held.lane(), held.block());
+            }
+        }
+    }
+
+    private void runAll(ArrayDeque<Runnable> actions) {
+        for (Runnable action; (action = actions.poll()) != null;) {
+            try {
+                action.run();
+            } catch (Throwable thrown) { // any of them: it must not count as the failure of the next call
+                lost = lost == null ? thrown : lost;
+            }
+        }
+        hasActions = false;
+    }
+
+    /** Why an action of a call that had ended could not be run, such as a lack of memory; null if all were. */
+    @Nullable
+    Throwable takeLost() {
+        Throwable cause = lost;
+        if (cause != null) {
+            lost = null;
+        }
+        return cause;
+    }
+
+    /** Frees what the messages of a failed call have reserved. */
+    private final class Withdrawal implements OutboxMarks.Withdrawn {
+
+        private final LongStream.Builder unborn = LongStream.builder();
+
+        @Override
+        public void message(Block block, int offset) {
+            byte kind = Envelope.kind(block, offset);
+            long recipient = Envelope.recipient(block, offset);
+            if (Envelope.isSpawn(kind) && routing.registry().isHere(recipient)) {
+                unborn.add(recipient);
+            } else if (kind == Envelope.OPERATION) {
+                var _ = routing.operations().take(recipient);
+            }
+        }
+
+        /** The handler has seen these ids and may have logged them, so no other instance gets them. */
+        void retireIds() {
+            long[] ids = unborn.build().toArray();
+            if (ids.length == 0) {
+                return;
+            }
+            for (RegisteredType<?> type : routing.registry().types()) {
+                type.reservations().retire(LongStream.of(ids).filter(id -> Id.type(id) == type.number()).toArray());
+            }
+        }
+    }
+}

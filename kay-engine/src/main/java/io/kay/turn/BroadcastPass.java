@@ -344,6 +344,10 @@ public final class BroadcastPass {
 
     /** Passes on answers as they would arrive in another turn. */
     private Consumer<@Nullable Object> taken(Answers taker) {
+        if (turn.undoes()) { // a null answer must fail its own call, not the collector
+            return answer -> taker.accept(AnswerCopy.of(passes.blocks(), message.type(),
+                    answer == null ? io.kay.turn.Answers.present(null, turn.type(), shown()) : answer));
+        }
         if (!message.type().question().isAnswerMutable()) {
             return taker;
         }

@@ -16,6 +16,7 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.panic.PanicEvidence;
+import io.kay.route.ContextPropagator.Scope;
 import io.kay.route.EncodedMessage;
 import io.kay.state.RowAccess;
 import io.kay.state.RowView;
@@ -100,7 +101,18 @@ public final class FailedCalls {
      */
     boolean sent(Throwable thrown, long instance, EncodedMessage message, byte @Nullable [] letter) {
         States states = rollBack(thrown, instance, message, true);
-        boolean retried = !isRefusal(thrown, message.type()) && !(thrown instanceof RequestLimits.TableFull);
+        Scope scope = log.enterTrace();
+        try {
+            return keep(thrown, instance, message, letter, states);
+        } finally {
+            log.leaveTrace(scope);
+        }
+    }
+
+    private boolean keep(Throwable thrown, long instance, EncodedMessage message, byte @Nullable [] letter,
+            States states) {
+        boolean retried = !(isRefusal(thrown, message.type()) || thrown instanceof RequestLimits.TableFull
+                || thrown instanceof SetAsideException);
         if (letter == null || turn.type().keepsOrder()) {
             PanickedException panic = panic(thrown, instance, message, states, PanicScope.INSTANCE);
             if (retried) {

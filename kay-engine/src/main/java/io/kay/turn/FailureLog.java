@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,12 +12,14 @@ import io.kay.Id;
 import io.kay.failure.HandlerFailedException;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
-import io.kay.message.TraceContext;
+import io.kay.route.ContextPropagator.Scope;
+import io.kay.route.Tracing;
 import io.kay.timer.Timers;
 
 /**
  * Logs the undone calls of one partition: the first ones of each period with their causes, and the number of the others
- * when the period is over. A flood of one kind of failure does not hide the first of another kind. Owner only.
+ * when the period is over. A flood of one kind of failure does not hide the first of another kind. A message that is
+ * parked or becomes a panic is logged there instead. Owner only.
  */
 final class FailureLog {
 
@@ -27,6 +30,7 @@ final class FailureLog {
 
     private final TurnState turn;
     private final Timers timers;
+    private final @Nullable Tracing tracing;
     /** Of the current period. */
     private final Set<Kind> kinds = new HashSet<>();
     private long count;
@@ -37,6 +41,7 @@ final class FailureLog {
     FailureLog(TurnState turn, Timers timers) {
         this.turn = turn;
         this.timers = timers;
+        this.tracing = timers.routing().tracing();
     }
 
     /**
@@ -54,10 +59,22 @@ final class FailureLog {
             hidden++;
             return;
         }
-        TraceContext trace = turn.runner().outbox().trace();
-        UserCode.log(() -> LOG.error("{} {} threw on {}{}. The call is undone; {}", turn.type().name(),
-                new Id<>(instance), subject, trace == null ? "" : " in trace " + trace.text(), outcome,
-                Text.loggable(thrown)));
+        Scope scope = enterTrace();
+        UserCode.log(() -> LOG.error("{} {} threw on {}. The call is undone; {}", turn.type().name(),
+                new Id<>(instance), subject, outcome, Text.loggable(thrown)));
+        leaveTrace(scope);
+    }
+
+    /** Gives the thread the context of the failed message again, so that what it logs has the trace id. */
+    @Nullable
+    Scope enterTrace() {
+        return tracing == null ? null : tracing.restore(turn.runner().outbox().trace());
+    }
+
+    void leaveTrace(@Nullable Scope scope) {
+        if (tracing != null) {
+            tracing.close(scope, null);
+        }
     }
 
     private void endPeriod() {

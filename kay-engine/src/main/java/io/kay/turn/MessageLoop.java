@@ -609,6 +609,9 @@ final class MessageLoop {
         if (Envelope.isFromGuest(block, offset) && GuestFailures.isGuestsFault(thrown)) {
             turn.undo(store.find(recipient));
             turn.dispatcher().leave();
+            if (turn.undoes()) {
+                counters.failed();
+            }
             guests.failed(thrown, recipient, messages.of(tag));
             if (kind == Envelope.QUESTION) {
                 answers.failed(messages.of(tag), Envelope.asker(block, offset), Envelope.number(block, offset));

@@ -1,0 +1,125 @@
+package io.kay.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.Actor;
+import io.kay.Id;
+import io.kay.JournalSettings;
+import io.kay.JournalSync;
+import io.kay.Question;
+import io.kay.SnapshotSettings;
+import io.kay.Spawning;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Receive;
+import io.kay.annotation.Spawn;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.engine.UnknownActorTypeException;
+import io.kay.failure.FailurePolicy;
+import io.kay.failure.HandlerFailedException;
+import io.kay.file.FastDisk;
+
+/** How a type gets its policy, and what the policy cannot be combined with. */
+class FailurePolicyTest {
+
+    @ActorType
+    abstract static class PlainDivider implements Actor<PlainDivider> {
+
+        record Start() implements Spawning<PlainDivider> {}
+
+        record Divide(int by) implements Question<PlainDivider, Integer> {}
+
+        @Spawn
+        void start(Start start) {}
+
+        @Receive
+        int divide(Divide divide) {
+            return 1 / divide.by();
+        }
+    }
+
+    private final Stage stage = new Stage();
+    @TempDir private Path directory;
+
+    private ActorSystemBuilder builder() {
+        stage.fails(1);
+        return stage.builder().actorType(PlainDivider.class).workers(1).askTimeout(Duration.ofMinutes(1));
+    }
+
+    private static boolean undoes(ActorSystemBuilder builder, Class<?> type) {
+        try (Engine system = builder.start()) {
+            return (type == Doer.class ? system.ask(system.spawn(new Doer.Begin(0)), new Doer.Ask(1))
+                    : system.ask(system.spawn(new PlainDivider.Start()), new PlainDivider.Divide(0)))
+                    .handle((_, failure) -> failure instanceof HandlerFailedException)
+                    .join();
+        }
+    }
+
+    @Test
+    void aSettingForTheTypeOverridesItsAnnotationAndThatTheSettingForAll() {
+        assertThat(undoes(builder(), PlainDivider.class)).isFalse();
+        assertThat(undoes(builder().failurePolicy(FailurePolicy.UNDO), PlainDivider.class)).isTrue();
+        assertThat(undoes(builder().failurePolicy("plain-divider", FailurePolicy.UNDO), PlainDivider.class)).isTrue();
+        assertThat(undoes(builder().failurePolicy(FailurePolicy.PANIC), Doer.class)).isTrue();
+        assertThat(undoes(builder().failurePolicy("Doer", FailurePolicy.PANIC), Doer.class)).isFalse();
+    }
+
+    @Test
+    void anUnknownTypeIsRefused() {
+        assertThatThrownBy(builder().failurePolicy("Doar", FailurePolicy.UNDO)::start)
+                .isInstanceOf(UnknownActorTypeException.class)
+                .hasMessageContainingAll("A failure policy", "Doar", "Doer");
+        assertThatThrownBy(builder().keepOrder("Doar", true)::start).hasMessageContainingAll("keepOrder", "Doar");
+    }
+
+    @Test
+    void theJournalIsRefusedBeforeAnythingIsWritten() {
+        assertThatThrownBy(journaled(builder(), directory)::start).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("[Account, Doer]", "kay.commits.enabled=true");
+
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private static ActorSystemBuilder journaled(ActorSystemBuilder builder, Path in) {
+        return FastDisk.use(builder).snapshots(SnapshotSettings.in(in)).journal(JournalSettings.of(JournalSync.ALWAYS));
+    }
+
+    private ActorSystemBuilder withoutPolicy() {
+        return builder().failurePolicy("Doer", FailurePolicy.PANIC).failurePolicy("Account", FailurePolicy.PANIC);
+    }
+
+    @Test
+    void anOldJournalMustBeReplayedWithoutThePolicy() throws IOException {
+        Path running = directory.resolve("running");
+        Path crashed = directory.resolve("crashed");
+        Id<Doer> doer;
+        try (Engine system = journaled(withoutPolicy(), running).start()) {
+            doer = system.spawn(new Doer.Begin(0));
+            system.send(doer, new Doer.Do(0));
+            try (Stream<Path> files = Files.walk(running)) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, crashed.resolve(running.relativize(file)));
+                }
+            }
+        }
+        SnapshotSettings snapshots = SnapshotSettings.in(crashed);
+
+        assertThatThrownBy(builder().snapshots(snapshots).commits(true)::start)
+                .hasMessageContainingAll("journal to replay", "kay.failures.types.Account.policy=panic");
+
+        withoutPolicy().snapshots(snapshots).commits(true).start().close();
+        try (Engine system = builder().snapshots(snapshots).commits(true).start()) {
+            assertThat(system.ask(doer, new Doer.Calls()).join()).isEqualTo(2);
+        }
+    }
+}

@@ -107,6 +107,7 @@ final class ActorSystemFactory {
         builder.commits(properties.commits().enabled());
         KayCommitProperties.apply(beanFactory.getBean(Environment.class), builder);
         KayUpgradeProperties.apply(beanFactory.getBean(Environment.class), builder);
+        KayFailureProperties.apply(beanFactory.getBean(Environment.class), builder);
         if (properties.memoryLimit() != null) {
             builder.memoryLimit(properties.memoryLimit().toBytes());
         }

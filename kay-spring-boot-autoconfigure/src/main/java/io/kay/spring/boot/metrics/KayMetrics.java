@@ -126,6 +126,11 @@ public final class KayMetrics implements MeterBinder {
                     Counters::rejected);
             counter("kay.births.refused", "Births refused by their handlers", Counters::refusedBirths);
             counter("kay.panics", "Handlers that threw", Counters::panics);
+            Total failures = systems.total(one -> one.failures(type));
+            FunctionCounter.builder("kay.failures", inspector, _ -> failures.get())
+                    .description("Calls that have failed and are undone")
+                    .tag("type", type)
+                    .register(registry);
             Total slow = systems.total(one -> one.slowCalls(type));
             FunctionCounter.builder("kay.handlers.slow", inspector, _ -> slow.get())
                     .description("Calls of handlers and continuations that have exceeded kay.slow-handler")

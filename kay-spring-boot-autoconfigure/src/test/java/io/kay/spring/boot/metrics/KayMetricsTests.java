@@ -54,9 +54,9 @@ class KayMetricsTests {
                 .containsOnly("kay.instances",
                         "kay.inbox.messages", "kay.inbox.bytes", "kay.inbox.oldest.message.age", "kay.messages.handled",
                         "kay.messages.dead", "kay.messages.rejected", "kay.births.refused", "kay.panics",
-                        "kay.panics.unresolved",
+                        "kay.panics.unresolved", "kay.failures",
                         "kay.store.bytes", "kay.turns", "kay.handlers.slow", "kay.handlers.slow.active");
-        assertThat(registry.getMeters()).hasSize(29).allSatisfy(meter -> {
+        assertThat(registry.getMeters()).hasSize(31).allSatisfy(meter -> {
             assertThat(meter.getId().getTags()).hasSize(1)
                     .element(0)
                     .isIn(Tag.of("type", "Car"),

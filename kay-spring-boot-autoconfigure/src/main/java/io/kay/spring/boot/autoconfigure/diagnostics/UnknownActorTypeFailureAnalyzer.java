@@ -12,10 +12,20 @@ import org.springframework.core.env.Environment;
 import io.kay.engine.UnknownActorTypeException;
 import io.kay.guard.Spelling;
 
-/** Explains a panic scope for an actor type that does not exist. */
+/** Explains a panic scope or failure policy for an actor type that does not exist. */
 final class UnknownActorTypeFailureAnalyzer extends AbstractFailureAnalyzer<UnknownActorTypeException> {
 
-    private static final String PREFIX = "kay.panic.types.";
+    private static final List<Setting> SETTINGS = List.of(new Setting("A panic scope", "kay.panic.types.", ""),
+            new Setting("A failure policy", "kay.failures.types.", ".policy"),
+            new Setting("keep-order", "kay.failures.types.", ".keep-order"));
+
+    /** A property whose name has that of an actor type between a prefix and a suffix. */
+    private record Setting(String name, String prefix, String suffix) {
+
+        String of(String type) {
+            return prefix + type + suffix;
+        }
+    }
 
     private final @Nullable Environment environment;
 
@@ -25,15 +35,22 @@ final class UnknownActorTypeFailureAnalyzer extends AbstractFailureAnalyzer<Unkn
 
     @Override
     protected @Nullable FailureAnalysis analyze(Throwable rootFailure, UnknownActorTypeException cause) {
-        ConfigurationProperty property = find(PREFIX + cause.name());
-        if (property == null) {
-            property = find(PREFIX + "[" + cause.name() + "]");
+        for (Setting setting : SETTINGS) {
+            ConfigurationProperty property = find(setting.of(cause.name()));
+            if (property == null) {
+                property = find(setting.of("[" + cause.name() + "]"));
+            }
+            if (property != null) {
+                return analyze(cause, setting, property);
+            }
         }
-        if (property == null) {
-            return null; // not set by a property
-        }
-        String description = "A panic scope is set for an actor type that does not exist:\n\n"
-                + ConfiguredProperties.describe(PREFIX + cause.name(), property.getValue(), property,
+        return null; // not set by a property
+    }
+
+    private static FailureAnalysis analyze(UnknownActorTypeException cause, Setting setting,
+            ConfigurationProperty property) {
+        String description = setting.name() + " is set for an actor type that does not exist:\n\n"
+                + ConfiguredProperties.describe(setting.of(cause.name()), property.getValue(), property,
                         reason(cause.known()) + Spelling.hint(cause.name(), cause.known()));
         String action = """
                 Use the name of an actor type: its class name, or the name in @ActorType(name = "…"). If the type is \

@@ -310,6 +310,14 @@ class FailureAnalyzersTests {
     }
 
     @Test
+    void aFailurePolicyForAnActorTypeThatDoesNotExist(CapturedOutput output) {
+        fail(Empty.class, "--kay.packages=io.kay.city", "--kay.failures.types.Truck.policy=undo");
+
+        assertThat(report(output)).contains("A failure policy is set for an actor type that does not exist",
+                "Property: kay.failures.types.Truck.policy", "the actor types are Car, Road");
+    }
+
+    @Test
     void aPanicScopeInAnApplicationWithoutActorTypes(@TempDir Path directory, CapturedOutput output) throws Exception {
         Path file = Files.writeString(directory.resolve("kay.properties"), "kay.panic.types[My\\ Car]=type\n");
         fail(Empty.class, "--kay.packages=io.kay.observation", "--spring.config.import=file:" + file);

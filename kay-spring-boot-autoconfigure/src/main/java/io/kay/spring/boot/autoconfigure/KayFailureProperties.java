@@ -1,0 +1,50 @@
+package io.kay.spring.boot.autoconfigure;
+
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
+
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.failure.FailurePolicy;
+
+/**
+ * What happens when a handler throws.
+ *
+ * @param policy What happens when a handler throws, for the actor types without the annotation OnFailure.
+ * @param types The policy and keep-order of single actor types, by their names. They override the annotation OnFailure.
+ */
+@ConfigurationProperties(KayFailureProperties.PREFIX)
+record KayFailureProperties(@DefaultValue("panic") FailurePolicy policy, @DefaultValue Map<String, OfType> types) {
+
+    static final String PREFIX = "kay.failures";
+
+    /**
+     * The settings of one actor type.
+     *
+     * @param policy What happens when a handler of this type throws.
+     * @param keepOrder Whether no message may overtake one that has failed.
+     */
+    record OfType(@Nullable FailurePolicy policy, @Nullable Boolean keepOrder) {}
+
+    /** Binds the properties, and gives them to a builder. */
+    static void apply(Environment environment, ActorSystemBuilder builder) {
+        KayFailureProperties bound = Binder.get(environment).bindOrCreate(PREFIX, KayFailureProperties.class);
+        builder.failurePolicy(bound.policy());
+        // Sources may spell one name differently. The source of highest precedence comes first, but the last call wins.
+        for (Map.Entry<String, OfType> type : List.copyOf(bound.types().entrySet()).reversed()) {
+            FailurePolicy policy = type.getValue().policy();
+            Boolean keepOrder = type.getValue().keepOrder();
+            if (policy != null) {
+                builder.failurePolicy(type.getKey(), policy);
+            }
+            if (keepOrder != null) {
+                builder.keepOrder(type.getKey(), keepOrder);
+            }
+        }
+    }
+}

@@ -14,6 +14,7 @@ import io.kay.benchmarks.cluster.MoveFigures;
 import io.kay.benchmarks.commits.CommitTables;
 import io.kay.benchmarks.commits.Endurance;
 import io.kay.benchmarks.compile.CompileTable;
+import io.kay.benchmarks.failures.UndoTable;
 import io.kay.benchmarks.handlers.HandlerTable;
 import io.kay.benchmarks.harness.Forks;
 import io.kay.benchmarks.harness.Report;
@@ -69,7 +70,7 @@ public final class Benchmarks {
                 PostgresAskerTable.table(), PostgresSnapshotTable.table(), PostgresSizeTable.table(),
                 CommitTables.askers(), CommitTables.interval(),
                 CommitTables.broadcast(), CommitTables.size(), TransferTable.table(),
-                QueryTables.queries(), QueryTables.asks(), TextTable.table());
+                QueryTables.queries(), QueryTables.asks(), TextTable.table(), UndoTable.table());
     }
 
     /**

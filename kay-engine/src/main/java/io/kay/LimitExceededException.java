@@ -7,7 +7,7 @@ package io.kay;
  *
  * <p>In a handler it is no panic if the handled message may have brought the value, because it has a component of variable
  * size. The instance is rolled back. An asker gets a {@link RefusedException}; a message that was only sent becomes a
- * {@link DeadLetter}.
+ * {@link DeadLetter}, or is parked under {@link io.kay.failure.FailurePolicy#UNDO}.
  */
 public sealed class LimitExceededException extends IllegalArgumentException permits ListFullException {
 

@@ -10,7 +10,8 @@ import java.util.Optional;
  * The name is free again when the timer has ended.
  *
  * <p>A named timer follows the wall clock, so downtime counts: if it is overdue at a start, it fires once. One that a
- * {@link World} returned can be set only in that handler; otherwise any thread may use it.
+ * {@link World} returned can be set only in that handler; otherwise any thread may use it. Under
+ * {@link io.kay.failure.FailurePolicy#UNDO}, what a handler does to it takes effect when its call has succeeded.
  */
 public interface NamedTimer extends Timer {
 

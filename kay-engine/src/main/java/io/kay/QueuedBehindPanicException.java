@@ -2,7 +2,8 @@ package io.kay;
 
 /**
  * The question was sent, and the panic of another message has paused its recipient. The question stays in the queue:
- * unless it has been handled already, it is handled when the panic is resolved, and its answer is dropped.
+ * unless it has been handled already, it is handled when the panic is resolved, and its answer is dropped. Under
+ * {@link io.kay.failure.FailurePolicy#UNDO} it is not handled if it reaches an instance that is still paused.
  */
 public final class QueuedBehindPanicException extends PanickedException {
 

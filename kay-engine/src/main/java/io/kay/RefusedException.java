@@ -13,6 +13,9 @@ package io.kay;
  * If the question was sent to one instance instead of asked, the reason is logged.
  *
  * <p>Thrown by the handler of any other message it is a panic, as every exception is.
+ *
+ * <p>Under {@link io.kay.failure.FailurePolicy#UNDO} nothing that the handler had sent is delivered, and a refused message
+ * that nobody waits for is parked.
  */
 public sealed class RefusedException extends KayException permits RequestConflictException {
 

@@ -7,7 +7,8 @@ import java.util.function.Function;
  * Call both methods in the handler that got the reply, on its thread. Later calls throw an
  * {@link IllegalStateException}, as the object may then be in use for another question. The functions run later and
  * must not touch the state of the instance. A function that has captured the actor, its state or its {@link World} is
- * refused with an {@link IllegalArgumentException}.
+ * refused with an {@link IllegalArgumentException}. A function that throws causes a panic; under
+ * {@link io.kay.failure.FailurePolicy#UNDO}, what that of {@code thenSend} throws goes to {@code orElseSend} first.
  *
  * @param <R> the value
  */

@@ -1,6 +1,6 @@
 package io.kay;
 
-/** How to resolve a panic. Messages that the handler sent before it threw are delivered in any case. */
+/** How to resolve a panic. Messages that the handler sent before it threw are delivered, unless its policy is undo. */
 public enum ResumeAction {
 
     /**

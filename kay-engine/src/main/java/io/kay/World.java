@@ -12,7 +12,8 @@ import io.kay.annotation.CheckReturnValue;
  * What a handler may do besides changing its own state. A handler that declares it as second parameter receives it. Use
  * it only on the handler's thread and until the handler returns. No method blocks; messages leave when the turn ends.
  *
- * <p>Delivery is at most once, and in order from one sender to one recipient, broadcasts included.
+ * <p>Delivery is at most once, and in order from one sender to one recipient, broadcasts included. Under
+ * {@link io.kay.failure.FailurePolicy#UNDO}, nothing that a handler does here happens if its call fails.
  */
 public interface World {
 

@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 /**
  * Marks the handler of an {@code Alarm}. Signatures, each with an optional parameter {@code World}: {@code void name()}
  * and {@code Fate name()}. The alarm is cleared, or advanced if it repeats, before the handler runs; so the handler may
- * set or cancel it. An exception is a panic, as in the handler of a message.
+ * set or cancel it. An exception is a panic, as in the handler of a message. Under
+ * {@link io.kay.failure.FailurePolicy#UNDO} the call is undone instead, and the alarm is postponed.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -177,7 +177,8 @@ final class Assembly {
                         ? new OtherDomains(GuestIncarnations.all(), 0, settings.guestTypes() != null, outputs)
                         : new OtherDomains(GuestIncarnations.of(settings.domain()), GuestIncarnations.DOMAINS - 1,
                                 settings.guestTypes() != null, outputs),
-                settings.guestTypes() == null ? List.of() : settings.guestTypes(), parking.numbers(numbers(persistence)),
+                settings.guestTypes() == null ? List.of() : settings.guestTypes(),
+                parking.numbers(numbers(persistence)),
                 parking.types(types.keySet()), settings.partitions(),
                 type -> settings.panicScopes().getOrDefault(type, settings.panicScope()), workers, execution);
         settings.failures().applyTo(registry);

@@ -71,7 +71,8 @@ public abstract class TimerSetter {
             if (!system.registry.reaches(to, encoded.type()) || (key.length == 0 && name != null
                     && KeySuffix.isNamedBy(to))) {
                 system.registry.calls()
-                        .whenKept(() -> system.ingress.routing().unrouted().unrouted(to, encoded.type(), () -> message));
+                        .whenKept(
+                                () -> system.ingress.routing().unrouted().unrouted(to, encoded.type(), () -> message));
                 return NOT_SET;
             }
             // A named timer may fire in another domain, where "here" means something else.

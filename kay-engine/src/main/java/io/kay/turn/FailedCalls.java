@@ -149,7 +149,8 @@ public final class FailedCalls {
         store.chunk(row).set(RowAccess.LONG, store.offset(row) + distance, due);
         alarms.include(instance);
         turn.counters().handled++;
-        log.failed(thrown, instance, rules.subject(alarm), "the alarm fires again in " + (due - now) / 1_000_000 + " s");
+        log.failed(thrown, instance, rules.subject(alarm),
+                "the alarm fires again in " + (due - now) / 1_000_000 + " s");
     }
 
     /** The function given to {@code thenSend} threw. It reaches no state, and has sent nothing. */

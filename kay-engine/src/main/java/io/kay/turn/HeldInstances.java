@@ -51,7 +51,8 @@ public final class HeldInstances {
     void begin() {
         for (PanicCase open : panics.open()) {
             if (open.mailbox() == turn.mailbox() && open.evidence().state() == null
-                    && open.evidence().encoded() != null && turn.store().find(open.panic().id().bits()) != InstanceStore.NONE) {
+                    && open.evidence().encoded() != null
+                    && turn.store().find(open.panic().id().bits()) != InstanceStore.NONE) {
                 retries.put(open.panic().id().bits(), BACKOFF.size());
                 retry(Duration.ZERO, open.panic());
             }

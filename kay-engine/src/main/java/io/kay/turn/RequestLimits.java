@@ -80,8 +80,9 @@ final class RequestLimits {
                     + REMEDY);
         }
         if (bytes > RequestTable.MAX_BYTES_OF_SENT && turn.undoes()) {
-            throw new TableFull(full(type, RequestTable.MAX_BYTES_OF_SENT) + ". This message is not handled yet; retry it"
-                    + " when older requests have expired. To prevent this, " + REMEDY);
+            throw new TableFull(
+                    full(type, RequestTable.MAX_BYTES_OF_SENT) + ". This message is not handled yet; retry it"
+                            + " when older requests have expired. To prevent this, " + REMEDY);
         }
         if (bytes > RequestTable.MAX_BYTES_OF_SENT) {
             throw new IllegalStateException(full(type, RequestTable.MAX_BYTES_OF_SENT) + ". This message is not handled"

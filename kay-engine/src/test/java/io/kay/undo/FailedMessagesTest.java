@@ -217,7 +217,8 @@ class FailedMessagesTest {
         kay.send(all, new Doer.Do(1));
 
         assertThat(parked()).map(ParkedMessage::recipient).hasSize(2).doesNotHaveDuplicates();
-        assertThat(kay.collect(all, new Doer.Calls(), Collectors.toList())).containsExactlyInAnyOrder(1L, 1L, 2L, 2L, 2L,
+        assertThat(kay.collect(all, new Doer.Calls(), Collectors.toList())).containsExactlyInAnyOrder(1L, 1L, 2L, 2L,
+                2L,
                 2L);
         kay.advance(Duration.ofSeconds(2));
         assertThat(kay.collect(all, new Doer.Calls(), Collectors.toSet())).containsExactly(2L);

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import com.sun.management.ThreadMXBean;
-
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -284,7 +283,7 @@ class UndoOnThreadsTest {
     @Test
     void aTracedCallIsUndoneAlthoughItsContextEndsWithIt() {
         ThreadLocal<@Nullable TraceContext> current = new ThreadLocal<>();
-        try (Engine system = builder.contextPropagator(new Propagator(current) ).start()) {
+        try (Engine system = builder.contextPropagator(new Propagator(current)).start()) {
             Id<Doer> doer = system.spawn(new Doer.Begin(0));
             mixCalls(witness(system));
 

@@ -267,7 +267,8 @@ class UndoneEffectsTest {
         try (Run run = new Run(FailurePolicy.UNDO)) {
             run.observe(Effect.SEND, Call.QUESTION, Ending.THROWS);
 
-            assertThat(run.kay.trace()).anyMatch(line -> line.contains("unnamed")).noneMatch(line -> line.contains("hit"));
+            assertThat(run.kay.trace()).anyMatch(line -> line.contains("unnamed"))
+                    .noneMatch(line -> line.contains("hit"));
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.Map;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,6 @@ import io.kay.city.Explode;
 import io.kay.engine.Engine;
 import io.kay.engine.UnknownActorTypeException;
 import io.kay.spring.boot.metrics.KayMetrics;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 @ExtendWith(OutputCaptureExtension.class)
 class KayFailurePropertiesTests {

@@ -522,6 +522,31 @@ public interface ActorSystem extends AutoCloseable {
     CompletableFuture<Void> resume(long panic, ResumeAction action);
 
     /**
+     * Resolves a panic as {@link #resume(long, ResumeAction)} does, but rolls the instance back to its state before the
+     * handler and drops the message. That also undoes what essential messages have changed since. What the handler has
+     * sent stays sent. An instance whose birth failed dies, and an alarm counts as fired.
+     *
+     * @param panic {@link Panic#number()}
+     * @return completes once the panic is resolved
+     * @throws IllegalArgumentException if no such panic is unresolved
+     * @throws UnsupportedOperationException if the system has a journal, which cannot record this
+     */
+    default CompletableFuture<Void> rollBackAndDrop(long panic) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement rollBackAndDrop");
+    }
+
+    /**
+     * As {@link #rollBackAndDrop(long)}, for many panics.
+     *
+     * @param which whether to resolve a panic
+     * @return completes with the number of resolved panics once all of them are
+     * @throws UnsupportedOperationException if the system has a journal, which cannot record this
+     */
+    default CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement rollBackAndDrop");
+    }
+
+    /**
      * Takes a snapshot: a consistent copy of all instances, unread messages and timers, written while the system runs.
      * If a snapshot is already being taken, the new one begins when that one is complete. All calls until then share
      * it.

@@ -21,4 +21,14 @@ public interface PanicListener {
      * @param action how it was resolved
      */
     default void onResume(Panic panic, ResumeAction action) {}
+
+    /**
+     * A panic is about to be resolved by {@link ActorSystem#rollBackAndDrop(long)}, on the thread that calls that. Unless
+     * overridden, it calls {@link #onResume} with {@link ResumeAction#SKIP_MESSAGE}, as the message is not handled again.
+     *
+     * @param panic the panic
+     */
+    default void onRollBackAndDrop(Panic panic) {
+        onResume(panic, ResumeAction.SKIP_MESSAGE);
+    }
 }

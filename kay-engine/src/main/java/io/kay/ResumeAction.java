@@ -1,6 +1,9 @@
 package io.kay;
 
-/** How to resolve a panic. Messages that the handler sent before it threw are delivered, unless its policy is undo. */
+/**
+ * How to resolve a panic. Messages that the handler sent before it threw are delivered, unless its policy is undo. A
+ * fourth way is {@link ActorSystem#rollBackAndDrop(long)}.
+ */
 public enum ResumeAction {
 
     /**

@@ -512,6 +512,16 @@ public class Engine implements ActorSystem {
         return ParkingSetup.counts(shown().stream().map(domain -> domain.parking));
     }
 
+    @Override
+    public CompletableFuture<Void> rollBackAndDrop(long panic) {
+        return parts.resolver.rollBackAndDrop(panic);
+    }
+
+    @Override
+    public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
+        return parts.resolver.rollBackAndDrop(which);
+    }
+
     // Snapshots
 
     @Override

@@ -244,6 +244,22 @@ public final class Front extends Engine {
 
     @Override
     public CompletableFuture<Void> resume(long panic, ResumeAction action) {
+        return withPanic(panic).resume(panic, action);
+    }
+
+    @Override
+    public CompletableFuture<Void> rollBackAndDrop(long panic) {
+        return withPanic(panic).rollBackAndDrop(panic);
+    }
+
+    @Override
+    public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
+        return running().stream()
+                .map(domain -> domain.rollBackAndDrop(which))
+                .reduce(CompletableFuture.completedFuture(0L), (sum, next) -> sum.thenCombine(next, Long::sum));
+    }
+
+    private Engine withPanic(long panic) {
         List<Engine> found =
                 local.stream().filter(one -> one.panics().stream().anyMatch(open -> open.number() == panic)).toList();
         if (found.size() != 1) {
@@ -252,7 +268,7 @@ public final class Front extends Engine {
                             + panics().stream().map(Panic::number).toList()
                     : "Several domains have a panic " + panic + "; choose it by a predicate, or by its domain");
         }
-        return found.getFirst().resume(panic, action);
+        return found.getFirst();
     }
 
     @Override

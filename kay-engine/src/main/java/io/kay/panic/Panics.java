@@ -21,7 +21,6 @@ import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.PanickedException;
 import io.kay.ResumeAction;
-import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.TimeSource;
 import io.kay.route.Mailbox;
@@ -88,13 +87,6 @@ public final class Panics {
             return recorded;
         }
         Panic panic = recorded.panic();
-        UserCode.log(() -> LOG.error(
-                "Panic {}: {} {} threw on {}; {} handles only essential messages until this is resolved by ActorSystem.resume",
-                panic.number(), panic.type(), panic.id(), panic.subject(), switch (panic.scope()) {
-                    case SYSTEM -> "the system";
-                    case TYPE -> "the type";
-                    case INSTANCE -> "the instance";
-                }, Text.loggable(panic.cause())));
         if (!listeners.isEmpty()) {
             teller.execute(() -> tell("PanicListener.onPanic", listener -> listener.onPanic(panic)));
         }
@@ -164,18 +156,27 @@ public final class Panics {
      * @throws IllegalArgumentException if there is no such case, or this action cannot resolve it
      */
     public PanicCase take(long number, ResumeAction action) {
-        PanicCase open;
-        synchronized (this) {
-            open = cases.get(number);
-            if (open == null || open.isTaken()) {
-                throw new IllegalArgumentException("There is no unresolved panic " + number + "; unresolved panics: "
-                        + shown.stream().map(Panic::number).toList());
-            }
-            open.check(action);
-            open.take();
-            refresh();
-        }
+        PanicCase open = takeSilently(number, action);
         tell("PanicListener.onResume", listener -> listener.onResume(open.panic(), action));
+        return open;
+    }
+
+    /** As {@link #take}, to roll its instance back and drop its message. */
+    public PanicCase takeToDrop(long number) {
+        PanicCase open = takeSilently(number, ResumeAction.SKIP_MESSAGE);
+        tell("PanicListener.onRollBackAndDrop", listener -> listener.onRollBackAndDrop(open.panic()));
+        return open;
+    }
+
+    private synchronized PanicCase takeSilently(long number, ResumeAction action) {
+        PanicCase open = cases.get(number);
+        if (open == null || open.isTaken()) {
+            throw new IllegalArgumentException("There is no unresolved panic " + number + "; unresolved panics: "
+                    + shown.stream().map(Panic::number).toList());
+        }
+        open.check(action);
+        open.take();
+        refresh();
         return open;
     }
 

@@ -2,11 +2,16 @@ package io.kay.turn;
 
 import java.util.Map;
 
+import io.kay.guard.Text;
+
 /**
  * Recognises threads that called {@link System#exit}: they never come back, and wait for shutdown hooks that may want to
  * stop the system. Any thread.
  */
 public final class ExitDetector {
+
+    private static final String EXITED = "The handler called System.exit; a retry may end the process again."
+            + " Call Engine.stopInBackground instead, or exit on another thread";
 
     /** The class in which the JVM runs its shutdown; {@link Runtime#exit} calls it last, and it never returns. */
     private static final String SHUTDOWN = "java.lang.Shutdown";
@@ -70,10 +75,14 @@ public final class ExitDetector {
 
     /** The cause of the panic that a call becomes. */
     static Throwable cause(StackTraceElement[] stack) {
-        Throwable cause = new IllegalStateException("The handler called System.exit; a retry may end the process again."
-                + " Call Engine.stopInBackground instead, or exit on another thread");
+        Throwable cause = new IllegalStateException(EXITED);
         cause.setStackTrace(stack);
         return cause;
+    }
+
+    /** Whether {@link #cause} has made it. */
+    static boolean isCause(Throwable thrown) {
+        return EXITED.equals(Text.message(thrown));
     }
 
     private static Call ofLoop(String method) {

@@ -163,6 +163,7 @@ public final class PanicRecorder {
         Completions completions = turn.completions();
         PanicCase recorded = panics.panic(turn.mailbox(), evidence, scope, counters.turns, turn.runner().name(),
                 completions::announce);
+        PanicReport.log(recorded, turn);
         try {
             log.panicked(recorded);
         } catch (OutOfMemoryError e) { // the panic itself must never be lost

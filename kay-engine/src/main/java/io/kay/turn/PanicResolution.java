@@ -8,6 +8,7 @@ import io.kay.Id;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
+import io.kay.dispatch.AlarmRules;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.panic.PanicCase;
@@ -60,11 +61,33 @@ final class PanicResolution {
         }
         StateBefore before = evidence.state();
         if (retry && before != null && !resolved.isBirth()) { // a birth starts afresh when it is handled
-            rollBack(row, before, open);
+            rollBack(row, before, open, AlarmRules.NONE);
         }
         turn.forget(resolved.evidence());
         resume(id, again, first, retry);
         turn.alarms().include(id.bits());
+    }
+
+    /**
+     * Rolls the instance back, so that skipping the message leaves nothing of it. A failed birth, and a failure outside a
+     * handler, have no state to return to.
+     *
+     * @param open as for {@link #carryOut}
+     */
+    void undoHandler(List<PanicCase> open) {
+        PanicEvidence evidence = resolved.evidence();
+        boolean alarm = evidence.kind() == PanicEvidence.Kind.ALARM;
+        int row = store.find(panic.id().bits());
+        if (row == InstanceStore.NONE || !(alarm || evidence.kind() == PanicEvidence.Kind.MESSAGE)) {
+            return;
+        }
+        StateBefore before = evidence.state();
+        if (before == null) {
+            throw new IllegalStateException("Panic " + panic.number() + " cannot be rolled back, as there was no memory"
+                    + " to keep the state; resolve it with " + ResumeAction.SKIP_MESSAGE + " or "
+                    + ResumeAction.KILL_INSTANCE);
+        }
+        rollBack(row, before, open, alarm ? turn.alarms().named(panic.subject()) : AlarmRules.NONE);
     }
 
     private void resume(Id<?> id, @Nullable EncodedMessage again, @Nullable Block first,
@@ -84,7 +107,8 @@ final class PanicResolution {
         }
     }
 
-    private void rollBack(int row, StateBefore before, List<PanicCase> open) {
+    /** The rollback makes an alarm that threw due again, unless it is named as fired. */
+    private void rollBack(int row, StateBefore before, List<PanicCase> open, int fired) {
         Tails tails = store.tails();
         List<PanicCase> later = open.stream()
                 .filter(other -> other.mailbox() == resolved.mailbox() && other.panic().id().equals(panic.id())
@@ -94,6 +118,10 @@ final class PanicResolution {
         later.forEach(other -> turn.forget(other.evidence()));
         store.touch(row);
         before.image().restore(store.chunk(row), store.offset(row), tails);
+        if (fired != AlarmRules.NONE) {
+            turn.alarms().rules().advance(fired, store.chunk(row), store.offset(row), turn.dispatcher());
+            turn.dispatcher().leave();
+        }
         later.forEach(other -> other
                 .evidence(other.evidence().setBack(tails.keep(store.chunk(row), store.offset(row)))));
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 import org.slf4j.Logger;
@@ -27,6 +28,9 @@ public final class PanicResolver {
     private final Results results;
     private final TimeSource time;
 
+    /** To roll back and drop is to undo the handler, and then to skip its message. */
+    private record Resolution(ResumeAction action, boolean undoesHandler) {}
+
     public PanicResolver(Panics panics, Partitions partitions, Results results, TimeSource time) {
         this.panics = panics;
         this.partitions = partitions;
@@ -36,11 +40,22 @@ public final class PanicResolver {
 
     /** Resolves the panics that a predicate accepts. Completes with their number. */
     public CompletableFuture<Long> resume(Predicate<? super Panic> which, ResumeAction action) {
+        return each(which, panic -> resume(panic, action));
+    }
+
+    /** As {@link io.kay.ActorSystem#rollBackAndDrop(Predicate)}. */
+    public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
+        requireNoJournal();
+        return each(which, this::rollBackAndDrop);
+    }
+
+    private CompletableFuture<Long> each(Predicate<? super Panic> which,
+            LongFunction<CompletableFuture<Void>> resolve) {
         List<CompletableFuture<Void>> begun = new ArrayList<>();
         for (Panic panic : panics.all()) {
             if (which.test(panic)) {
                 try {
-                    begun.add(resume(panic.number(), action));
+                    begun.add(resolve.apply(panic.number()));
                 } catch (IllegalArgumentException e) {
                     LOG.debug("Panic {} is not resolved here; another call may resolve it", panic.number(), e);
                 }
@@ -62,7 +77,26 @@ public final class PanicResolver {
 
     /** Resolves one panic. */
     public CompletableFuture<Void> resume(long panic, ResumeAction action) {
-        PanicCase open = panics.take(panic, action);
+        return resolve(panics.take(panic, action), new Resolution(action, false));
+    }
+
+    /** As {@link io.kay.ActorSystem#rollBackAndDrop(long)}. */
+    public CompletableFuture<Void> rollBackAndDrop(long panic) {
+        requireNoJournal();
+        return resolve(panics.takeToDrop(panic), new Resolution(ResumeAction.SKIP_MESSAGE, true));
+    }
+
+    private void requireNoJournal() {
+        if (partitions.timers().ticks().isRecorded()) {
+            throw new UnsupportedOperationException("A panic cannot be rolled back and dropped with a journal: it has no"
+                    + " record for that, so a replay would not arrive at the same state. Skip or retry the message, or"
+                    + " kill the instance; or use kay.commits.enabled instead of kay.journal.enabled");
+        }
+    }
+
+    private CompletableFuture<Void> resolve(PanicCase open, Resolution how) {
+        long panic = open.panic().number();
+        ResumeAction action = how.action();
         Partition partition = partitions.of(open.mailbox());
         CompletableFuture<Void> done = results.of("panic " + panic + " to be resolved", List.of(open.mailbox()));
         open.mailbox().execute(() -> {
@@ -72,14 +106,19 @@ public final class PanicResolver {
             long ticket;
             try {
                 ticket = log.resolving(open, action);
-                new PanicResolution(open, partition.turn(), partition.waitlist()).carryOut(action, panics.open());
+                PanicResolution resolution = new PanicResolution(open, partition.turn(), partition.waitlist());
+                if (how.undoesHandler()) {
+                    resolution.undoHandler(panics.open());
+                }
+                resolution.carryOut(action, panics.open());
             } catch (Throwable failure) { // any of them: a panic that could not be resolved must remain open
                 panics.giveBack(open);
                 completions.afterTurn(() -> results.release(done, null, failure));
                 return;
             }
             resolved(open);
-            LOG.info("Panic {} of {} {} is resolved by {}", panic, open.panic().type(), open.panic().id(), action);
+            LOG.info("Panic {} of {} {} is resolved by {}", panic, open.panic().type(), open.panic().id(),
+                    how.undoesHandler() ? "rolling back and dropping its message" : action);
             completions.afterTurn(() -> acknowledge(log, ticket, done));
         }, done::completeExceptionally);
         return done;

@@ -334,6 +334,16 @@ public final class ObservedActorSystem implements ActorSystem {
     }
 
     @Override
+    public CompletableFuture<Void> rollBackAndDrop(long panic) {
+        return system.rollBackAndDrop(panic);
+    }
+
+    @Override
+    public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
+        return system.rollBackAndDrop(which);
+    }
+
+    @Override
     public CompletableFuture<Snapshot> snapshot() {
         return system.snapshot();
     }

@@ -32,6 +32,7 @@ import io.micrometer.tracing.propagation.Propagator;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,8 @@ import org.slf4j.MDC;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.function.RouterFunction;
@@ -180,6 +183,21 @@ class TracingTests {
                 system.sendAfter(Duration.ofMillis(1), relay, new Relay.Note("timer", relay, 0));
             }
             eventually(() -> assertThat(lines).containsExactly(new Line("timer", null, null)));
+        });
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void theLogLineOfAPanicHasTheTraceIdOfItsMessage(CapturedOutput output) {
+        tracing.withPropertyValues("kay.panic.scope=instance").run(context -> {
+            ActorSystem system = context.getBean(ActorSystem.class);
+            try (var _ = MDC.putCloseable("traceId", "4bf92f35")) {
+                system.send(spawn(system), new Relay.Break());
+            }
+            system.send(spawn(system), new Relay.Break());
+
+            eventually(() -> assertThat(output).contains("Relay$Break in trace 4bf92f35; the instance",
+                    "Relay$Break; the instance"));
         });
     }
 

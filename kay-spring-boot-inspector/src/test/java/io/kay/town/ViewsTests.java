@@ -93,6 +93,22 @@ class ViewsTests extends InBrowser {
     }
 
     @Test
+    void aPanicIsRolledBackAndItsMessageDropped() {
+        try (Town town = Town.start()) {
+            Id<Garage> garage = town.garage("North");
+            town.system().send(garage, new Garage.Burn("lightning"));
+            browser.open(town.page("panics"));
+
+            browser.activate("Roll back and drop the message…");
+            browser.sees("dialog", "The message is lost", "stays sent");
+            browser.activate("Roll back and drop the message");
+
+            browser.sees("main", "No panic.");
+            assertThat(town.system().ask(garage, new Garage.ReadNote()).join()).isEqualTo("new");
+        }
+    }
+
+    @Test
     void aPanicIsSeenAndSkippedRetriedOrEndedWithItsInstance() throws IOException {
         try (Town town = Town.start()) {
             Id<Garage> garage = town.garage("North");

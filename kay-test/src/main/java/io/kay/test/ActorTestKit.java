@@ -387,6 +387,15 @@ public final class ActorTestKit implements AutoCloseable {
     }
 
     /**
+     * Resolves all panics by {@link ActorSystem#rollBackAndDrop(long)}, and runs steps until that is done.
+     *
+     * @return the number of panics
+     */
+    public long rollBackAndDrop() {
+        return system().rollBackAndDrop(_ -> true).join();
+    }
+
+    /**
      * From now on, a handler that throws panics the system instead of failing the test.
      *
      * @return this

@@ -44,7 +44,7 @@ class PanicTest {
         assertThat(evidence.number("$.after.speed")).isCloseTo(evidence.number("$.before.speed") / 2, within(1e-5));
         assertThat(evidence.<List<String>>get("$.stackTrace").getFirst()).contains("Brakes.press");
         assertThat(evidence.<List<String>>get("$.actions"))
-                .containsExactly("skip-message", "retry-message", "kill-instance");
+                .containsExactly("skip-message", "retry-message", "kill-instance", "roll-back-and-drop");
         assertThat(city.get("/actuator/health").status()).isEqualTo(scope == PanicScope.INSTANCE ? 200 : 503);
     }
 

@@ -38,6 +38,11 @@ final class PanicListeners implements ActorSystemBuilderCustomizer, SmartInitial
             public void onResume(Panic panic, ResumeAction action) {
                 tell("PanicListener.onResume", listener -> listener.onResume(panic, action));
             }
+
+            @Override
+            public void onRollBackAndDrop(Panic panic) {
+                tell("PanicListener.onRollBackAndDrop", listener -> listener.onRollBackAndDrop(panic));
+            }
         });
     }
 

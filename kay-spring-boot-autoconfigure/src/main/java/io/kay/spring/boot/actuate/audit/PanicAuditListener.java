@@ -65,8 +65,17 @@ public final class PanicAuditListener implements PanicListener {
 
     @Override
     public void onResume(Panic panic, ResumeAction action) {
+        resolved(panic, action.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+
+    @Override
+    public void onRollBackAndDrop(Panic panic) {
+        resolved(panic, "roll-back-and-drop");
+    }
+
+    private void resolved(Panic panic, String action) {
         Map<String, @Nullable Object> data = about(panic);
-        data.put("action", action.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        data.put("action", action);
         publish(Instant.now(), principal(), RESUME, data);
     }
 

@@ -249,6 +249,16 @@ public class KayEndpoint {
         return panics.resolveAll(action, type, exception);
     }
 
+    /** Resolves a panic: its instance is rolled back, and its message dropped. */
+    public ResolvedDescriptor rollBackAndDropPanic(long number) {
+        return panics.drop(number);
+    }
+
+    /** As {@link #rollBackAndDropPanic}, for all panics to which the filters of {@link #resolvePanics} apply. */
+    public ResolvedPanicsDescriptor rollBackAndDropPanics(@Nullable String type, @Nullable String exception) {
+        return panics.dropAll(type, exception);
+    }
+
     /** The snapshots and the journal. */
     public SnapshotsDescriptor snapshots() {
         return snapshots.all();

@@ -125,6 +125,18 @@ public class KayEndpointJmxExtension {
         return delegate.resolvePanics(action, type, exception);
     }
 
+    /** Resolves a panic: its instance is rolled back, and its message dropped. */
+    @WriteOperation
+    public ResolvedDescriptor rollBackAndDropPanic(long number) {
+        return delegate.rollBackAndDropPanic(number);
+    }
+
+    /** The same for all panics to which the filters apply, see {@link KayEndpoint#resolvePanics}. */
+    @WriteOperation
+    public ResolvedPanicsDescriptor rollBackAndDropPanics(@Nullable String type, @Nullable String exception) {
+        return delegate.rollBackAndDropPanics(type, exception);
+    }
+
     /** The snapshots and the journal. */
     @ReadOperation
     public SnapshotsDescriptor snapshots() {

@@ -154,6 +154,10 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
     private static OperationResponseBody write(KayEndpoint delegate, Target target, Change change) {
         return switch (target) {
             case Target.Snapshots() -> delegate.takeSnapshot();
+            case Target.Panics() when PanicOperations.DROP.equals(change.action) -> delegate.rollBackAndDropPanics(
+                    change.type == null ? null : delegate.requireType(change.type).name(), change.exception);
+            case Target.Panic(long number) when PanicOperations.DROP.equals(change.action) ->
+                delegate.rollBackAndDropPanic(number);
             case Target.Panics() -> delegate.resolvePanics(PanicOperations.action(change.action),
                     change.type == null ? null : delegate.requireType(change.type).name(), change.exception);
             case Target.Panic(long number) -> {

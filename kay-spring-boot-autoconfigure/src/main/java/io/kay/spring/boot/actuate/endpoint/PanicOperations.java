@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,9 @@ import io.kay.ResumeAction;
 
 /** Shows and resolves panics for {@link KayEndpoint}. */
 record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting waiting) {
+
+    /** The action that is no {@link ResumeAction}. */
+    static final String DROP = "roll-back-and-drop";
 
     private static final Map<String, ResumeAction> ACTIONS = Arrays.stream(ResumeAction.values())
             .collect(Collectors.toMap(PanicOperations::name, Function.identity(), (one, _) -> one, LinkedHashMap::new));
@@ -34,9 +40,13 @@ record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting wai
     static ResumeAction action(@Nullable String name) {
         ResumeAction action = name == null ? null : ACTIONS.get(name);
         if (action == null) {
-            throw new IllegalArgumentException("action must be one of " + String.join(", ", ACTIONS.keySet()));
+            throw new IllegalArgumentException("action must be one of " + String.join(", ", names()));
         }
         return action;
+    }
+
+    private static List<String> names() {
+        return Stream.concat(ACTIONS.keySet().stream(), Stream.of(DROP)).toList();
     }
 
     PanicsDescriptor all(boolean showUnsanitized) {
@@ -45,7 +55,7 @@ record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting wai
     }
 
     PanicEvidenceDescriptor one(long number, boolean showUnsanitized) {
-        return sanitizer.evidence(require(number), List.copyOf(ACTIONS.keySet()), showUnsanitized);
+        return sanitizer.evidence(require(number), names(), showUnsanitized);
     }
 
     ResolvedDescriptor resolve(long number, ResumeAction action) {
@@ -68,9 +78,33 @@ record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting wai
      * @param exception only those whose cause is of this class, null for all
      */
     ResolvedPanicsDescriptor resolveAll(ResumeAction action, @Nullable String type, @Nullable String exception) {
-        var resolved = system.resume(panic -> (type == null || panic.type().equals(type))
-                && (exception == null || panic.cause().getClass().getName().equals(exception)), action);
-        return new ResolvedPanicsDescriptor(waiting.await(resolved), name(action));
+        return new ResolvedPanicsDescriptor(waiting.await(system.resume(filter(type, exception), action)), name(action));
+    }
+
+    ResolvedDescriptor drop(long number) {
+        require(number);
+        waiting.await(dropping(() -> system.rollBackAndDrop(number)));
+        return new ResolvedDescriptor(number, DROP);
+    }
+
+    /** With the filters of {@link #resolveAll}. */
+    ResolvedPanicsDescriptor dropAll(@Nullable String type, @Nullable String exception) {
+        return new ResolvedPanicsDescriptor(
+                waiting.await(dropping(() -> system.rollBackAndDrop(filter(type, exception)))), DROP);
+    }
+
+    /** A system with a journal refuses, and the client must learn why. */
+    private static <T> CompletableFuture<T> dropping(Supplier<CompletableFuture<T>> call) {
+        try {
+            return call.get();
+        } catch (UnsupportedOperationException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static Predicate<Panic> filter(@Nullable String type, @Nullable String exception) {
+        return panic -> (type == null || panic.type().equals(type))
+                && (exception == null || panic.cause().getClass().getName().equals(exception));
     }
 
     Panic require(long number) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.security.Principal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -306,6 +308,43 @@ class KayEndpointWebTests {
                     + "\"exception\":\"java.lang.IllegalStateException\"}").body()).contains("\"resolved\":3",
                             "kill-instance");
             assertThat(panicked.system().isPanicked()).isFalse();
+        }
+    }
+
+    @Test
+    void rollsBackAndDropsOneOrManyAndAuditsThat() throws Exception {
+        try (RunningCity panicked = run(new Class<?>[] {Audited.class}, "kay.panic.scope=instance",
+                "management.endpoint.kay.access=unrestricted")) {
+            for (int i = 0; i < 3; i++) {
+                panicked.system().send(panicked.system().spawn(Enter.at(i)), new Explode("loudly"));
+            }
+            await().until(() -> panicked.system().panics().size() == 3);
+            String drop = "{\"action\":\"roll-back-and-drop\"";
+
+            assertThat(panicked.post("/actuator/kay/panics/4", drop + "}").statusCode()).isEqualTo(404);
+            assertThat(panicked.post("/actuator/kay/panics/2", drop + "}").body()).contains("roll-back-and-drop");
+            assertThat(panicked.post("/actuator/kay/panics", drop + ",\"type\":\"Road\"}").body())
+                    .contains("\"resolved\":0");
+            assertThat(panicked.post("/actuator/kay/panics", drop + "}").body()).contains("\"resolved\":2");
+
+            assertThat(panicked.system().isPanicked()).isFalse();
+            assertThat(panicked.json("/actuator/auditevents?principal=ada").get("events")).hasSize(3)
+                    .allMatch(event -> event.get("data").get("action").asString().equals("roll-back-and-drop"));
+        }
+    }
+
+    @Test
+    void saysWhyAJournalCannotRollBackAndDrop(@TempDir Path directory) throws Exception {
+        try (RunningCity panicked = run("kay.snapshot.directory=" + directory, "kay.journal.enabled=true",
+                "management.endpoint.kay.access=unrestricted")) {
+            panicked.system().send(panicked.system().spawn(Enter.at(0)), new Explode("loudly"));
+            await().until(panicked.system()::isPanicked);
+
+            var refused = panicked.post("/actuator/kay/panics/1", "{\"action\":\"roll-back-and-drop\"}");
+
+            assertThat(refused.statusCode()).isEqualTo(400);
+            assertThat(refused.body()).contains("with a journal");
+            assertThat(panicked.system().isPanicked()).isTrue();
         }
     }
 

@@ -46,7 +46,8 @@ final class PanicHint implements PanicListener {
         }
         if (access.accessFor(ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED) {
             LOG.info("To resolve panic {}: POST {}/panics/{} with {\"action\": \"skip-message\"}, or retry-message, or"
-                    + " kill-instance", panic.number(), path, panic.number());
+                    + " kill-instance, or roll-back-and-drop (not with a journal)",
+                    panic.number(), path, panic.number());
         } else {
             LOG.info("GET {}/panics/{} shows the evidence of panic {}; a POST there resolves it if"
                     + " management.endpoint.kay.access=unrestricted", path, panic.number(), panic.number());

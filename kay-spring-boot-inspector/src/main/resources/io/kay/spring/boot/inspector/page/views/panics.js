@@ -1,4 +1,4 @@
-// Handlers that threw: the evidence, and the three ways to go on.
+// Handlers that threw: the evidence, and the four ways to go on.
 import { linkTo, linkWith, parameter } from "../address.js";
 import { confirm } from "../confirm.js";
 import * as format from "../format.js";
@@ -12,8 +12,11 @@ import { access, allSystems, counter, isCluster, panics, within } from "../syste
 
 const MOST_ROWS = 100;
 const ACTIONS = [
-    { action: "skip-message", title: "Skip the message", style: "primary",
-        effect: "The message is not handled again. The state stays as the handler left it." },
+    { action: "roll-back-and-drop", title: "Roll back and drop the message", style: "",
+        effect: "The message is lost, and so is every change of the instance since the handler began. "
+            + "What the handler has sent stays sent. Not possible with a journal." },
+    { action: "skip-message", title: "Skip the message", style: "",
+        effect: "The message is lost. The state stays as the handler left it, which may be half changed." },
     { action: "retry-message", title: "Retry the message", style: "",
         effect: "The state is rolled back, and the message is handled again. What the handler has sent stays sent." },
     { action: "kill-instance", title: "Kill the instance", style: "danger",

@@ -62,6 +62,11 @@ public final class PanicCase {
         return panic.cause() instanceof RestoredCause;
     }
 
+    /** Whether it keeps the message of a call that the policy undo has rolled back, so that the row is as it was. */
+    public boolean isUndone() {
+        return mailbox.type().undoes() && evidence.kind() == PanicEvidence.Kind.MESSAGE && evidence.state() == null;
+    }
+
     public boolean isBirth() {
         return evidence.kind() == PanicEvidence.Kind.BIRTH;
     }

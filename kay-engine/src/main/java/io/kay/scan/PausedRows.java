@@ -41,7 +41,8 @@ final class PausedRows {
         Map<Long, Paused> byId = new HashMap<>();
         for (PanicCase open : panics.open()) {
             // The function of a reply cannot write to its instance.
-            if (open.mailbox() == partition.mailbox() && open.evidence().kind() != PanicEvidence.Kind.REPLY) {
+            if (open.mailbox() == partition.mailbox() && open.evidence().kind() != PanicEvidence.Kind.REPLY
+                    && !open.isUndone()) {
                 byId.putIfAbsent(open.panic().id().bits(), new Paused(partition.store(), open));
             }
         }

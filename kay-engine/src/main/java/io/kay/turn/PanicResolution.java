@@ -78,7 +78,8 @@ final class PanicResolution {
         PanicEvidence evidence = resolved.evidence();
         boolean alarm = evidence.kind() == PanicEvidence.Kind.ALARM;
         int row = store.find(panic.id().bits());
-        if (row == InstanceStore.NONE || !(alarm || evidence.kind() == PanicEvidence.Kind.MESSAGE)) {
+        if (row == InstanceStore.NONE || resolved.isUndone()
+                || !(alarm || evidence.kind() == PanicEvidence.Kind.MESSAGE)) {
             return;
         }
         StateBefore before = evidence.state();

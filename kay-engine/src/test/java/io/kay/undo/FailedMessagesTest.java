@@ -28,6 +28,7 @@ import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.parking.ParkedMessage;
+import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 
 /** What becomes of each kind of message whose handler fails, in virtual time. */
@@ -372,6 +373,20 @@ class FailedMessagesTest {
         kay.advance(Duration.ofSeconds(2));
 
         assertThat(seen).containsExactly("booked");
+    }
+
+    @Test
+    void aQueryReadsAHeldInstanceAndItsMessageCanBeDropped() {
+        keepOrder(false);
+        stage.fails(1);
+        kay.send(doer, new Doer.Do(1));
+        kay.send(doer, new Doer.Do(0));
+        kay.run();
+
+        assertThat(done(Query.from(kay.system().actors(Doer.class)).count())).isOne();
+        assertThat(done(kay.system().rollBackAndDrop(_ -> true))).isOne();
+
+        assertThat(calls()).isOne();
     }
 
     @Test

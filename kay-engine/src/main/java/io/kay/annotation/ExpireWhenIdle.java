@@ -8,8 +8,9 @@ import java.lang.annotation.Target;
 
 /**
  * Ends the instances of an actor type that nobody has addressed for a time. The birth and each message or question to
- * one instance restart its time; broadcasts, questions to all and alarms do not. Downtime counts; a jump of the
- * clock by a minute or more does not.
+ * one instance restart its time; broadcasts, questions to all and alarms do not. A jump of the clock by a minute or
+ * more does not count. After an outage, such as downtime or a panic of the type, expiry waits as long as that lasted,
+ * but at most one idle time.
  *
  * <p>An instance is not idle while it waits for an alarm or a timer to its id that fires once, or for a {@code Reply}
  * that sends a message. When it expires, the asks whose {@code Answer} it has in its state are refused.

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.JournalSettings;
+import io.kay.JournalStatistics;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Commits;
 import io.kay.commit.StoredCommits;
@@ -286,7 +287,7 @@ final class Assembly {
                 // After all parts with state, as it looks at their output.
                 commitParts.add(new StreamChanges(endpoint, streams, heldFrames));
             }
-            commitParts.add(new ClockChanges(timers.ticks().time()));
+            commitParts.add(new ClockChanges(timers.ticks()));
             Committer committer = stored.snapshots().orElseThrow().withCommits(commitParts, persistence);
             stored.add(new StoredCommitLog(name, execution, committer, new CommitThread(committer, commits, workers),
                     stored.restored().isPresent()));

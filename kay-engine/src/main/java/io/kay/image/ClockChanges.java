@@ -7,21 +7,29 @@ import io.kay.commit.CommitOutput;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
+import io.kay.timer.Outages;
 import io.kay.timer.SystemTime;
+import io.kay.timer.Ticks;
 
 /**
- * The part of a commit that has the uptime, followed by the jumps of the wall clock if these have changed. It comes
- * last, as time alone is no reason to write a commit.
+ * The part of a commit that has the uptime, followed by the jumps of the wall clock if these have changed. A
+ * second section has the grace periods of idle expiry, also if they have changed. It comes last, as time alone is no
+ * reason to write a commit.
  */
 public final class ClockChanges implements CommitPart {
 
     private static final byte[] NOTHING = {};
+    /** The key of the second section. */
+    private static final int OUTAGES = 1;
 
     private final SystemTime time;
+    private final Outages outages;
     private byte[] written = NOTHING;
+    private byte[] writtenOutages = NOTHING;
 
-    public ClockChanges(SystemTime time) {
-        this.time = time;
+    public ClockChanges(Ticks ticks) {
+        this.time = ticks.time();
+        this.outages = ticks.outages();
     }
 
     @Override
@@ -33,16 +41,23 @@ public final class ClockChanges implements CommitPart {
                 out.write(jumps);
                 written = jumps;
             }
+            byte[] grace = outages.save();
+            if (!Arrays.equals(grace, writtenOutages)) {
+                out.section(Section.CLOCK, OUTAGES).write(grace);
+                writtenOutages = grace;
+            }
         }
     }
 
     @Override
     public void reset() {
         written = NOTHING;
+        writtenOutages = NOTHING;
     }
 
-    static void restore(StoredCommits commits, SystemTime time) {
-        commits.sections(Section.CLOCK, 0).forEach(section -> read(section, time));
+    static void restore(StoredCommits commits, Ticks ticks) {
+        commits.sections(Section.CLOCK, 0).forEach(section -> read(section, ticks.time()));
+        commits.sections(Section.CLOCK, OUTAGES).forEach(ticks.outages()::restore);
     }
 
     /** Reads the section of a commit, or that of a snapshot. */

@@ -137,7 +137,7 @@ public final class ImageReader {
                     + manifest.order() + "; this machine uses " + ByteOrder.nativeOrder());
         }
         refuse();
-        ClockChanges.restore(commits, partitions.timers().ticks().time());
+        ClockChanges.restore(commits, partitions.timers().ticks());
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
             if (now == null) {

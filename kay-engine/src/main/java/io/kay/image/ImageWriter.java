@@ -89,6 +89,7 @@ public final class ImageWriter {
         sections.ids().write(writer);
         writer.section("replies", out -> replies(out, isLast));
         writer.section(Manifest.CLOCK, out -> sections.times().writeClock(out, image.uptime()));
+        sections.times().writeOutages(writer);
         writer.section("panics", this::panics);
         PanicChanges.writeRestored(image.panics(), writer);
         image.ids().forEach(this::ids);

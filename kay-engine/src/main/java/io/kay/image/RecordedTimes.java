@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +27,12 @@ import io.kay.turn.Partitions;
 /**
  * The times at which a replay begins. A snapshot of a system with a journal has the moment of its cut, then for each
  * partition the number of its type, its index and its time. In each snapshot, the {@link ClockJumps} follow the
- * uptime in the section {@code clock}.
+ * uptime in the section {@code clock}, and the section {@code outages} has the grace periods of idle expiry.
  */
 public final class RecordedTimes implements AtCut {
 
     private static final String SECTION = "times";
+    private static final String OUTAGES = "outages";
 
     private final Partitions partitions;
     private final Ticks ticks;
@@ -40,6 +43,7 @@ public final class RecordedTimes implements AtCut {
     /** Only the thread that takes a snapshot, as are the next. */
     private final ByteBuffer taken;
     private byte[] takenJumps = {};
+    private byte[] takenOutages = {};
 
     /** The times of a system whose snapshot, if it has one, is about to be restored. */
     public RecordedTimes(Partitions partitions, @Nullable SnapshotReader snapshot, JournalContents journal) {
@@ -56,6 +60,7 @@ public final class RecordedTimes implements AtCut {
         if (snapshot != null) {
             snapshot.section(Manifest.CLOCK)
                     .ifPresent(bytes -> ClockChanges.read(ByteBuffer.wrap(bytes), ticks.time()));
+            snapshot.section(OUTAGES).ifPresent(bytes -> ticks.outages().restore(ByteBuffer.wrap(bytes)));
         }
     }
 
@@ -75,6 +80,12 @@ public final class RecordedTimes implements AtCut {
 
     /** All stored times are restored: compares the clock with them. A second call changes nothing. */
     public void begin() {
+        OptionalLong stopped = jumps.expiryTimeAt(ticks.time().uptime());
+        if (stopped.isPresent()) {
+            ticks.outages().stoppedAt(stopped.getAsLong());
+        } else if (snapshot != null) { // of a format without the clocks
+            ticks.outages().stoppedAt(TimeUnit.MILLISECONDS.toNanos(snapshot.manifest().time().toEpochMilli()));
+        }
         jumps.begin(new Moment(started, ticks.time().uptime()));
         ticks.time().observeJumps(!ticks.isRecorded());
     }
@@ -137,6 +148,7 @@ public final class RecordedTimes implements AtCut {
             put(taken.putInt(each.type().number()).putInt(each.mailbox().index()), each.turn().cause().newest());
         }
         takenJumps = jumps.save(ticks.time().uptime());
+        takenOutages = ticks.outages().save();
     }
 
     @Override
@@ -145,6 +157,12 @@ public final class RecordedTimes implements AtCut {
     void writeClock(DataOutput out, long uptime) throws IOException {
         out.writeLong(uptime);
         out.write(takenJumps);
+    }
+
+    void writeOutages(SnapshotWriter writer) {
+        if (takenOutages.length > 0) {
+            writer.section(OUTAGES, takenOutages, takenOutages.length);
+        }
     }
 
     void write(SnapshotWriter writer) {

@@ -3,6 +3,7 @@ package io.kay.inbox;
 import java.lang.foreign.MemorySegment;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.kay.MessageTooLargeException;
 import io.kay.guard.Invariants;
@@ -33,6 +34,8 @@ public final class BlockPool {
     private final Queue<Block> small = new ConcurrentLinkedQueue<>();
     /** Volatile: written by whoever allocates, read by the shelves. */
     private volatile boolean starved;
+    /** Volatile updates; only a change of the value matters. */
+    private final AtomicLong failures = new AtomicLong();
 
     public BlockPool(ChunkStorage storage, int blockBytes) {
         this.storage = storage;
@@ -92,6 +95,7 @@ public final class BlockPool {
             starved = false;
         } catch (OutOfMemoryError e) {
             starved = true;
+            failures.incrementAndGet();
             throw e;
         }
         for (long at = size; at < slab.byteSize(); at += size) {
@@ -113,6 +117,11 @@ public final class BlockPool {
         } else if (block.bytes().isNative()) {
             storage.release(block.bytes());
         }
+    }
+
+    /** How often there was no memory for a block of ordinary size. */
+    public long failures() {
+        return failures.get();
     }
 
     /** An empty small block. */

@@ -47,7 +47,8 @@ final class JournalFiles {
     private long nextNumber;
     /** Files that nothing has been written to, by number. */
     private final ArrayDeque<JournalFile> ready = new ArrayDeque<>();
-    private @Nullable IOException failure;
+    /** Volatile: written under the lock, which is held while a file is made, and read without. */
+    private volatile @Nullable IOException failure;
     private long failedAt;
 
     /**
@@ -203,12 +204,7 @@ final class JournalFiles {
     /** Why the next file cannot be created; null if it can. */
     @Nullable
     IOException failure() {
-        making.lock();
-        try {
-            return failure;
-        } finally {
-            making.unlock();
-        }
+        return failure;
     }
 
     JournalException noRoom(Throwable cause) {

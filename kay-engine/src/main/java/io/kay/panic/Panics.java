@@ -43,6 +43,7 @@ public final class Panics {
     private long numbers;
     /** Whether what is queued now is left to the next system. */
     private boolean left;
+    private Runnable aroundPauses = () -> {};
     /** Panics to show, without those being resolved. Volatile: replaced under the lock of this object. */
     private volatile List<Panic> shown = List.of();
 
@@ -56,6 +57,11 @@ public final class Panics {
         this.registry = registry;
         this.time = time;
         this.listeners = listeners;
+    }
+
+    /** Has an action run just before and just after types are paused or resumed. It runs under this object's lock. */
+    public synchronized void aroundPauses(Runnable action) {
+        aroundPauses = action;
     }
 
     public List<Panic> all() {
@@ -143,11 +149,13 @@ public final class Panics {
             system |= open.panic().scope() == PanicScope.SYSTEM;
         }
         shown = List.copyOf(now);
+        aroundPauses.run();
         for (RegisteredType<?> type : registry.types()) {
             type.paused(left || system || cases.values()
                     .stream()
                     .anyMatch(open -> open.panic().scope() == PanicScope.TYPE && open.mailbox().type() == type));
         }
+        aroundPauses.run();
     }
 
     /**

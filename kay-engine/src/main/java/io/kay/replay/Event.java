@@ -13,8 +13,10 @@ sealed interface Event {
      * A partition got a tick. Without a snapshot, the next start may have another number of partitions.
      *
      * @param busy whether it only brought the time to handlers that had not come to rest
+     * @param graceMillis as in the tick
      */
-    record Ticked(int type, int partition, int partitions, boolean paused, boolean busy) implements Event {}
+    record Ticked(int type, int partition, int partitions, boolean paused, boolean busy, long graceMillis)
+            implements Event {}
 
     /**
      * Offloaded work brought its result, or a handler's question timed out.

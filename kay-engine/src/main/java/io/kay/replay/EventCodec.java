@@ -27,6 +27,7 @@ import io.kay.route.EncodedMessage;
  * An {@link Event} as a record of the journal: an envelope of kind {@link Envelope#EVENT}, a byte for its class, then its
  * components in their order, as {@link DataOutputStream} writes them. Lists and arrays begin with their length.
  * The position of a failure is stored as the value of a hidden field, which a reader that does not know it passes over.
+ * Likewise the grace period ends the record of a tick, and only if there is one.
  */
 final class EventCodec {
 
@@ -60,6 +61,9 @@ final class EventCodec {
                 out.writeInt(tick.partitions());
                 out.writeBoolean(tick.paused());
                 out.writeBoolean(tick.busy());
+                if (tick.graceMillis() > 0) {
+                    out.writeLong(tick.graceMillis());
+                }
             }
             case Replied reply -> {
                 out.writeByte(REPLIED);
@@ -120,7 +124,8 @@ final class EventCodec {
         record.copyTo(BODY, body, 0, body.length);
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
             return switch (in.readByte()) {
-                case TICKED -> new Ticked(in.readInt(), in.readInt(), in.readInt(), in.readBoolean(), in.readBoolean());
+                case TICKED -> new Ticked(in.readInt(), in.readInt(), in.readInt(), in.readBoolean(), in.readBoolean(),
+                        in.available() >= Long.BYTES ? in.readLong() : 0);
                 case REPLIED -> new Replied(call(in, renamed), in.readInt(), in.readBoolean());
                 case RESOLVED -> new Resolved(failure(in, renamed), ResumeAction.valueOf(in.readUTF()));
                 default -> throw new IOException("its class " + body[0] + " is unknown");

@@ -64,12 +64,13 @@ final class EventLog implements Ticks.Recorder {
     /** Waits for no disk: whatever is acknowledged later makes the tick durable too. */
     private boolean tick(Mailbox to, boolean paused, boolean busy) {
         RegisteredType<?> type = to.type();
-        Block record =
-                EventCodec.write(new Event.Ticked(type.number(), to.index(), type.mailboxes().size(), paused, busy));
+        long grace = ticks.outages().graceMillis(type);
+        Block record = EventCodec
+                .write(new Event.Ticked(type.number(), to.index(), type.mailboxes().size(), paused, busy, grace));
         try (Entry entry = ingress.admit(Policy.ENGINE, 0)) {
             JournalLog log = journal.orElseThrow(); // the clock starts after the replay
             var _ = log.appendEvent(entry, record);
-            ticks.put(to, new Tick(log.moment().now(), log.moment().uptime(), paused));
+            ticks.put(to, new Tick(log.moment().now(), log.moment().uptime(), paused, grace));
             return true;
         } catch (JournalException e) { // the journal has logged why
             LOG.trace("The timers and alarms of {} wait for the journal", to, e);

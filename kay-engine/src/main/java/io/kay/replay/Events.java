@@ -182,7 +182,7 @@ public final class Events {
         RegisteredType<?> type = partitions.registry().typeOf(Id.bits(Id.HERE, tick.type(), Id.ALL_SLOTS, 0));
         List<Mailbox> all = type == null ? List.of() : type.mailboxes();
         for (Mailbox to : all.size() == tick.partitions() ? List.of(all.get(tick.partition())) : all) {
-            ticks.put(to, new Tick(moment.now(), moment.uptime(), tick.paused()));
+            ticks.put(to, new Tick(moment.now(), moment.uptime(), tick.paused(), tick.graceMillis()));
         }
     }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalLong;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +63,11 @@ public final class ClockJumps {
 
     public ClockEpoch latest() {
         return latest;
+    }
+
+    /** What the expiry clock showed at an uptime of the last known run; empty if no run has stored its clocks. */
+    public synchronized OptionalLong expiryTimeAt(long uptime) {
+        return skew == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(uptime + skew - latest.lag);
     }
 
     /** Notes a reading of a running system. */

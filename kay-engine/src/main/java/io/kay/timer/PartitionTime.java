@@ -82,6 +82,10 @@ public final class PartitionTime {
         return now;
     }
 
+    public boolean isRecorded() {
+        return ticks.isRecorded();
+    }
+
     public boolean isShared() {
         return shared;
     }

@@ -43,7 +43,7 @@ public final class Ticker {
     private long alarmDue = NEVER;
     private long shortestPeriod = NEVER;
 
-    private Tick last = new Tick(-1, -1, false);
+    private Tick last = new Tick(-1, -1, false, 0);
     private int waiting;
     private boolean waitingPaused;
     /** The uptime up to which the partition has nothing left to fire, while ticks wait. */

@@ -2,9 +2,14 @@ package io.kay.timer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import io.kay.ActorSystemStoppedException;
+import io.kay.commit.Commits;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.Clock;
@@ -12,12 +17,17 @@ import io.kay.message.Block;
 import io.kay.message.Moment;
 import io.kay.message.Origin;
 import io.kay.route.Mailbox;
+import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 
 /** Brings the ticks of one system into inboxes, from the clock or from a journal. Any thread. */
 public final class Ticks {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Ticks.class);
+
     private final SystemTime time;
+    private final Clock clock;
+    private final Outages outages;
     private final BlockPool blocks;
     private final Ingress ingress;
     /** By lane. */
@@ -44,10 +54,12 @@ public final class Ticks {
         void bringTime(Mailbox to);
     }
 
-    Ticks(Ingress ingress, Clock clock) {
+    Ticks(Ingress ingress, Clock clock, Commits commits) {
         Routing routing = ingress.routing();
         this.ingress = ingress;
         this.time = new SystemTime(ingress.time());
+        this.clock = clock;
+        this.outages = new Outages(routing, commits, time);
         this.blocks = routing.blocks();
         for (Mailbox mailbox : routing.registry().mailboxes()) {
             tickers.add(new Ticker(mailbox, this, time, clock, ingress.room()));
@@ -56,6 +68,10 @@ public final class Ticks {
 
     public SystemTime time() {
         return time;
+    }
+
+    public Outages outages() {
+        return outages;
     }
 
     public Ticker of(Mailbox mailbox) {
@@ -103,7 +119,34 @@ public final class Ticks {
     /** Starts the uptime and the clock's ticks. What is overdue comes before all that is sent after this call. */
     void start() {
         time.start();
+        outages.start();
         tickers.forEach(Ticker::start);
+        if (outages.areMeasured() && !time.source().isVirtual()) { // a simulation would never come to rest
+            checkOutagesLater();
+        }
+    }
+
+    private void checkOutagesLater() {
+        try {
+            var _ = clock.after(Outages.PERIOD, this::checkOutages);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The clock has stopped", e);
+        }
+    }
+
+    /** A paused type gets no regular ticks. Without some, a start after a crash would not know of the outage. */
+    private void checkOutages() {
+        checkOutagesLater();
+        outages.check();
+        try {
+            for (RegisteredType<?> type : ingress.routing().registry().types()) {
+                if (isRecorded() && outages.hasOutgrownTick(type)) {
+                    var _ = send(type.mailboxes().getFirst(), true);
+                }
+            }
+        } catch (ActorSystemStoppedException e) {
+            LOG.debug("The journal takes no more ticks, as the system is stopping", e);
+        }
     }
 
     /** Moves the recorded time of a partition by a tick, unless the journal is being replayed. */
@@ -119,7 +162,7 @@ public final class Ticks {
             return recorder.tick(to, paused);
         }
         ingress.publish(to);
-        put(to, new Tick(time.now(), time.uptime(), paused));
+        put(to, new Tick(time.now(), time.uptime(), paused, outages.graceMillis(to.type())));
         return true;
     }
 
@@ -136,6 +179,9 @@ public final class Ticks {
         tick.appendTo(block);
         block.moment(isRecorded() ? new Moment(tick.now(), tick.uptime()) : null);
         of(to).issued(tick);
+        if (!time.isStarted()) {
+            outages.replayed(to.type(), tick.graceMillis());
+        }
         block.origin(Origin.TIMER);
         (tick.paused() ? to.essential() : to.user()).offer(block);
         to.schedule(since);

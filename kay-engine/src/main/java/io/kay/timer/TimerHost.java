@@ -42,7 +42,8 @@ final class TimerHost {
         this.panics = panics;
         this.lifeCycle = lifeCycle;
         this.clock = clock;
-        this.ticks = new Ticks(ingress, clock);
+        this.ticks = new Ticks(ingress, clock, lifeCycle.commits());
+        panics.aroundPauses(ticks.outages()::check);
     }
 
     Ticks ticks() {

@@ -114,6 +114,9 @@ final class AlarmPass {
                 alarms.renew(row);
                 return;
             }
+            if (rules.isIdle(alarm) && alarms.postponeExpiry(row)) {
+                return;
+            }
             turn.beforeCalls(MessageKind.ALARM, alarm, row);
             turn.beginCall();
             died = rules.fire(alarm, store.chunk(row), store.offset(row), turn.dispatcher(), turn.world()) == Fate.DIE;

@@ -2,12 +2,14 @@ package io.kay.turn;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.AlarmDefinition;
 import io.kay.dispatch.AlarmRules;
+import io.kay.message.Moment;
 import io.kay.state.AlarmClock;
 import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
@@ -32,6 +34,7 @@ public final class Alarms implements AlarmClock {
     private final InstanceStore store;
     private final AlarmIndex index;
     private final AlarmRules rules;
+    private final int count;
     private final PausedInstances paused;
     private final PartitionTime time;
     /**
@@ -45,6 +48,9 @@ public final class Alarms implements AlarmClock {
     private final List<AlarmDefinition> repeating;
     /** The epoch for which the repeating alarms were last pulled back. */
     private @Nullable ClockEpoch pulledBack;
+    /** The wall time before which the running tick lets no instance expire; 0 if it has no grace period. */
+    private long graceUntil;
+    private final long idleDistance;
 
     Alarms(ActorTypeDefinition<?> type, InstanceStore store, PausedInstances paused, PartitionTime time) {
         this.store = store;
@@ -53,9 +59,15 @@ public final class Alarms implements AlarmClock {
         this.rules = new AlarmRules(type, this);
         this.time = time;
         this.repeating = type.alarms().stream().filter(alarm -> alarm.period() > 0 && !alarm.idle()).toList();
-        int alarms = type.alarms().size();
-        this.uncovered = new long[alarms * BROADCAST_ROWS];
-        if (alarms > 0) {
+        this.idleDistance = type.alarms()
+                .stream()
+                .filter(AlarmDefinition::idle)
+                .mapToLong(alarm -> type.layout().distance(alarm.offset()))
+                .findFirst()
+                .orElse(-1);
+        this.count = type.alarms().size();
+        this.uncovered = new long[count * BROADCAST_ROWS];
+        if (count > 0) {
             time.share();
         }
     }
@@ -163,6 +175,19 @@ public final class Alarms implements AlarmClock {
         retries.add(id);
     }
 
+    /** The alarm that the subject of a panic names; {@link AlarmRules#NONE} if this build has no such alarm. */
+    int named(String subject) {
+        return IntStream.range(0, count)
+                .filter(alarm -> rules.subject(alarm).equals(subject))
+                .findFirst()
+                .orElse(AlarmRules.NONE);
+    }
+
+    /** Whether the subject of a panic is the alarm of idle expiry. */
+    boolean isIdle(String subject) {
+        return rules.expires() && rules.isIdle(named(subject));
+    }
+
     List<Long> retries() {
         return retries.isEmpty() ? List.of() : List.copyOf(retries);
     }
@@ -190,6 +215,33 @@ public final class Alarms implements AlarmClock {
         updateIndex();
         for (int i = from; rules.expires() && i < to; i++) {
             rules.renew(store.chunk(rows[i]), store.offset(rows[i]), time.expiryMicros());
+        }
+    }
+
+    void graceUntil(long wallTime) {
+        graceUntil = wallTime;
+    }
+
+    /** Moves the passed idle deadline in a touched row to the end of the grace period. Returns whether there is one. */
+    boolean postponeExpiry(int row) {
+        if (graceUntil != 0) {
+            store.chunk(row).set(RowAccess.LONG, store.offset(row) + idleDistance, graceUntil - expiryLag());
+        }
+        return graceUntil != 0;
+    }
+
+    /**
+     * Restarts the idle time of an instance, if it lives: nobody could reach it during its panic.
+     *
+     * @param resolved the journal's moment of the resolution, which may overtake the time of the partition
+     */
+    void renewAfterPanic(long id, Moment resolved) {
+        int row = store.find(id);
+        if (row != InstanceStore.NONE && rules.expires()) {
+            store.settle();
+            store.touch(row);
+            rules.renew(store.chunk(row), store.offset(row),
+                    Math.max(time.expiryMicros(), time.isRecorded() ? resolved.now() / 1000 - expiryLag() : 0));
         }
     }
 

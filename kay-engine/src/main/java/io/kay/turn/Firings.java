@@ -32,13 +32,22 @@ final class Firings {
         if (!fireTimers(tick)) {
             return false;
         }
-        if (!tick.paused() && !(requests.forget() && alarms.fire(tick.now() / 1000))) {
+        if (!tick.paused() && !(requests.forget() && fireAlarms(tick))) {
             return false;
         }
         due.done();
         announceAlarms();
         ticker.handled(tick);
         return true;
+    }
+
+    private boolean fireAlarms(Tick tick) {
+        turn.alarms().graceUntil(tick.graceMillis() == 0 ? 0 : tick.now() / 1000 + tick.graceMillis() * 1000);
+        try {
+            return alarms.fire(tick.now() / 1000);
+        } finally {
+            turn.alarms().graceUntil(0); // the retry of an idle handler does not wait
+        }
     }
 
     private boolean fireTimers(Tick tick) {

@@ -65,6 +65,9 @@ final class PanicResolution {
         }
         turn.forget(resolved.evidence());
         resume(id, again, first, retry);
+        if (panic.scope() == PanicScope.INSTANCE && !(retryAlarm && turn.alarms().isIdle(panic.subject()))) {
+            turn.alarms().renewAfterPanic(id.bits(), turn.cause().moment());
+        }
         turn.alarms().include(id.bits());
     }
 

@@ -357,13 +357,15 @@ class WrongClockTest {
 
     @ParameterizedTest
     @EnumSource
-    void downtimeCountsAlsoInTheReplayOfTwoRuns(Stored kind) {
+    void downtimeEndsRequestsAndDelaysExpiryAlsoInTheReplayOfTwoRuns(Stored kind) {
         begin(kind);
         use("first");
         restart(ofDays(30), ZERO);
         pass(ofSeconds(1));
-        assertThat(baskets()).isZero();
+        assertThat(baskets()).isOne();
         assertThat(pay("first")).isEqualTo(2);
+        pass(ofMinutes(6));
+        assertThat(baskets()).isZero();
 
         restart(ofSeconds(1), ZERO);
         pass(ofSeconds(1));

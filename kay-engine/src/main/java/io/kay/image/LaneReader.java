@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.PanickedException;
 import io.kay.SnapshotException;
 import io.kay.convert.LetterCursor;
 import io.kay.convert.StoredMessages;
@@ -60,10 +61,11 @@ final class LaneReader {
     void defer(InputStream letters, Partition partition, long id) {
         List<Block> deferred = new ArrayList<>();
         read(letters, partition, deferred::add);
-        if (partition.turn().paused().reason(id) == null) {
+        PanickedException paused = partition.turn().paused().reason(id);
+        if (paused == null) {
             deferred.forEach(partition.mailbox().user()::offer);
         } else {
-            partition.turn().deferred().restore(id, deferred);
+            partition.turn().deferred().restore(id, deferred, paused.panic().time());
         }
     }
 

@@ -234,4 +234,9 @@ public final class InboxReader {
         Block oldest = current != null ? current : first.isEmpty() ? inbox.peek() : first.peek();
         return oldest == null ? 0 : oldest.filledSince();
     }
+
+    /** The earlier of two results of {@link #oldest}. */
+    public static long earlier(long one, long other) {
+        return one == 0 || (other != 0 && other - one < 0) ? other : one;
+    }
 }

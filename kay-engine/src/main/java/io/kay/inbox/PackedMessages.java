@@ -23,6 +23,7 @@ public final class PackedMessages {
     private final BlockPool pool;
     private final ArrayDeque<Block> blocks = new ArrayDeque<>();
     private int messages;
+    private long oldest;
     /** What commits have: from the first of these blocks to an offset in the last. */
     private @Nullable Block firstCommitted;
     private @Nullable Block lastCommitted;
@@ -50,6 +51,7 @@ public final class PackedMessages {
         to.copyFrom(source, offset, start, length);
         if (to.messages() == 0) {
             to.fill(now);
+            oldest = InboxReader.earlier(oldest, now);
         }
         to.append(start + length, false);
         if (hopeless) {
@@ -82,6 +84,17 @@ public final class PackedMessages {
     public void addFirst(Block block) {
         blocks.addFirst(block);
         messages += block.messages();
+        oldest = InboxReader.earlier(oldest, block.filledSince());
+    }
+
+    /** The time since which the oldest message has waited, 0 if there is none. */
+    public long oldest() {
+        return oldest;
+    }
+
+    /** Has the messages count as waiting since an earlier time. */
+    public void backdate(long since) {
+        oldest = InboxReader.earlier(oldest, since);
     }
 
     /** Number of messages. */
@@ -137,6 +150,7 @@ public final class PackedMessages {
         List<Block> taken = new ArrayList<>(blocks);
         blocks.clear();
         messages = 0;
+        oldest = 0;
         return taken;
     }
 }

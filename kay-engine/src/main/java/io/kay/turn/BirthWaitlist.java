@@ -212,6 +212,16 @@ public final class BirthWaitlist {
         return all().stream().mapToLong(messages -> messages.count(ofEssential)).sum();
     }
 
+    /** The time since which the oldest message of a lane has waited, 0 if there is none. */
+    long oldest(InboxReader lane) {
+        return InboxReader.earlier(oldest(marked, lane),
+                InboxReader.earlier(oldest(inGrace, lane), oldest(collected, lane)));
+    }
+
+    private static long oldest(@Nullable GracePeriodMessages messages, InboxReader lane) {
+        return messages == null ? 0 : messages.oldest(lane);
+    }
+
     /** In the user inbox, after any births of the ids. */
     private record Mark(BirthWaitlist waitlist, GracePeriodMessages messages) implements Operation {
 

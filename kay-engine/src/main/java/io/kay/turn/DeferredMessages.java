@@ -1,5 +1,7 @@
 package io.kay.turn;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.commit.Edits;
+import io.kay.guard.Durations;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
 import io.kay.inbox.MessageVisitor;
@@ -41,10 +44,10 @@ public final class DeferredMessages {
         this.essential = essential;
     }
 
-    /** Keeps a copy of a message from a block. */
+    /** Keeps a copy of a message from a block. It keeps its age. */
     void add(long recipient, Block block, int offset) {
         waiting(recipient).room(BirthPair.span(block, offset));
-        waiting(recipient).add(block, offset, time.nanoTime());
+        waiting(recipient).add(block, offset, InboxReader.earlier(block.filledSince(), time.nanoTime()));
         user.inbox.handled(-1, -Envelope.length(block, offset));
     }
 
@@ -133,10 +136,28 @@ public final class DeferredMessages {
         return extents;
     }
 
-    /** Defers the messages of an earlier process again. Before the first turn. */
-    public void restore(long recipient, List<Block> blocks) {
+    /**
+     * Defers the messages of an earlier process again. Before the first turn.
+     *
+     * @param paused when the recipient panicked. Their age counts from then, as the time of their arrival is not stored
+     */
+    public void restore(long recipient, List<Block> blocks, Instant paused) {
         blocks.forEach(block -> user.inbox.bypassed(block.messages(), block.end()));
         addFirst(recipient, blocks);
+        if (!blocks.isEmpty() && paused.isBefore(time.now())) {
+            waiting(recipient).backdate(time.nanoTime() - Durations.nanos(Duration.between(paused, time.now())));
+        }
+    }
+
+    /** The time since which the oldest deferred message has waited, 0 if there is none. */
+    long oldest() {
+        long oldest = 0;
+        if (!byId.isEmpty()) { // spares each turn an iterator
+            for (PackedMessages waiting : byId.values()) {
+                oldest = InboxReader.earlier(oldest, waiting.oldest());
+            }
+        }
+        return oldest;
     }
 
     /** Shows the messages deferred for a recipient until the visitor stops. */

@@ -263,6 +263,16 @@ final class GracePeriodMessages {
         return copies;
     }
 
+    /** The time since which the oldest message of a lane has waited, 0 if there is none. */
+    long oldest(InboxReader lane) {
+        for (Room room : rooms) {
+            if (room.waiting > 0 && room.lane.essential == lane.essential) {
+                return room.block.filledSince();
+            }
+        }
+        return 0;
+    }
+
     /** The number of messages waiting in a lane. */
     long count(boolean ofEssential) {
         long waiting = 0;

@@ -225,7 +225,7 @@ public final class Partition implements Asker {
         if (store.hasAbandoned()) {
             runner.completions().announce(store::closeAbandoned);
         }
-        mailbox.left(turn.user().oldest(), turn.paused().messages(turn.deferred()));
+        mailbox.left(QueuedMessages.oldest(turn, waitlist), turn.paused().messages(turn.deferred()));
         turn.mark().endTurn(runner);
         counters.turns++;
         long nanos = runner.readClock() - start;

@@ -27,6 +27,20 @@ public final class QueuedMessages {
         this.time = time;
     }
 
+    /**
+     * The time since which the oldest message of a partition has waited, wherever it waits; 0 if there is none. At the
+     * end of a turn, when only the waitlist can have essential ones.
+     */
+    static long oldest(TurnState turn, BirthWaitlist waitlist) {
+        long oldest = oldest(turn, waitlist, turn.user());
+        return waitlist.isInUse() ? InboxReader.earlier(oldest, waitlist.oldest(turn.essential())) : oldest;
+    }
+
+    private static long oldest(TurnState turn, BirthWaitlist waitlist, InboxReader lane) {
+        long oldest = InboxReader.earlier(lane.oldest(), lane.essential ? 0 : turn.deferred().oldest());
+        return waitlist.isInUse() ? InboxReader.earlier(oldest, waitlist.oldest(lane)) : oldest;
+    }
+
     /** {@return the message types of the tags} */
     public MessageTypes messageTypes() {
         return messages;
@@ -90,12 +104,12 @@ public final class QueuedMessages {
         }
 
         /**
-         * Age of the oldest message in nanoseconds, 0 if there is none.
+         * Age of the oldest message in nanoseconds, deferred ones included; 0 if there is none.
          *
          * @return the age
          */
         public long oldestNanos() {
-            long since = lane.oldest();
+            long since = oldest(turn, waitlist, lane);
             return since == 0 ? 0 : Math.max(0, time.nanoTime() - since);
         }
 

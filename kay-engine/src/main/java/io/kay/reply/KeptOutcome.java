@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.RefusedException;
+import io.kay.failure.HandlerFailedException;
 import io.kay.guard.Text;
 import io.kay.message.AnswerHandles;
 import io.kay.message.MalformedMessageException;
@@ -12,20 +15,30 @@ import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 
 /**
- * The answer to a request or its refusal, as it is stored.
+ * The answer to a request, its refusal or the failure of its handle, as it is stored.
  *
  * <pre>
  * | question: int | format: int | refused: byte | payload |
  * </pre>
  *
+ * <p>Some formats are marks instead of hashes. So a machine of 72ba3d1d takes a failure for an answer that it cannot read,
+ * which also may take effect.
+ *
  * @param question {@linkplain AnswerHandles#hash hash} of the name of the question's class
  * @param format hash of the schema of its answers
- * @param payload the answer as its codec wrote it, or the reason in UTF-8
+ * @param payload the answer as its codec wrote it, the reason in UTF-8, or a {@link FailureSummary}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record KeptOutcome(int question, int format, boolean refused, byte[] payload) {
 
     private static final int HEAD = 2 * Integer.BYTES + 1;
+
+    /** The handle is in a parked message. */
+    private static final int IN_DOUBT = AnswerHandles.hash("#in doubt");
+    /** The handle was in a message that has ended unhandled. */
+    private static final int FAILED = AnswerHandles.hash("#failed");
+    /** Not a handler but kay has refused, as an instance that had the handle is gone. */
+    private static final int ABANDONED = AnswerHandles.hash("#abandoned");
 
     /** Encodes an answer. Throws if that is impossible, for example because a component is null. */
     public static KeptOutcome answered(MessageType asked, Object answer) {
@@ -38,6 +51,39 @@ public record KeptOutcome(int question, int format, boolean refused, byte[] payl
     public static KeptOutcome of(MessageType asked, RefusedException refusal) {
         return new KeptOutcome(asked.codec().nameHash(), format(asked), true,
                 String.valueOf(Text.message(refusal)).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Keeps the refusal of a handle whose instance has ended without an answer. */
+    public static KeptOutcome abandoned(MessageType asked, String reason) {
+        return new KeptOutcome(asked.codec().nameHash(), ABANDONED, true, reason.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Keeps the failure of a handle.
+     *
+     * @param isFinal false while a retry may still bring the answer
+     */
+    public static KeptOutcome failed(MessageType asked, HandlerFailedException failure, boolean isFinal) {
+        return new KeptOutcome(asked.codec().nameHash(), isFinal ? FAILED : IN_DOUBT, false,
+                FailureSummary.of(failure));
+    }
+
+    /** The failure of the handle; null for an answer or a refusal. */
+    public @Nullable HandlerFailedException failure() {
+        return isFailure() ? FailureSummary.read(payload) : null;
+    }
+
+    private boolean isFailure() {
+        return !refused && (format == IN_DOUBT || format == FAILED);
+    }
+
+    /**
+     * Whether it takes the place of an outcome that came before it. A failure tells only that no answer has come, so it
+     * gives way to what a handler says, also by another copy of the handle.
+     */
+    public boolean replaces(KeptOutcome earlier) {
+        return earlier.isFailure()
+                && (isFailure() ? format == FAILED && earlier.format == IN_DOUBT : format != ABANDONED);
     }
 
     private static int format(MessageType asked) {

@@ -1,6 +1,7 @@
 package io.kay.reply;
 
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,8 @@ public final class PendingReply<R> implements Reply<R> {
     private @Nullable Function<? super Throwable, ?> onFailure;
     /** The message made by {@link #onFailure}, if it is always the same. */
     private @Nullable Object failureMessage;
+    /** Learns of a failure if there is no {@link #onFailure}. */
+    private @Nullable Consumer<Throwable> unheard;
     /** The context of the handler that waits. An answer may come in another one, or in none. */
     @Nullable TraceContext trace;
     /** The number of its {@link PendingReplies.Delivery}, if it has one. */
@@ -181,6 +184,11 @@ public final class PendingReply<R> implements Reply<R> {
         failureMessage = message;
     }
 
+    /** Adds an action for a failure for which the handler sends nothing. */
+    public void ifUnheard(Consumer<Throwable> action) {
+        unheard = unheard == null ? action : unheard.andThen(action);
+    }
+
     private void requireHere() {
         if (turn != partition.turnNumber() || !partition.isCurrentThread()) {
             throw new IllegalStateException("A Reply can be used only in the handler that asked");
@@ -246,6 +254,7 @@ public final class PendingReply<R> implements Reply<R> {
     /** Sends the message for a failure. This object may then be reused for another reply. */
     void fail(Throwable reason, World world) {
         Function<? super Throwable, ?> function = onFailure;
+        Consumer<Throwable> otherwise = unheard;
         forget();
         if (function != null && failureKey != null) {
             sendByKey(failureKey, message(function, reason), world);
@@ -254,6 +263,9 @@ public final class PendingReply<R> implements Reply<R> {
         } else {
             UserCode.log(
                     () -> LOG.warn("No reply to {}, and nothing to send instead: {}", what(), Text.of(reason)));
+            if (otherwise != null) {
+                otherwise.accept(reason);
+            }
         }
     }
 
@@ -261,6 +273,7 @@ public final class PendingReply<R> implements Reply<R> {
         onValue = null;
         onFailure = null;
         failureMessage = null;
+        unheard = null;
     }
 
     /** The part of this reply that a snapshot needs. */

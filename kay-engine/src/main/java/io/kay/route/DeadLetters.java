@@ -27,6 +27,14 @@ public final class DeadLetters {
     private final List<Consumer<? super DeadLetter>> observers;
     private final LongAdder toNobody = new LongAdder();
     private final DeadLetterSamples samples;
+    /** Null in a system without partitions. Set before the first message is sent, which publishes it. */
+    private @Nullable HandleFailer handles;
+
+    /** Fails the answer handles in a message that has reached no partition. Any thread. */
+    public interface HandleFailer {
+
+        void fail(long recipient, EncodedMessage message);
+    }
 
     public DeadLetters(List<Consumer<? super DeadLetter>> observers, DeadLetterSamples samples) {
         this.observers = List.copyOf(observers);
@@ -35,6 +43,20 @@ public final class DeadLetters {
 
     public DeadLetterSamples samples() {
         return samples;
+    }
+
+    /** Offers to fail handles. The first offer counts: the partitions that rehearse a cut come later, and never run. */
+    public void failHandlesBy(HandleFailer failer) {
+        if (handles == null) {
+            handles = failer;
+        }
+    }
+
+    /** A message with handles has reached no partition. */
+    void failHandles(long recipient, EncodedMessage message) {
+        if (handles != null) {
+            handles.fail(recipient, message);
+        }
     }
 
     /** A message to an id that belongs to no actor type of this system. */

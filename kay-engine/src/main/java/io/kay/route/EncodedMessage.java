@@ -59,6 +59,12 @@ public final class EncodedMessage {
         }
     }
 
+    /** As {@link #of(BlockPool, MessageType, Object)}, where no pool is at hand. */
+    public static EncodedMessage onHeap(MessageType type, Object message) {
+        byte[] bytes = new byte[type.bound(message)];
+        return new EncodedMessage(type, Arrays.copyOf(bytes, type.untyped().write(message, open(bytes), 0)), null);
+    }
+
     /** A message of which only the payload exists. Its bytes are checked. */
     public static EncodedMessage checked(MessageType type, byte[] payload) {
         return new EncodedMessage(type, payload, null);

@@ -46,15 +46,22 @@ public final class MisdirectedMessages {
     private final Registry registry;
     private final DeadLetters deadLetters;
     private final TimeSource time;
+    private final MessageHandles handles;
     private final Map<Reason, Warnings> warnings = new EnumMap<>(Reason.class);
 
     public MisdirectedMessages(Registry registry, DeadLetters deadLetters, TimeSource time) {
         this.registry = registry;
         this.deadLetters = deadLetters;
         this.time = time;
+        this.handles = new MessageHandles(registry.messages());
         for (Reason reason : Reason.values()) {
             warnings.put(reason, new Warnings());
         }
+    }
+
+    /** Finds the handles that a dead letter takes with it. */
+    public MessageHandles handles() {
+        return handles;
     }
 
     /** Limits the warnings for one reason. */
@@ -79,6 +86,10 @@ public final class MisdirectedMessages {
     public void unrouted(long to, MessageType type, Supplier<?> message) {
         count(to, type.codec().type().getName(), message);
         warn(to, type);
+        Object carrier = handles.mayBeIn(type.tag()) ? message.get() : null;
+        if (carrier != null && carrier.getClass() == type.codec().type()) { // else its constructor has rejected it
+            deadLetters.failHandles(to, EncodedMessage.onHeap(type, carrier));
+        }
     }
 
     /** A message to several actor types, of which this one does not understand it. */
@@ -112,7 +123,10 @@ public final class MisdirectedMessages {
 
     /** A question to such an address. Returns the reason why it has no answer. */
     public NoSuchInstanceException refuse(long to, MessageType type, Object question) {
-        registry.calls().whenKept(() -> unrouted(to, type, () -> question));
+        registry.calls().whenKept(() -> {
+            count(to, type.codec().type().getName(), () -> question);
+            warn(to, type);
+        });
         return new NoSuchInstanceException("No instance answers " + name(type) + ": " + why(to, type));
     }
 

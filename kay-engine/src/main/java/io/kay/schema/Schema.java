@@ -70,5 +70,10 @@ public sealed interface Schema {
             this.name = name;
             this.enclosing = enclosing;
         }
+
+        /** The record that it stands for, in a schema that has the names of classes. */
+        Composite record() {
+            return enclosing.reversed().stream().filter(outer -> outer.name().equals(name)).findFirst().orElseThrow();
+        }
     }
 }

@@ -25,6 +25,7 @@ import io.kay.Answer;
  * </pre>
  *
  * <p>A request that is answered later has a ticket instead of an outcome. A ticket has one or more waiters, or is settled.
+ * An outcome that says only that the answer has not come may be {@linkplain #replace replaced}.
  */
 public final class RequestTable {
 
@@ -193,6 +194,21 @@ public final class RequestTable {
             log.setLong(at + EXPIRY, Long.MIN_VALUE);
         }
         return waiters;
+    }
+
+    /** The outcome of a ticket; null if it is not settled. */
+    public byte @Nullable [] outcome(int ticket) {
+        int at = first(SETTLED, 0, ticket);
+        return at == NONE ? null : log().outcome(at);
+    }
+
+    /** Gives a settled ticket another outcome. */
+    public void replace(int ticket, byte[] outcome) {
+        int old = first(SETTLED, 0, ticket);
+        int settled = append(SETTLED, 0, ticket, log().getLong(old + EXPIRY), BODY + outcome.length);
+        log().setBytes(settled + BODY, outcome);
+        tails.beforeWrite(chunk, row, field, 1, old + EXPIRY, Long.BYTES);
+        log().setLong(old + EXPIRY, Long.MIN_VALUE);
     }
 
     /**

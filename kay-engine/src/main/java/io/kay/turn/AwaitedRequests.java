@@ -11,6 +11,7 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.LateAnswer;
 import io.kay.reply.KeptOutcome;
+import io.kay.state.RequestTable;
 import io.kay.state.RequestTable.Request;
 import io.kay.state.RequestTable.Waiter;
 import io.kay.store.InstanceStore;
@@ -90,44 +91,57 @@ final class AwaitedRequests {
                 ((hash >>> VERSION_BITS) << PARTITION_BITS) | turn.mailbox().index(), hash & Id.MAX_VERSION);
     }
 
-    /** The row that waits for an answer; {@link InstanceStore#NONE} if it has one, has forgotten, or is dead. */
-    private int row(Ticket ticket) {
+    /** The row that takes an outcome; {@link InstanceStore#NONE} if it has a better one, has forgotten, or is dead. */
+    private int row(Ticket ticket, KeptOutcome outcome) {
         KeyedRows keys = store.keys();
         long name = ticket.instance;
         List<Integer> rows = keys == null ? List.of(store.find(name))
                 : keys.candidates(((Id.slot(name) >>> PARTITION_BITS) << VERSION_BITS) | Id.version(name));
         for (int row : rows) {
-            if (row != InstanceStore.NONE && tables.of(row).isAwaited(ticket.number)) {
+            if (row != InstanceStore.NONE && takes(tables.of(row), ticket, outcome)) {
                 return row;
             }
         }
         return InstanceStore.NONE;
     }
 
+    private static boolean takes(RequestTable table, Ticket ticket, KeptOutcome outcome) {
+        if (table.isAwaited(ticket.number)) {
+            return true;
+        }
+        byte[] earlier = table.outcome(ticket.number);
+        return earlier != null && outcome.replaces(KeptOutcome.read(earlier));
+    }
+
     /** Handles a {@link LateAnswer}. */
     void settle(Block block, int offset) {
         LateAnswer late = LateAnswer.CODEC.read(block, offset + Envelope.size(Envelope.MESSAGE));
         Ticket ticket = new Ticket(late.handle().high(), AnswerHandles.ticket(late.handle()));
-        int row = row(ticket);
+        KeptOutcome outcome = KeptOutcome.read(late.outcome());
+        int row = row(ticket, outcome);
         if (row != InstanceStore.NONE) {
             if (turn.paused().reason(store.id(row)) != null) { // a retry would roll the outcome back
                 turn.deferred().add(store.id(row), block, offset);
                 return;
             }
-            settle(tables, row, ticket, late);
+            settle(tables, row, ticket, outcome);
         } else if (dead != null) {
             for (int tombstone : dead.named(ticket.instance)) {
-                if (dead.tables().of(tombstone).isAwaited(ticket.number)) {
-                    settle(dead.tables(), tombstone, ticket, late);
+                if (takes(dead.tables().of(tombstone), ticket, outcome)) {
+                    settle(dead.tables(), tombstone, ticket, outcome);
                 }
             }
         }
     }
 
-    private void settle(RequestTables in, int row, Ticket ticket, LateAnswer late) {
-        KeptOutcome outcome = KeptOutcome.read(late.outcome());
+    private void settle(RequestTables in, int row, Ticket ticket, KeptOutcome outcome) {
         in.beginChange(row);
-        for (Waiter waiter : in.of(row).settle(ticket.number, late.outcome()).reversed()) {
+        RequestTable table = in.of(row);
+        if (!table.isAwaited(ticket.number)) {
+            table.replace(ticket.number, outcome.bytes());
+            return;
+        }
+        for (Waiter waiter : table.settle(ticket.number, outcome.bytes()).reversed()) {
             answers.tell(waiter.asker(), outcome);
         }
     }

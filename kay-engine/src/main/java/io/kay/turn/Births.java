@@ -67,6 +67,7 @@ final class Births {
         } else if (!unborn) { // a retry, but an essential message has ended the instance
             turn.counters().dead++;
             deadLetters.dead(turn.type().name(), id, null, type(block, offset), block, offset);
+            requests.handles().dead(block, offset);
             return InstanceStore.NONE;
         } else if (keys != null && defer(keys, block, offset)) {
             return InstanceStore.NONE;
@@ -189,6 +190,7 @@ final class Births {
                     refusal);
         } else {
             refusals.birth(refusal);
+            requests.handles().refused(block, offset, refusal);
         }
     }
 

@@ -28,11 +28,13 @@ final class ExceededLimits {
     private final TurnState turn;
     private final DeadLetters deadLetters;
     private final ReportLimit limit;
+    private final CarriedHandles handles;
 
     ExceededLimits(TurnState turn, PartitionServices services) {
         this.turn = turn;
         this.deadLetters = services.deadLetters();
         this.limit = new ReportLimit(services.time());
+        this.handles = new CarriedHandles(turn, new HandleAnswers(turn, services), services);
     }
 
     /** Whether a message may have brought a value that did not fit. One of fixed size can only fill a list. */
@@ -68,6 +70,7 @@ final class ExceededLimits {
             turn.counters().dead++;
             deadLetters.dead(turn.type().name(), instance, null, handled.type(),
                     EncodedMessage.open(handled.letter(Envelope.MESSAGE, instance)), 0);
+            handles.refused(instance, handled, exceeded);
         }
         if (!(exceeded instanceof RequestConflictException)) {
             limit.report(

@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Answer;
 import io.kay.RefusedException;
+import io.kay.failure.HandlerFailedException;
 import io.kay.message.AnswerHandles;
 import io.kay.message.Envelope;
 import io.kay.message.LateAnswer;
@@ -84,13 +85,38 @@ public final class HandleAnswers {
         }
     }
 
+    /** As {@link #refuse}, in the place of an instance that has ended. It does not replace a failure of the handle. */
+    void abandon(Answer<?> handle, String reason) {
+        turn.mark().raise();
+        MessageType asked = question(handle);
+        if (asked != null && AnswerHandles.leadsToRecord(handle)) {
+            send(handle, KeptOutcome.abandoned(asked, reason));
+        } else if (asked != null) {
+            answers.refused(asked, asker(handle), handle.high(), new RefusedException(reason));
+        }
+    }
+
+    /** See {@link CarriedHandles}. */
+    void fail(Answer<?> handle, HandlerFailedException failure, boolean isFinal) {
+        turn.mark().raise();
+        MessageType asked = question(handle);
+        if (asked != null && AnswerHandles.leadsToRecord(handle)) {
+            send(handle, KeptOutcome.failed(asked, failure, isFinal));
+        } else if (asked != null) {
+            answers.failed(asked, asker(handle), handle.high(), failure);
+        }
+    }
+
     /** Gives an asker the outcome of its request; null if it was handled without one. */
     void tell(Answer<?> asker, @Nullable KeptOutcome outcome) {
         MessageType asked = question(asker);
         if (asked == null) {
             return;
         }
-        if (outcome != null && outcome.refused()) {
+        HandlerFailedException failure = outcome == null ? null : outcome.failure();
+        if (failure != null) {
+            answers.failed(asked, asker(asker), asker.high(), failure);
+        } else if (outcome != null && outcome.refused()) {
             answers.refused(asked, asker(asker), asker.high(), outcome.refusal());
         } else if (outcome != null && outcome.isAnswerTo(asked)) {
             answers.answer(asked, asker(asker), asker.high(), outcome.answer(asked));

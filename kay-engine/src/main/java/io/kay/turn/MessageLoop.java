@@ -389,6 +389,7 @@ final class MessageLoop {
         } else if (isUndeliverable(from, block, offset)) {
             counters.dead++;
             dead(block, offset);
+            requests.handles().dead(block, offset);
             if (Envelope.kind(block, offset) == Envelope.TIMED) {
                 timers.cancel(Envelope.number(block, offset));
             }
@@ -565,6 +566,7 @@ final class MessageLoop {
             answers.refused(handled, Envelope.asker(block, offset), Envelope.number(block, offset), refusal);
         } else if (refusal != null && !ExceededLimits.isCause(handled, thrown)) {
             refusals.question(handled, refusal);
+            requests.handles().refused(block, offset, refusal);
         }
         return refusal != null;
     }

@@ -96,7 +96,7 @@ final class OwedAnswers {
 
     private void refuse(Answer<?> handle, String end) {
         if (!AnswerHandles.leadsNowhere(handle)) {
-            answers.refuse(handle, turn.type().name() + " took the question, but " + end + " before it answered");
+            answers.abandon(handle, turn.type().name() + " took the question, but " + end + " before it answered");
         }
     }
 
@@ -106,7 +106,7 @@ final class OwedAnswers {
             return;
         }
         for (RequestTable.Waiter waiter : requests.of(row).expiredWaiters()) {
-            answers.refuse(waiter.asker(), turn.type().name() + " took the request, but has not answered within the"
+            answers.abandon(waiter.asker(), turn.type().name() + " took the request, but has not answered within the"
                     + " keep of its @RequestId; ask the instance for its state");
         }
     }

@@ -116,6 +116,7 @@ public final class PanicResolver {
                 completions.afterTurn(() -> results.release(done, null, failure));
                 return;
             }
+            partition.requests().handles().resolved(open, action);
             resolved(open);
             LOG.info("Panic {} of {} {} is resolved by {}", panic, open.panic().type(), open.panic().id(),
                     how.undoesHandler() ? "rolling back and dropping its message" : action);
@@ -137,6 +138,7 @@ public final class PanicResolver {
     public void replay(PanicCase open, ResumeAction action) {
         Partition partition = partitions.of(open.mailbox());
         new PanicResolution(open, partition.turn(), partition.waitlist()).carryOut(action, panics.open());
+        partition.requests().handles().resolved(open, action);
         resolved(open);
     }
 

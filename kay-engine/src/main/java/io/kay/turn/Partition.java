@@ -482,6 +482,7 @@ public final class Partition implements Asker {
             counters.dead++;
             deadLetters.dead(type().name(), Envelope.recipient(block, 0), null, messages().of(Envelope.tag(block, 0)),
                     block, 0);
+            requests.handles().dead(block, 0);
         }
     }
 

@@ -40,6 +40,7 @@ public final class Requests {
     private final InstanceStore store;
     private final ActorTypeDefinition<?> definition;
     private final HandleAnswers answers;
+    private final CarriedHandles handles;
     private final RequestTables tables;
     private final MessageTypes messages;
     private final RequestLimits limits;
@@ -57,6 +58,8 @@ public final class Requests {
         this.store = turn.store();
         this.definition = turn.type().definition();
         this.answers = new HandleAnswers(turn, services);
+        this.handles = new CarriedHandles(turn, answers, services);
+        handles.serve(services.deadLetters());
         this.tables = new RequestTables(turn);
         this.messages = services.routing().registry().messages();
         this.limits = new RequestLimits(turn, services.time());
@@ -82,6 +85,11 @@ public final class Requests {
 
     public HandleAnswers answers() {
         return answers;
+    }
+
+    /** Fails the handles inside messages that end unhandled. */
+    public CarriedHandles handles() {
+        return handles;
     }
 
     AwaitedRequests awaited() {

@@ -112,7 +112,8 @@ public final class TurnWorld implements World {
 
     private <A> Reply<Id<A>> spawn(Object spawning, byte kind) {
         Questions questions = services.questions;
-        return deliver(spawning.getClass(), questions.spawn(outbox, questions.spawning(spawning), kind));
+        return carrying(spawning,
+                deliver(spawning.getClass(), questions.spawn(outbox, questions.spawning(spawning), kind)));
     }
 
     @Override
@@ -176,11 +177,17 @@ public final class TurnWorld implements World {
             reply.expect(asker.turn().dispatcher().id(), question.getClass(), to.bits(), type.essential(), nanos);
             abandonIfUndone(asker, reply);
             outbox.operation(asker.mailbox(), false, asker.replies().expect(reply).of(null, refused));
-            return typed(reply);
+            return carrying(question, typed(reply));
         }
         PendingReply<Object> reply = awaitAnswer(asker, to.bits(), type, nanos);
         outbox.ask(to.bits(), type, question, reply.number(), asker.mailbox().lane());
-        return typed(reply);
+        return asker.requests().handles().mayBeIn(type) ? carrying(question, typed(reply)) : typed(reply);
+    }
+
+    /** Has the answer handles in a question or birth fail with its reply. */
+    private <R> Reply<R> carrying(Object asked, Reply<R> reply) {
+        here().requests().handles().asked((PendingReply<?>) reply, outbox.find(asked), asked);
+        return reply;
     }
 
     /** The part of an ask that needs no object of the handler. The JIT compiles it apart, so that it can inline the rest. */
@@ -206,7 +213,8 @@ public final class TurnWorld implements World {
     @Override
     public <A, R> Reply<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
         here();
-        return deliver(question.getClass(), askByKey(services.registry.recipient(to), null, question, timeout));
+        return carrying(question,
+                deliver(question.getClass(), askByKey(services.registry.recipient(to), null, question, timeout)));
     }
 
     @Override
@@ -217,7 +225,8 @@ public final class TurnWorld implements World {
     @Override
     public <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
         here();
-        return deliver(question.getClass(), askByKey(keyOf(birth), birth, question, timeout));
+        return carrying(birth,
+                carrying(question, deliver(question.getClass(), askByKey(keyOf(birth), birth, question, timeout))));
     }
 
     @SuppressWarnings("unchecked") // it will be completed with the question's answer type

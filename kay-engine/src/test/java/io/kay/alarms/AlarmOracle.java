@@ -40,6 +40,8 @@ final class AlarmOracle implements Sleeper.Script {
     private final Map<Long, Expected> panicked = new TreeMap<>();
     private double failureRate;
     private boolean replaying;
+    /** Until when outages may hold idle expiry back. */
+    private Instant graceUntil = UNSET;
 
     AlarmOracle(long seed, boolean setsThePast) {
         this.setsThePast = setsThePast;
@@ -153,6 +155,18 @@ final class AlarmOracle implements Sleeper.Script {
         }
     }
 
+    /** Calls were refused until now, for at most some time. */
+    void outage(Duration length, Instant now) {
+        Instant added = (graceUntil.isAfter(now.minus(length)) ? graceUntil.plus(length) : now).plus(length);
+        Instant latest = now.plus(Sleeper.IDLE_TIME);
+        graceUntil = added.isAfter(latest) ? latest : added;
+    }
+
+    /** The idle time of an instance starts again when the panic that paused only it is resolved. */
+    void resumed(Id<?> id, Instant now) {
+        instances.computeIfPresent(id.bits(), (_, was) -> new Expected(was.once, was.beat, was.active, now, was.calls));
+    }
+
     /** What a start from a snapshot of this moment finds. */
     Map<Long, Expected> snapshot() {
         Map<Long, Expected> saved = new TreeMap<>(instances);
@@ -172,7 +186,8 @@ final class AlarmOracle implements Sleeper.Script {
         instances.forEach((id, state) -> {
             if (!panicked.containsKey(id)
                     && (isDue(state.once, now) || isDue(state.beat, now)
-                            || (state.once.equals(UNSET) && isDue(state.busy.plus(Sleeper.IDLE_TIME), rounded)))) {
+                            || (state.once.equals(UNSET) && rounded.isAfter(graceUntil)
+                                    && isDue(state.busy.plus(Sleeper.IDLE_TIME), rounded)))) {
                 violations.add("overdue at " + now + ": " + state);
             }
         });

@@ -177,6 +177,11 @@ final class AlarmRun {
             ResumeAction action = ResumeAction.values()[random.nextInt(ResumeAction.values().length)];
             oracle.resolve(panic.id(), action);
             finish(engine.resume(panic.number(), action));
+            if (panic.scope() == PanicScope.INSTANCE) {
+                oracle.resumed(panic.id(), now());
+            } else {
+                oracle.outage(Duration.between(panic.time(), now()), now());
+            }
         }
     }
 
@@ -198,6 +203,8 @@ final class AlarmRun {
             spawn(1); // a start waits for unread messages only if the journal has records
             settle(); // or the replay would get further than the oracle
         }
+        boolean onlyDowntime = !crashes && engine.panics().isEmpty();
+        Instant stopped = now();
         engine.stop(Duration.ZERO);
         saved = crashes && !replays ? saved : oracle.snapshot();
         oracle.restore(saved);
@@ -205,9 +212,14 @@ final class AlarmRun {
         oracle.replaying(replays);
         engine = start();
         oracle.replaying(false);
+        oracle.outage(onlyDowntime ? Duration.between(stopped, now()) : Sleeper.IDLE_TIME, now());
         if (clustered) {
             simulation.network().resume(random.nextInt(2), engine.endpoint(), engine.streams());
         }
+    }
+
+    private Instant now() {
+        return START.plusNanos(simulation.time() - startNanos);
     }
 
     private void rest() {
@@ -215,7 +227,7 @@ final class AlarmRun {
             assertThat(simulation.steps()).as("steps").isLessThan(MOST_STEPS);
         }
         if (engine.panics().stream().allMatch(panic -> panic.scope() == PanicScope.INSTANCE)) {
-            oracle.checkAtRest(START.plusNanos(simulation.time() - startNanos), engine.actors(type()).count());
+            oracle.checkAtRest(now(), engine.actors(type()).count());
         }
     }
 }

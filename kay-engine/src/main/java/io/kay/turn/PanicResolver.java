@@ -88,9 +88,10 @@ public final class PanicResolver {
 
     private void requireNoJournal() {
         if (partitions.timers().ticks().isRecorded()) {
-            throw new UnsupportedOperationException("A panic cannot be rolled back and dropped with a journal: it has no"
-                    + " record for that, so a replay would not arrive at the same state. Skip or retry the message, or"
-                    + " kill the instance; or use kay.commits.enabled instead of kay.journal.enabled");
+            throw new UnsupportedOperationException(
+                    "A panic cannot be rolled back and dropped with a journal: it has no"
+                            + " record for that, so a replay would not arrive at the same state. Skip or retry the message, or"
+                            + " kill the instance; or use kay.commits.enabled instead of kay.journal.enabled");
         }
     }
 

@@ -78,7 +78,8 @@ record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting wai
      * @param exception only those whose cause is of this class, null for all
      */
     ResolvedPanicsDescriptor resolveAll(ResumeAction action, @Nullable String type, @Nullable String exception) {
-        return new ResolvedPanicsDescriptor(waiting.await(system.resume(filter(type, exception), action)), name(action));
+        return new ResolvedPanicsDescriptor(waiting.await(system.resume(filter(type, exception), action)),
+                name(action));
     }
 
     ResolvedDescriptor drop(long number) {

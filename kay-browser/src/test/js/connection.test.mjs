@@ -97,6 +97,22 @@ test('a refused question has the reason of the handler', async () => {
     await assert.rejects(answer, { reason: 'refused', message: 'closed today' });
 });
 
+test('a refusal has its record if the page has the same version of it', async () => {
+    const Closed = schema.refusal('city.Tile$Closed', '(days int)', schema.record({ days: int }));
+    for (const [name, sent, refusal] of [['city.Tile$Closed', '(days int)', { days: 3 }],
+        ['city.Tile$Closed', '(hours int)', undefined], ['city.Tile$Flooded', '(days int)', undefined]]) {
+        const answer = kay.ask(TILE, Tile.HowBusy()).catch(error => error);
+        await settled();
+        server.push(Kind.ANSWER, 0, long.read(last(Kind.QUESTION).reader), byte, Outcome.REFUSED_BY_HANDLER, text, 'closed',
+            text, name, text, sent, int, 4, int, 3);
+        const error = await answer;
+
+        assert.deepEqual([error.reason, error.message, error.refusalClass, error.refusal, Closed.is(error)],
+            ['refused', 'closed', name, refusal, refusal !== undefined]);
+    }
+    assert.equal(Closed.is(undefined), false);
+});
+
 test('a question is given up after its time', async () => {
     mock.timers.enable({ apis: ['setTimeout'] });
     const answer = kay.ask(TILE, Tile.HowBusy(), 200);

@@ -3,6 +3,7 @@ import { Board, Watcher } from './pages/io.kay.spring.boot.browser.js';
 import { keepConnected, parseId } from './pages/kay.js';
 
 const board = parseId(location.hash.slice(1));
+window.Board = Board;
 window.starts = 0;
 window.posted = [];
 

@@ -1,5 +1,7 @@
 package io.kay;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Thrown by a handler to refuse a birth or an answer, for example because what a user typed is invalid. That is no panic,
  * and nothing is paused. What the handler had sent before it threw is delivered, so check first and send afterwards.
@@ -21,6 +23,9 @@ public sealed class RefusedException extends KayException permits RequestConflic
 
     private static final long serialVersionUID = 1L;
 
+    /** Left unset for a text, so that a page's module does not get the field. */
+    private transient @Nullable Record reason;
+
     /**
      * Refuses a birth or an answer.
      *
@@ -28,6 +33,31 @@ public sealed class RefusedException extends KayException permits RequestConflic
      */
     public RefusedException(String reason) {
         super(reason);
+    }
+
+    /**
+     * Refuses a birth or an answer for a reason that askers can tell from others by its class.
+     *
+     * @param reason a record that is annotated {@code io.kay.failure.Refusal}; its {@code toString()} is the text of this
+     *        exception. Clients see both, so they must contain no secret
+     * @throws IllegalArgumentException if it is neither a record nor a text
+     */
+    public RefusedException(Object reason) { // not Record, which would make a call with null ambiguous
+        super("" + reason);
+        if (reason instanceof Record record) {
+            this.reason = record;
+        } else if (!(reason instanceof String)) {
+            throw new IllegalArgumentException(reason.getClass().getName()
+                    + " is not a reason for a refusal; pass a String, or a record that is annotated @Refusal");
+        }
+    }
+
+    /**
+     * {@return the record that the handler refused with} It is null if the handler gave only a text, and where the
+     * record cannot be made, as on a machine that lacks its class.
+     */
+    public @Nullable Record reason() {
+        return reason;
     }
 
     /** {@return this} It has no stack trace: a refusal is no fault, and may happen often. */

@@ -253,6 +253,17 @@ public interface World {
     }
 
     /**
+     * As {@link #refuse(Answer, String)}, with a record that the asker gets from {@link RefusedException#reason()}.
+     *
+     * @param answer the handle of the question
+     * @param reason a record that is annotated {@code io.kay.failure.Refusal}. Clients see it, so it must contain no secret
+     * @throws IllegalArgumentException if it is no such record, or has a null in it
+     */
+    default void refuse(Answer<?> answer, Object reason) {
+        refuse(answer, "" + reason);
+    }
+
+    /**
      * Sends a message once, after a delay.
      *
      * @param <A> an actor type or a trait

@@ -3,12 +3,32 @@
 import { Actors, idText } from './actors.js';
 import { FROM_SCRIPT, Kind, Outcome, records } from './frames.js';
 import { KayError, LONGEST_PAUSE, inTime, links } from './link.js';
-import { KeyAddress, byte, keyKind, list, long, messages, short, text, traits } from './schema.js';
+import { KeyAddress, byte, int, keyKind, list, long, messages, refusals, short, text, traits } from './schema.js';
 
 /** More than this may not wait for the server. */
 const MOST_WAITING = 4 << 20;
 const REFUSALS = ['nobody has the id, or understands the message', 'this page may not send it',
     'it contains an id that this page may not name', 'the inbox is full'];
+
+/**
+ * Reads what the Java class EncodedRefusal has written.
+ *
+ * @param {{ at: number }} reader
+ * @param {number} end
+ * @returns {KayError}
+ */
+function refusedByHandler(reader, end) {
+    const error = new KayError('refused', text.read(reader));
+    if (reader.at < end) {
+        error.refusalClass = text.read(reader);
+        const known = refusals.get(error.refusalClass);
+        if (known?.schema === text.read(reader)) {
+            int.read(reader); // the size of the record
+            error.refusal = known.content.read(reader);
+        }
+    }
+    return error;
+}
 
 /** One connection to a server. It survives short interruptions. When it ends, its ids are dead. */
 export class Kay {
@@ -230,7 +250,7 @@ export class Kay {
             case Outcome.ANSWERED: return resolve(type.answer.read(reader));
             case Outcome.NOBODY: return reject(new KayError('nobody', `${type.name}: no instance has this id or key`));
             case Outcome.PANICKED: return reject(new KayError('panicked', `${type.name}: the instance failed`));
-            case Outcome.REFUSED_BY_HANDLER: return reject(new KayError('refused', text.read(reader)));
+            case Outcome.REFUSED_BY_HANDLER: return reject(refusedByHandler(reader, end));
             default: return reject(new KayError('refused', `${type.name} was refused by the server`
                 + (reader.at < end ? `: ${refusal(reader, end)}` : '')));
         }

@@ -54,6 +54,16 @@ export declare class KayError extends Error {
     readonly reason: 'disconnected' | 'full' | 'nobody' | 'panicked' | 'refused' | 'timeout' | 'unknown';
     /** The close code of the socket, if the connection has ended. */
     readonly code?: number;
+    /** The name of the Java class of the record with which a handler refused, if it was one. */
+    readonly refusalClass?: string;
+    /** That record, if the page has loaded the same version of it. `is` of its class tells its type. */
+    readonly refusal?: unknown;
+}
+
+/** A record R with which handlers refuse. */
+export interface RefusalType<R> {
+    /** Whether a question has failed because a handler refused with such a record. */
+    is(error: unknown): error is KayError & { readonly refusal: R };
 }
 
 export interface Options {

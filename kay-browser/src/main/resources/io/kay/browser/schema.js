@@ -1,4 +1,4 @@
-// What the files that kay-processor writes consist of: messages, questions and traits.
+// What the files that kay-processor writes consist of: messages, questions, refusals and traits.
 
 import { InvalidValueError, constant, int, long, record, text, write } from './values.js';
 
@@ -9,6 +9,13 @@ const DESCRIPTION = Symbol('trait');
 
 /** All messages of the loaded files, by class name. */
 export const messages = new Map();
+
+/**
+ * All refusals of the loaded files, by class name.
+ *
+ * @type {Map<string, { schema: string, content: { read(reader: unknown): unknown } }>}
+ */
+export const refusals = new Map();
 
 /** The class names of all traits of the loaded files. */
 export const traits = new Set();
@@ -29,6 +36,19 @@ export function question(name, hash, components, answer, options) {
     const create = message(name, hash, components, options);
     create.type.answer = answer;
     return create;
+}
+
+/**
+ * A record with which handlers refuse.
+ *
+ * @param {string} name
+ * @param {string} schema a server that sends another one has another version of the record
+ * @param {{ read(reader: unknown): unknown }} content
+ * @returns {{ is(error: any): boolean }}
+ */
+export function refusal(name, schema, content) {
+    refusals.set(name, { schema, content });
+    return { is: error => error?.refusalClass === name && error.refusal !== undefined };
 }
 
 /**

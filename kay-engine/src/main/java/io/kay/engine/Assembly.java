@@ -15,6 +15,7 @@ import io.kay.commit.Commits;
 import io.kay.commit.StoredCommits;
 import io.kay.commit.run.CommitThread;
 import io.kay.commit.run.Committer;
+import io.kay.convert.KeptRefusals;
 import io.kay.convert.StoredKeys;
 import io.kay.convert.StoredMessages;
 import io.kay.directory.Persistence;
@@ -188,7 +189,7 @@ final class Assembly {
         deadLetters = new DeadLetters(execution.deadLetters(settings.deadLetters()),
                 new DeadLetterSamples(sampling, execution));
         routing = new Routing(registry, blocks, operations, new MisdirectedMessages(registry, deadLetters, execution),
-                sampling, settings.tracing());
+                sampling, settings.tracing(), new KeptRefusals());
         panics = new Panics(registry, execution, settings.panicListeners());
         Diagnosis.Source diagnoses = this::diagnosis;
         InboxRoom room = new InboxRoom(registry, settings.inboxLimit(), settings.inboxTotal());

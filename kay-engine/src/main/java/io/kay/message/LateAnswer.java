@@ -1,5 +1,8 @@
 package io.kay.message;
 
+import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
+
 import io.kay.Answer;
 import io.kay.Message;
 
@@ -15,6 +18,26 @@ public record LateAnswer(Answer<?> handle, byte[] outcome) implements Message<Ob
 
     /** The last of the handled messages of each actor type that answers a request later. */
     public static final MessageCodec<LateAnswer> CODEC = new Codec();
+
+    /**
+     * The same in a form that a machine of 72ba3d1d drops, for an outcome that it would misread: the ticket and the
+     * question move from the handle to the end of the outcome.
+     */
+    public LateAnswer hidden() {
+        byte[] longer = Arrays.copyOf(outcome, outcome.length + Long.BYTES);
+        new Block(MemorySegment.ofArray(longer)).putLong(outcome.length, handle.low());
+        return new LateAnswer(Answer.ofBits(handle.high(), 0), longer);
+    }
+
+    /** What was {@link #hidden}; itself if it is not. */
+    public LateAnswer revealed() {
+        if (handle.low() != 0) {
+            return this;
+        }
+        int end = outcome.length - Long.BYTES;
+        return new LateAnswer(Answer.ofBits(handle.high(), new Block(MemorySegment.ofArray(outcome)).getLong(end)),
+                Arrays.copyOf(outcome, end));
+    }
 
     private static final class Codec extends MessageCodec<LateAnswer> {
 

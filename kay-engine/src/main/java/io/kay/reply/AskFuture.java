@@ -48,6 +48,11 @@ public final class AskFuture extends SystemFuture<Object> {
         return number;
     }
 
+    /** The class of the question. */
+    Class<?> type() {
+        return question;
+    }
+
     /** The name of the question. */
     public String question() {
         return question.getSimpleName();

@@ -6,30 +6,37 @@ import java.util.Arrays;
 import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
-import io.kay.guard.Text;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.route.EncodedMessage;
 
 /**
- * What another domain is told about an instance that it spawned by its key, or looked for, and about a refusal.
+ * What another domain is told about an instance that it spawned by its key, or looked for. A refusal begins like one, with
+ * an id and a text, and goes on as an {@link EncodedRefusal}.
  *
- * @param id the instance, that of none if nobody has the key or if the birth or the answer was refused
- * @param text the name of its type if another instance has the key, or why the birth or the answer was refused
+ * @param id the instance, that of none if nobody has the key
+ * @param text the name of its type if another instance has the key
  */
 public record InstanceOutcome(Id<?> id, String text) {
 
     /** Instead of the id of none in a refusal: it is a {@link RequestConflictException}. */
-    private static final Id<?> CONFLICT = new Id<>(1);
+    private static final long CONFLICT = 1;
 
-    /** A handler refused a birth or an answer. */
-    public static InstanceOutcome of(RefusedException refusal) {
-        return new InstanceOutcome(refusal instanceof RequestConflictException ? CONFLICT : Id.none(),
-                String.valueOf(Text.message(refusal)));
+    /** The bytes after the first one of an answer, if a handler refused a birth or an answer. */
+    public static byte[] describe(RefusedException refusal) {
+        byte[] reason = EncodedRefusal.of(refusal);
+        byte[] bytes = new byte[Long.BYTES + reason.length];
+        EncodedMessage.open(bytes).putLong(0, refusal instanceof RequestConflictException ? CONFLICT : 0);
+        System.arraycopy(reason, 0, bytes, Long.BYTES, reason.length);
+        return bytes;
     }
 
-    /** The counterpart of {@link #of}. */
-    RefusedException refusal() {
-        return id.equals(CONFLICT) ? new RequestConflictException(text) : new RefusedException(text);
+    /** The counterpart of {@link #describe}, for the class of a question or birth. */
+    static RefusedException refusal(byte[] description, Class<?> asked) {
+        byte[] reason = Arrays.copyOfRange(description, Long.BYTES, description.length);
+        return EncodedMessage.open(description).getLong(0) == CONFLICT
+                ? new RequestConflictException(EncodedRefusal.text(reason))
+                : EncodedRefusal.read(reason, asked, null);
     }
 
     /** The bytes after the first one of an answer. */

@@ -13,6 +13,7 @@ import io.kay.message.AnswerHandles;
 import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
+import io.kay.route.PayloadConverter;
 
 /**
  * The answer to a request, its refusal or the failure of its handle, as it is stored.
@@ -26,7 +27,7 @@ import io.kay.route.EncodedMessage;
  *
  * @param question {@linkplain AnswerHandles#hash hash} of the name of the question's class
  * @param format hash of the schema of its answers
- * @param payload the answer as its codec wrote it, the reason in UTF-8, or a {@link FailureSummary}
+ * @param payload the answer as its codec wrote it, the reason in UTF-8, an {@link EncodedRefusal}, or a {@link FailureSummary}
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record KeptOutcome(int question, int format, boolean refused, byte[] payload) {
@@ -37,6 +38,8 @@ public record KeptOutcome(int question, int format, boolean refused, byte[] payl
     private static final int IN_DOUBT = AnswerHandles.hash("#in doubt");
     /** The handle was in a message that has ended unhandled. */
     private static final int FAILED = AnswerHandles.hash("#failed");
+    /** The refusal has a record. */
+    private static final int TYPED = AnswerHandles.hash("#typed");
     /** Not a handler but kay has refused, as an instance that had the handle is gone. */
     private static final int ABANDONED = AnswerHandles.hash("#abandoned");
 
@@ -49,6 +52,12 @@ public record KeptOutcome(int question, int format, boolean refused, byte[] payl
 
     /** Keeps the reason of a refusal. */
     public static KeptOutcome of(MessageType asked, RefusedException refusal) {
+        return refusal.reason() == null ? ofText(asked, refusal)
+                : new KeptOutcome(asked.codec().nameHash(), TYPED, true, EncodedRefusal.of(refusal));
+    }
+
+    /** Keeps only its text. */
+    public static KeptOutcome ofText(MessageType asked, RefusedException refusal) {
         return new KeptOutcome(asked.codec().nameHash(), format(asked), true,
                 String.valueOf(Text.message(refusal)).getBytes(StandardCharsets.UTF_8));
     }
@@ -108,8 +117,9 @@ public record KeptOutcome(int question, int format, boolean refused, byte[] payl
     }
 
     /** The reason, if it was refused. */
-    public RefusedException refusal() {
-        return new RefusedException(new String(payload, StandardCharsets.UTF_8));
+    public RefusedException refusal(MessageType asked, PayloadConverter converter) {
+        return format == TYPED ? EncodedRefusal.read(payload, asked.codec().type(), converter)
+                : new RefusedException(new String(payload, StandardCharsets.UTF_8));
     }
 
     /** Whether it is an answer that this build can decode. A machine with another build may have written it. */

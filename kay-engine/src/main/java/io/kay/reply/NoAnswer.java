@@ -19,16 +19,17 @@ public final class NoAnswer {
     /**
      * The reason in the answer that begins at the offset.
      *
-     * @param question name of the question
+     * @param asked class of the question or birth
      * @param askedOf bits of the id of the instance that was asked
      */
-    public static KayException reason(String question, long askedOf, Block block, int offset) {
-        KayException reason = read(question, askedOf, block, offset);
+    public static KayException reason(Class<?> asked, long askedOf, Block block, int offset) {
+        KayException reason = read(asked, askedOf, block, offset);
         // A guest may leave, or its actor may fail, after the handler has run.
         return OtherDomains.isGuest(Id.domain(askedOf)) ? KayException.inDoubt(reason) : reason;
     }
 
-    private static KayException read(String question, long askedOf, Block block, int offset) {
+    private static KayException read(Class<?> asked, long askedOf, Block block, int offset) {
+        String question = asked.getSimpleName();
         int outcome = offset + Envelope.size(Envelope.ANSWER);
         byte[] description = new byte[offset + Envelope.length(block, offset) - outcome - 1];
         block.copyTo(outcome + 1, description, 0, description.length);
@@ -42,7 +43,7 @@ public final class NoAnswer {
                 InstanceOutcome outcomeOfBirth = InstanceOutcome.read(block, offset);
                 yield new KeyTakenException(outcomeOfBirth.text(), outcomeOfBirth.id());
             }
-            case Envelope.REFUSED -> InstanceOutcome.read(block, offset).refusal();
+            case Envelope.REFUSED -> InstanceOutcome.refusal(description, asked);
             case Envelope.UNKNOWN -> {
                 UnknownMessageException unknown = unknown(question, Id.domain(askedOf));
                 boolean handled = description.length > 0; // an unreadable answer follows

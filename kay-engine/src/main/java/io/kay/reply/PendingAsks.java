@@ -81,7 +81,7 @@ public final class PendingAsks {
         UserCode.Outcome<Object> outcome = switch (block.getByte(payload)) {
             case Envelope.ANSWERED -> UserCode.call(() -> question.question().readAnswer(block, payload + 1));
             case Envelope.INSTANCE -> new UserCode.Outcome<>(InstanceOutcome.read(block, offset).id(), null);
-            default -> new UserCode.Outcome<>(null, NoAnswer.reason(ask.question(), ask.to(), block, offset));
+            default -> new UserCode.Outcome<>(null, NoAnswer.reason(ask.type(), ask.to(), block, offset));
         };
         callbacks.run(() -> ask.passOn(outcome));
     }

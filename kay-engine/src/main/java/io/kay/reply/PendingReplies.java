@@ -204,7 +204,7 @@ public final class PendingReplies {
                 fail(reply, answer.failure());
             }
         } else {
-            fail(reply, NoAnswer.reason(reply.what(), reply.askedOf(), block, offset));
+            fail(reply, NoAnswer.reason(reply.question(), reply.askedOf(), block, offset));
         }
     }
 

@@ -104,6 +104,11 @@ public final class PendingReply<R> implements Reply<R> {
         return question == null ? what() : question.getName();
     }
 
+    /** The class of the question of a reply that an answer completes. */
+    Class<?> question() {
+        return Objects.requireNonNull(question);
+    }
+
     public boolean isOffloaded() {
         return question == null;
     }

@@ -14,6 +14,7 @@ import io.kay.sample.Sampling;
  * @param unrouted gets the messages that no partition of this system can take
  * @param sampling gets samples while somebody looks
  * @param tracing null unless contexts travel with messages
+ * @param refusals converts the records of remembered refusals
  */
 public record Routing(Registry registry, BlockPool blocks, Operations operations, MisdirectedMessages unrouted,
-        Sampling sampling, @Nullable Tracing tracing) {}
+        Sampling sampling, @Nullable Tracing tracing, PayloadConverter refusals) {}

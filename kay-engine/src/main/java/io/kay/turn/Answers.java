@@ -85,7 +85,7 @@ final class Answers {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions().fail(number, refusal);
         } else {
-            tell(asked, asker, number, Envelope.REFUSED, InstanceOutcome.of(refusal));
+            noAnswer(asked, asker, number, Envelope.REFUSED, InstanceOutcome.describe(refusal));
         }
     }
 

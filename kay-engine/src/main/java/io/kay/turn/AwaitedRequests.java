@@ -115,7 +115,7 @@ final class AwaitedRequests {
 
     /** Handles a {@link LateAnswer}. */
     void settle(Block block, int offset) {
-        LateAnswer late = LateAnswer.CODEC.read(block, offset + Envelope.size(Envelope.MESSAGE));
+        LateAnswer late = LateAnswer.CODEC.read(block, offset + Envelope.size(Envelope.MESSAGE)).revealed();
         Ticket ticket = new Ticket(late.handle().high(), AnswerHandles.ticket(late.handle()));
         KeptOutcome outcome = KeptOutcome.read(late.outcome());
         int row = row(ticket, outcome);

@@ -14,9 +14,11 @@ import io.kay.message.Envelope;
 import io.kay.message.LateAnswer;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
+import io.kay.reply.EncodedRefusal;
 import io.kay.reply.KeptOutcome;
 import io.kay.reply.PendingAsks;
 import io.kay.route.Outbox;
+import io.kay.route.PayloadConverter;
 import io.kay.route.Registry;
 
 /** Sends what the handlers of one partition answer by a handle to where that leads. Owner only. */
@@ -27,6 +29,7 @@ public final class HandleAnswers {
     private final TurnState turn;
     private final Answers answers;
     private final Registry registry;
+    private final PayloadConverter refusals;
     private final ReportLimit reports;
     private final OwedAnswers owed;
 
@@ -34,6 +37,7 @@ public final class HandleAnswers {
         this.turn = turn;
         this.answers = new Answers(turn, services.routing(), services.replies());
         this.registry = services.routing().registry();
+        this.refusals = services.routing().refusals();
         this.reports = new ReportLimit(services.time());
         this.owed = new OwedAnswers(turn, this, registry.messages());
     }
@@ -74,12 +78,19 @@ public final class HandleAnswers {
     }
 
     /** See {@link io.kay.World#refuse}. */
-    public void refuse(Answer<?> handle, String reason) {
+    public void refuse(Answer<?> handle, Object reason) {
         turn.mark().raise();
         RefusedException refusal = new RefusedException(Objects.requireNonNull(reason, "A refusal needs a reason"));
+        EncodedRefusal.requireEncodable(refusal);
         MessageType asked = question(handle);
         if (asked != null && AnswerHandles.leadsToRecord(handle)) {
-            send(handle, KeptOutcome.of(asked, refusal));
+            KeptOutcome outcome = KeptOutcome.of(asked, refusal);
+            if (refusal.reason() == null || registry.isHere(AwaitedRequests.recipient(handle))) {
+                send(handle, outcome);
+            } else { // a machine of 72ba3d1d passes over the first, and any other over the second
+                send(handle, new LateAnswer(handle, outcome.bytes()).hidden());
+                send(handle, KeptOutcome.ofText(asked, refusal));
+            }
         } else if (asked != null) {
             answers.refused(asked, asker(handle), handle.high(), refusal);
         }
@@ -117,12 +128,17 @@ public final class HandleAnswers {
         if (failure != null) {
             answers.failed(asked, asker(asker), asker.high(), failure);
         } else if (outcome != null && outcome.refused()) {
-            answers.refused(asked, asker(asker), asker.high(), outcome.refusal());
+            answers.refused(asked, asker(asker), asker.high(), refusal(asked, outcome));
         } else if (outcome != null && outcome.isAnswerTo(asked)) {
             answers.answer(asked, asker(asker), asker.high(), outcome.answer(asked));
         } else {
             answers.unreadable(asked, asker(asker), asker.high());
         }
+    }
+
+    /** The refusal that a request id has remembered. */
+    RefusedException refusal(MessageType asked, KeptOutcome outcome) {
+        return outcome.refusal(asked, refusals);
     }
 
     /** Fails an ask without remembering it. */
@@ -134,7 +150,10 @@ public final class HandleAnswers {
     }
 
     private void send(Answer<?> handle, KeptOutcome outcome) {
-        LateAnswer late = new LateAnswer(handle, outcome.bytes());
+        send(handle, new LateAnswer(handle, outcome.bytes()));
+    }
+
+    private void send(Answer<?> handle, LateAnswer late) {
         Outbox outbox = turn.runner().outbox();
         outbox.send(AwaitedRequests.recipient(handle), outbox.find(late), late);
     }

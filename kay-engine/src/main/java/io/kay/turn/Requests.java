@@ -182,7 +182,8 @@ public final class Requests {
         if (outcome != null && outcome.isAnswerTo(type)) {
             return outcome.answer(type);
         }
-        throw outcome != null && outcome.refused() ? outcome.refusal() : new RefusedException(Answers.unreadable(type));
+        throw outcome != null && outcome.refused() ? answers.refusal(type, outcome)
+                : new RefusedException(Answers.unreadable(type));
     }
 
     /** Why many instances of a type cannot be asked a question together. */

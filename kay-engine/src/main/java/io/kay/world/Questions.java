@@ -344,7 +344,7 @@ public final class Questions {
         byte[] description = switch (reason) {
             case HandlerFailedException failure -> FailureSummary.of(failure);
             case PanickedException panicked -> PanicSummary.of(panicked.panic());
-            case RefusedException refusal -> InstanceOutcome.of(refusal).bytes();
+            case RefusedException refusal -> InstanceOutcome.describe(refusal);
             case null, default -> new byte[0];
         };
         outbox.noAnswer(asker, type.tag(), type.essential(), number, outcome, description);

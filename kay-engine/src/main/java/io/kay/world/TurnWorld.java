@@ -289,6 +289,11 @@ public final class TurnWorld implements World {
     }
 
     @Override
+    public void refuse(Answer<?> answer, Object reason) {
+        here().requests().answers().refuse(answer, reason);
+    }
+
+    @Override
     public <R> Reply<R> offload(Callable<R> work) {
         return offloaded(CaptureCheck.requireNoneButThis(work, "offload"));
     }

@@ -1,6 +1,8 @@
 package io.kay.processor;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
+import javax.tools.StandardLocation;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.JavaFile;
@@ -49,6 +52,8 @@ final class Compilation {
     private final SequencedSet<String> waiting = new LinkedHashSet<>();
     private final SequencedSet<String> messages = new LinkedHashSet<>();
     private final Set<String> refused = new HashSet<>();
+    /** The former names of refusals. Two of them may guess the same one. */
+    private final Set<String> renamed = new HashSet<>();
 
     Compilation(ProcessingEnvironment environment) {
         this.mirrors = new Mirrors(environment);
@@ -80,7 +85,9 @@ final class Compilation {
         types.forEach(keyPlacement::check);
         types.forEach(new BackfillCheck(mirrors, diagnostics)::check);
         types.forEach(new RequestReader(mirrors, diagnostics)::checkPlacement);
-        processMessages(found);
+        processMessages(found, types.stream()
+                .flatMap(type -> new RefusalReader(mirrors, diagnostics, messageReader).read(type).stream())
+                .toList());
         found.forEach(unhandledMessages::checkMessage);
         types.forEach(pageFiles::note);
         pageProgram.note(types);
@@ -138,7 +145,7 @@ final class Compilation {
                 ElementFilter.typesIn(type.getEnclosedElements()).stream().flatMap(Compilation::withNested));
     }
 
-    private void processMessages(List<MessageDeclaration> declarations) {
+    private void processMessages(List<MessageDeclaration> declarations, List<MessageModel> refusals) {
         SequencedMap<ClassName, List<MessageModel>> files = new LinkedHashMap<>();
         for (MessageDeclaration declaration : declarations) {
             String name = declaration.record().getQualifiedName().toString();
@@ -154,10 +161,27 @@ final class Compilation {
                     .ifPresent(browser -> write(new BrowserCodecWriter(mirrors, message, browser).write(),
                             declaration.record()));
         }
+        for (MessageModel refusal : refusals) {
+            files.computeIfAbsent(Names.codec(refusal.name()).topLevelClassName(), _ -> new ArrayList<>()).add(refusal);
+            refusal.formerNames().stream().filter(renamed::add).forEach(former -> writeRenamed(former, refusal));
+        }
         files.forEach((file, inside) -> {
             TypeElement origin = mirrors.outermost(inside.getFirst().declaration().record());
             write(new CodecFileWriter(mirrors, origin).write(file, inside), origin);
         });
+    }
+
+    /** Lets the engine find a refusal by a former name. A message needs none of this, as a definition lists it. */
+    private void writeRenamed(String former, MessageModel refusal) {
+        TypeElement origin = refusal.declaration().record();
+        String path = "META-INF/kay/refusals/" + former;
+        try (OutputStream out =
+                filer.createResource(StandardLocation.CLASS_OUTPUT, "", path, origin).openOutputStream()) {
+            out.write(refusal.name().reflectionName().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            diagnostics.error(origin, path + " cannot be written (" + e.getMessage()
+                    + "); check the directory for classes");
+        }
     }
 
     private void processTrait(TypeElement type, List<MessageDeclaration> known) {

@@ -47,7 +47,7 @@ final class MessageReader {
             return Optional.empty();
         }
         List<String> formerNames = FormerNames.of(type, mirrors, diagnostics);
-        Shape.Composite shape = shape(type);
+        Shape.Composite shape = shape(type, Usage.MESSAGE);
         Optional<Shape> answer = declaration.answer().flatMap(answerType -> answer(declaration, answerType));
         RequestReader requests = new RequestReader(mirrors, diagnostics);
         requests.check(declaration, shape, answer);
@@ -139,9 +139,10 @@ final class MessageReader {
                 : mirrors.isActorOfItself(type);
     }
 
-    private Shape.Composite shape(TypeElement type) {
+    /** The components of a record, without those that it reports. */
+    Shape.Composite shape(TypeElement type, Usage usage) {
         ShapeReader reader = new ShapeReader(mirrors, diagnostics, mirrors.packageOf(type),
-                TypeQualifier.forCodec(mirrors.packageOf(type)), Usage.MESSAGE);
+                TypeQualifier.forCodec(mirrors.packageOf(type)), usage);
         Shape.Composite shape = reader.enter(type);
         for (RecordComponentElement component : type.getRecordComponents()) {
             String name = component.getSimpleName().toString();

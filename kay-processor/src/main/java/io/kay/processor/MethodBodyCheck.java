@@ -67,6 +67,7 @@ final class MethodBodyCheck implements TaskListener {
             new EscapeScanner(trees, scopedTypes, asynchronousCalls, this::refuse).scan(path, null);
             new PageCallScanner(trees, mirrors, this::warn, this::refuse).scan(path, null);
             new KeyedSpawnScanner(trees, mirrors, this::refuse).scan(path, null);
+            new RefusalScanner(trees, mirrors, this::refuse).scan(path, null);
         }
     }
 

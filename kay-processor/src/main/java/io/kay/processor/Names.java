@@ -33,6 +33,7 @@ final class Names {
     static final ClassName MAX_LENGTH = ClassName.get("io.kay.annotation", "MaxLength");
     static final ClassName ON_ALARM = ClassName.get("io.kay.annotation", "OnAlarm");
     static final ClassName RECEIVE = ClassName.get("io.kay.annotation", "Receive");
+    static final ClassName REFUSAL = ClassName.get("io.kay.failure", "Refusal");
     static final ClassName SPAWN = ClassName.get("io.kay.annotation", "Spawn");
 
     static final ClassName ACTOR = ClassName.get("io.kay", "Actor");

@@ -24,8 +24,8 @@ import javax.tools.StandardLocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the files that pages import, if an option names a folder for them: two for each package with messages for pages,
- * and those of {@code kay-browser}, which they use. Looks at whole packages, so that the files are complete when an IDE
+ * Writes the files that pages import, if an option names a folder for them: two for each package with refusals or messages for
+ * pages, and those of {@code kay-browser}, which they use. Looks at whole packages, so that the files are complete when an IDE
  * compiles one class.
  */
 final class PageFiles {
@@ -100,7 +100,10 @@ final class PageFiles {
         String name = packageElement.getQualifiedName().toString();
         String file = packageElement.isUnnamed() ? "unnamed" : name;
         Map<TypeElement, Shape> keys = keys(types, messages);
-        if (messages.isEmpty() && traits.isEmpty() && keys.isEmpty()) {
+        List<MessageModel> refusals = types.stream()
+                .flatMap(type -> new RefusalReader(mirrors, diagnostics, messageReader).read(type).stream())
+                .toList();
+        if (messages.isEmpty() && traits.isEmpty() && keys.isEmpty() && refusals.isEmpty()) {
             delete(target.resolve(file + ".js"), where);
             delete(target.resolve(file + ".d.ts"), where);
             return false;
@@ -108,6 +111,7 @@ final class PageFiles {
         PageModule module = new PageModule(mirrors, name);
         messages.forEach(module::add);
         keys.forEach(module::addKey);
+        refusals.forEach(module::addRefusal);
         for (TypeElement trait : traits) {
             List<MessageModel> ofTrait = DeclaredMessages.of(trait, known, mirrors)
                     .stream()

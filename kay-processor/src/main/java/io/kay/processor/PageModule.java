@@ -58,6 +58,17 @@ final class PageModule {
         return options.toString();
     }
 
+    /** Adds a record with which handlers may refuse the questions of pages. */
+    void addRefusal(MessageModel refusal) {
+        String record = types.record(refusal.shape());
+        String value = "kay.refusal(" + quotedName(refusal.declaration().record()) + ", "
+                + PageKinds.quoted(Schemas.declared(refusal.shape())) + ", " + kinds.of(refusal.shape()) + ")";
+        String type = "kay.RefusalType<" + record + ">";
+        members.at(record)
+                .define(inner -> inner.equals("{}") ? value : "Object.assign(" + value + ", " + inner + ")",
+                        inner -> inner.equals("{}") ? type : type + " & " + inner);
+    }
+
     /** Lets pages address the instances of an actor type by key. */
     void addKey(TypeElement type, Shape key) {
         String path = types.actor(type);

@@ -49,6 +49,8 @@ final class ShapeReader {
         KEY("a type that a key can have; use String, long, int, UUID, an enum or a record of these"),
         MESSAGE("a type that a message can carry; use a primitive, an enum, Id, String, BigDecimal, Instant,"
                 + " Duration, LocalDate, UUID, a record of these, or an array, List, Map or Optional of these"),
+        REFUSAL("a type that a refusal can have; use a primitive, an enum, Id, String, BigDecimal, Instant,"
+                + " Duration, LocalDate, UUID, a record of these, or an array, List, Map or Optional of these"),
         ANSWER("a type that an answer can have; use a primitive, an enum, Id, String, BigDecimal, Instant,"
                 + " Duration, LocalDate, UUID, a record of these, or an array, List, Map or Optional of these");
 

@@ -104,6 +104,16 @@ class PageFilesTest {
     }
 
     @Test
+    void aPackageWithOnlyRefusalsGetsItsFiles() throws IOException {
+        assertThat(compiler()
+                .compile(Map.of("p/Full.java", "package p; @io.kay.failure.Refusal record Full(long by) {}"))
+                .all()).isEmpty();
+
+        assertThat(page("p.js")).contains("export const Full = kay.refusal('p.Full', '(by long)', $Full);");
+        assertThat(page("p.d.ts")).contains("readonly by: bigint;", "const Full: kay.RefusalType<Full>;");
+    }
+
+    @Test
     void anIdeThatCompilesOneClassWritesTheWholePackage() throws IOException {
         Compiler.Outcome first = compiler().compile(Map.of("p/Tile.java", TILE));
         String script = page("p.js");

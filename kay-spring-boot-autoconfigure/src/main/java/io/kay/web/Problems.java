@@ -101,8 +101,7 @@ final class Problems {
                             + " To retry that request, send it unchanged.");
             case RefusedException refusal when refusal.getCause() instanceof LimitExceededException exceeded ->
                 invalid(exceeded);
-            case RefusedException refusal ->
-                problem(HttpStatus.UNPROCESSABLE_CONTENT, refusal.getMessage());
+            case RefusedException refusal -> RefusalProblems.of(refusal);
             case AskTimeoutException _ -> problem(HttpStatus.GATEWAY_TIMEOUT, "The answer did not arrive in time.");
             case InboxFullException full when full.mayTakeEffect() -> // clients repeat what got 429
                 problem(HttpStatus.SERVICE_UNAVAILABLE, "Too many messages are pending. Only a part was accepted.");

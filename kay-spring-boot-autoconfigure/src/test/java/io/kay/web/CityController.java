@@ -1,7 +1,10 @@
 package io.kay.web;
 
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +31,8 @@ import io.kay.JournalException;
 import io.kay.KeyTakenException;
 import io.kay.MessageTooLargeException;
 import io.kay.NoSuchInstanceException;
+import io.kay.Panic;
+import io.kay.PanicScope;
 import io.kay.RefusedException;
 import io.kay.SnapshotException;
 import io.kay.UnknownMessageException;
@@ -35,6 +40,8 @@ import io.kay.city.Car;
 import io.kay.city.Road;
 import io.kay.city.RoadUser;
 import io.kay.city.Where;
+import io.kay.failure.HandlerFailedException;
+import io.kay.failure.Refusal;
 
 /** Controllers as applications write them, without a line about kay's exceptions. */
 @RestController
@@ -125,11 +132,24 @@ class CityController {
         throw new IllegalStateException("a fault of the application", exception("dead"));
     }
 
+    @Refusal(status = 402)
+    record NoVIPPass(long missing, List<String> accepted, Optional<String> hint) {
+
+        @Override
+        public String toString() {
+            return "Pay " + missing + " more";
+        }
+    }
+
     static RuntimeException exception(String what) {
         String message = "the secret of " + what;
         return switch (what) {
             case "dead" -> new NoSuchInstanceException(message);
             case "refused" -> new RefusedException("A car needs wheels");
+            case "toll" -> new RefusedException(new NoVIPPass(5, List.of("<cash>"), Optional.empty()));
+            case "failed" -> new HandlerFailedException(message,
+                    new Panic(0, Instant.EPOCH, PanicScope.INSTANCE, "Car", Id.none(), message, new LinkedHashMap<>(),
+                            new LinkedHashMap<>(), new IllegalStateException(message), 0, 0, ""));
             case "taken" -> new KeyTakenException(message, Id.none());
             case "late" -> new AskTimeoutException(message);
             case "full" -> new InboxFullException(message);

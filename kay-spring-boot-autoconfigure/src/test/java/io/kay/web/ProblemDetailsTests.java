@@ -67,7 +67,7 @@ class ProblemDetailsTests {
 
     static Stream<List<Object>> everyExceptionInEveryWay() {
         var statuses = List.<List<Object>>of(List.of("dead", 404), List.of("refused", 422), List.of("taken", 409),
-                List.of("late", 504),
+                List.of("late", 504), List.of("toll", 402), List.of("failed", 500),
                 List.of("full", 429),
                 List.of("large", 413), List.of("stopped", 503), List.of("snapshot", 503), List.of("journal", 503),
                 List.of("inspection", 503), List.of("lost", 503), List.of("unknown", 503));
@@ -118,6 +118,15 @@ class ProblemDetailsTests {
 
         assertProblem(city.get("/cars/" + car), 503);
         assertProblem(city.get("/waiting/" + car), 503);
+    }
+
+    @Test
+    void aRecordGivesARefusalItsTypeAndItsMembers() throws Exception {
+        JsonMapper json = JsonMapper.builder().build();
+
+        assertThat(json.readTree(city.get("/future/toll").body())).isEqualTo(json.readTree("""
+                {"type": "/problems/no-vip-pass", "title": "No vip pass", "status": 402, "detail": "Pay 5 more",
+                "mayTakeEffect": false, "missing": 5, "accepted": ["<cash>"], "hint": null}"""));
     }
 
     @Test

@@ -176,6 +176,11 @@ final class ProbedWorld implements World {
     }
 
     @Override
+    public void refuse(Answer<?> answer, Object reason) {
+        world.refuse(answer, reason);
+    }
+
+    @Override
     public <R> Reply<R> offload(Callable<R> work) {
         return new ProbedReply<>(world.offload(work));
     }

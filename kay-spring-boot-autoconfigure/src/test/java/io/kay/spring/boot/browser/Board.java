@@ -19,6 +19,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.domain.DomainListener;
+import io.kay.failure.Refusal;
 
 /** An actor of the server on which pages post. */
 @ActorType
@@ -62,13 +63,16 @@ abstract class Board implements Actor<Board>, DomainListener, Lockable {
     /** Not for pages. */
     record Last() implements Question<Board, String> {}
 
-    /** Counts as posts, and is answered by another handler. */
+    /** Counts as posts, and is answered by another handler. Over 100 are refused, and 0 lose the handle. */
     @FromBrowser
     record Book(@RequestId String request, int posts) implements Question<Board, Integer> {}
 
     /** As {@link Posts}, answered by another handler. */
     @FromBrowser
     record PostsLater() implements Question<Board, Integer> {}
+
+    @Refusal(status = 409)
+    record Overbooked(long by, List<String> free) {}
 
     record Confirm(Answer<Integer> answer) implements Message<Board> {}
 
@@ -167,8 +171,11 @@ abstract class Board implements Actor<Board>, DomainListener, Lockable {
 
     @Receive
     void book(Book book, Answer<Integer> answer, World world) {
+        if (book.posts() > 100) {
+            throw new RefusedException(new Overbooked(book.posts() - 100, List.of("Monday")));
+        }
         posts(posts() + book.posts());
-        world.send(id(), new Confirm(answer));
+        world.send(book.posts() == 0 ? Id.none() : id(), new Confirm(answer));
     }
 
     @Receive

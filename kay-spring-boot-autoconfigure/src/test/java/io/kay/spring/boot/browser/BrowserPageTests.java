@@ -85,7 +85,7 @@ class BrowserPageTests {
     }
 
     @Test
-    void aPageRepeatsARequestAndIsAnsweredByHandles() throws IOException {
+    void aPageRepeatsARequestAndIsAnsweredOrToldWhyNot() throws IOException {
         ChromeDriver browser = browser();
         try (BoardApplication application = new BoardApplication();
                 BreakingNetwork network = BreakingNetwork.calm(application.address().getPort())) {
@@ -96,6 +96,14 @@ class BrowserPageTests {
                     Promise.all([...books, ask('PostsLater')]).then(all => window.answers = all);""");
 
             await().until(() -> browser.executeScript("return window.answers"), List.of(5L, 5L, "refused", 5L)::equals);
+
+            browser.executeScript("""
+                    const shown = e => Board.Overbooked.is(e) ? `${e.refusal.by} ${e.refusal.free}` : e.message;
+                    Promise.all([103, 103, 0].map(posts => ask('Book', { request: `${posts}`, posts }).catch(shown)))
+                        .then(all => window.failures = all);""");
+
+            await().until(() -> browser.executeScript("return window.failures"),
+                    List.of("3 Monday", "3 Monday", Board.Book.class.getName() + ": the instance failed")::equals);
         } finally {
             browser.quit();
         }

@@ -7,6 +7,7 @@ import org.springframework.beans.factory.annotation.Value;
 
 import io.kay.*;
 import io.kay.annotation.*;
+import io.kay.failure.Refusal;
 
 /** Gives its stock back when it expires, but lives on for as long as a request may be repeated. */
 @ActorType
@@ -18,11 +19,16 @@ public abstract class Cart implements Actor<Cart> {
             implements Question<Cart, Content> {}
     public record Checkout(@RequestId(keep = "24h") String request) implements Question<Cart, Wallet.Receipt> {}
     public record Put(Line line, Answer<Content> answer) implements Message<Cart> {}
-    public record Unpaid(List<Line> lines, String reason, Answer<Wallet.Receipt> answer) implements Message<Cart> {}
+    public record Unpaid(List<Line> lines, Wallet.TooLittle reason, Answer<Wallet.Receipt> answer)
+            implements Message<Cart> {}
     public record Read() implements Question<Cart, Content> {}
     public record Content(List<Line> lines) {}
     public record Line(@MaxLength(20) String sku, int count, int cents) {
         KeyAddress<Product> product() { return new KeyAddress<>(Product.class, sku); }
+    }
+
+    @Refusal(status = 409) public record EmptyCart() {
+        @Override public String toString() { return "The cart is empty or has expired; add an item first"; }
     }
 
     private final Duration hold;
@@ -52,7 +58,7 @@ public abstract class Cart implements Actor<Cart> {
     /** The lines leave with the message, so they can neither expire nor be paid twice meanwhile. */
     @Receive void checkout(Checkout checkout, Answer<Wallet.Receipt> answer, World world) {
         if (lines().isEmpty()) {
-            throw new RefusedException("The cart is empty or has expired; add an item first");
+            throw new RefusedException(new EmptyCart());
         }
         world.send(new Wallet.Open(customer()), new Wallet.Pay(lines().toList(), answer));
         lines().clear();

@@ -2,6 +2,7 @@ package com.example.shop;
 
 import io.kay.*;
 import io.kay.annotation.*;
+import io.kay.failure.Refusal;
 
 /** Each piece of a product is available, held by a cart, or sold. */
 @ActorType
@@ -14,6 +15,10 @@ public abstract class Product implements Actor<Product> {
     public record Restock(int count) implements Message<Product> {}
     public record Read() implements Question<Product, Stock> {}
     public record Stock(long available, long held, long sold) {}
+
+    @Refusal(status = 409) public record OutOfStock(String sku, long available) {
+        @Override public String toString() { return "Only " + available + " of " + sku + " are available"; }
+    }
 
     protected abstract @Key @MaxLength(20) String sku();
     protected abstract int cents();
@@ -31,7 +36,7 @@ public abstract class Product implements Actor<Product> {
 
     @Receive void hold(Hold hold, World world) {
         if (hold.count() > stock().available()) {
-            world.refuse(hold.answer(), "Only " + stock().available() + " of " + sku() + " are available");
+            world.refuse(hold.answer(), new OutOfStock(sku(), stock().available()));
             return;
         }
         change(-hold.count(), hold.count(), 0);

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.kay.*;
 import io.kay.annotation.*;
+import io.kay.failure.Refusal;
 
 @ActorType
 public abstract class Wallet implements Actor<Wallet> {
@@ -13,6 +14,10 @@ public abstract class Wallet implements Actor<Wallet> {
     public record Pay(List<Cart.Line> lines, Answer<Receipt> answer) implements Message<Wallet> {}
     public record Read() implements Question<Wallet, Long> {}
     public record Receipt(List<Cart.Line> lines, long paid, long balance) {}
+
+    @Refusal(status = 402) public record TooLittle(long balance, long total) {
+        @Override public String toString() { return "The wallet has " + balance + " of " + total + " cents"; }
+    }
 
     protected abstract @Key @MaxLength(40) String customer();
     protected abstract long balance();
@@ -31,7 +36,7 @@ public abstract class Wallet implements Actor<Wallet> {
     @Receive void pay(Pay pay, World world) {
         long total = pay.lines().stream().mapToLong(line -> (long) line.count() * line.cents()).sum();
         if (total > balance()) {
-            String reason = "The wallet has " + balance() + " of " + total + " cents; deposit the rest";
+            TooLittle reason = new TooLittle(balance(), total);
             world.send(new Cart.Open(customer()), new Cart.Unpaid(pay.lines(), reason, pay.answer()));
             return;
         }

@@ -9,6 +9,8 @@ import com.example.shop.Product.Stock;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.Question;
+import io.kay.RefusedException;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
@@ -70,13 +72,19 @@ class CartTests {
     void aRefusedCheckoutStaysRefusedAndKeepsTheCart() {
         shop.seeds(20, kay -> {
             addThreePears(kay);
-            assertThatThrownBy(() -> kay.ask(CART, new Cart.Checkout("pay"))).hasMessageContaining("0 of 150");
+            assertRefused(kay, new Cart.Checkout("pay"), new Wallet.TooLittle(0, 150));
 
             kay.ask(WALLET, new Wallet.Deposit("deposit", 500));
 
-            assertThatThrownBy(() -> kay.ask(CART, new Cart.Checkout("pay"))).hasMessageContaining("0 of 150");
+            assertRefused(kay, new Cart.Checkout("pay"), new Wallet.TooLittle(0, 150));
             assertThat(kay.ask(CART, new Cart.Checkout("pay again")).paid()).isEqualTo(150);
+            assertRefused(kay, new Cart.Checkout("and again"), new Cart.EmptyCart());
         });
+    }
+
+    private static void assertRefused(ActorTestKit kay, Question<Cart, ?> question, Record reason) {
+        assertThatThrownBy(() -> kay.ask(CART, question)).isInstanceOfSatisfying(RefusedException.class,
+                refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
     @Test
@@ -84,7 +92,7 @@ class CartTests {
         shop.seeds(20, kay -> {
             Id<Product> pear = addThreePears(kay);
 
-            assertThatThrownBy(() -> kay.ask(CART, new Cart.Add("more", pear, 8))).hasMessageContaining("Only 7");
+            assertRefused(kay, new Cart.Add("more", pear, 8), new Product.OutOfStock("pear", 7));
             assertThatThrownBy(() -> kay.ask(CART, new Cart.Add("less", pear, -1))).hasMessageContaining("1 to 1000");
             assertStock(kay, pear, 7, 3, 0);
         });

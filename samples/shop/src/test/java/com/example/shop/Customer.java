@@ -52,7 +52,7 @@ final class Customer {
     private Outcome post(String path, String json) {
         String key = "request-" + requests.size();
         Outcome outcome = shop.post(path, key, json);
-        assertThat(outcome.status()).as("%s: %s", path, outcome).isIn(200, 422);
+        assertThat(outcome.status()).as("%s: %s", path, outcome).isIn(200, 402, 409);
         requests.add(new Request(path, key, json, outcome));
         return outcome;
     }

@@ -79,7 +79,7 @@ final class Trade implements AutoCloseable {
     private JsonNode post(String path, String json) {
         String key = UUID.randomUUID().toString();
         Outcome outcome = shop.post(path, key, json);
-        assertThat(outcome.status()).as("%s: %s", path, outcome).isIn(200, 422);
+        assertThat(outcome.status()).as("%s: %s", path, outcome).isIn(200, 402, 409);
         requests.add(new Request(path, key, json, outcome));
         return outcome.body();
     }

@@ -3,6 +3,7 @@ package io.kay.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,9 @@ import io.kay.KayException;
 import io.kay.failure.HandlerFailedException;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.LateAnswer;
+import io.kay.message.MessageType;
+import io.kay.message.MessageTypes;
 import io.kay.route.EncodedMessage;
 
 class FailureSummaryTest {
@@ -28,6 +32,20 @@ class FailureSummaryTest {
         assertThat(read.getCause()).hasMessageStartingWith("java.lang.ArithmeticException");
         assertThat(read.panic().subject()).isEqualTo("shop.Pay");
         assertThat(FailureSummary.of(read)).as("passed on").isEqualTo(bytes);
+    }
+
+    @Test
+    void aFailureGivesWayOnlyToWhatSaysMore() {
+        MessageType asked = new MessageTypes(List.of(LateAnswer.CODEC)).all().getFirst();
+        KeptOutcome parked = KeptOutcome.failed(asked, undone, false);
+        KeptOutcome dropped = KeptOutcome.failed(asked, undone, true);
+        KeptOutcome abandoned = KeptOutcome.abandoned(asked, "It has expired");
+        KeptOutcome answer = new KeptOutcome(1, 2, false, new byte[0]);
+        List<KeptOutcome> all = List.of(parked, dropped, abandoned, answer);
+
+        assertThat(all).filteredOn(later -> later.replaces(parked)).containsExactly(dropped, answer);
+        assertThat(all).filteredOn(later -> later.replaces(dropped)).containsExactly(answer);
+        assertThat(all).noneMatch(later -> later.replaces(abandoned) || later.replaces(answer));
     }
 
     /** Such a machine reads an id and a text after REFUSED, and takes UNKNOWN with a payload for a call in doubt. */

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +47,7 @@ import io.kay.link.DomainStreams;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.parking.ParkedMessages;
+import io.kay.parking.run.ParkingLot;
 import io.kay.persistence.Snapshots;
 import io.kay.remote.ClaimedDomain;
 import io.kay.route.KeyedRecipient;
@@ -506,10 +506,10 @@ public class Engine implements ActorSystem {
         return parts.parking.messages();
     }
 
-    /** {@return how many messages are parked in the domains that this system shows, by name of the actor type} */
+    /** {@return what parks messages in each domain that this system shows; none where nothing can be parked} */
     @Internal
-    public Map<String, Long> parkedHere() {
-        return ParkingSetup.counts(shown().stream().map(domain -> domain.parking));
+    public List<ParkingLot> parkingLots() {
+        return shown().stream().flatMap(domain -> domain.parking.lot().stream()).toList();
     }
 
     @Override

@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,7 +54,6 @@ final class ParkingSetup {
 
     private final Set<String> entries;
     private final SetAside setAside;
-    private final Predicate<ActorTypeDefinition<?>> undoes;
     private final boolean on;
     private @Nullable ParkingLot lot;
     private @Nullable Supplier<ParkedMessages> messages;
@@ -70,7 +69,6 @@ final class ParkingSetup {
             Predicate<ActorTypeDefinition<?>> undoes, @Nullable Persistence persistence) {
         this.entries = entries;
         this.setAside = new SetAside(entries, types);
-        this.undoes = undoes;
         String reason = !entries.isEmpty() ? "kay.failures.park (builder: park) is set"
                 : types.stream().anyMatch(undoes) ? "an actor type has the failure policy undo"
                         : hasStored(persistence) ? "the snapshot contains parked messages" : null;
@@ -115,7 +113,7 @@ final class ParkingSetup {
             StoredMessages stored) {
         DomainCalls calls = gate == null ? new DomainCalls() : gate.calls();
         if (lot != null) {
-            lot.connect(partitions, results, calls, stored, type -> undoes.test(type.definition()));
+            lot.connect(partitions, results, callbacks, calls, stored);
         }
         messages = () -> ParkingLot.all(lot, partitions.registry(), calls, results, callbacks);
     }
@@ -156,11 +154,8 @@ final class ParkingSetup {
         return Objects.requireNonNull(messages).get();
     }
 
-    /** How many messages are parked in some domains, by name of the actor type. */
-    static Map<String, Long> counts(Stream<ParkingSetup> domains) {
-        Map<String, Long> sum = new TreeMap<>();
-        domains.flatMap(domain -> Stream.ofNullable(domain.lot))
-                .forEach(lot -> lot.counts().forEach((type, count) -> sum.merge(type, count, Long::sum)));
-        return sum;
+    /** Empty if the domain parks nothing. */
+    Optional<ParkingLot> lot() {
+        return Optional.ofNullable(lot);
     }
 }

@@ -56,6 +56,11 @@ public final class FailedCalls {
         return held;
     }
 
+    /** Withdraws the effects of a call, and returns whether none is left. One that was set aside has had none. */
+    static boolean isUndone(TurnState turn, Throwable thrown) {
+        return turn.undoEffects() || thrown instanceof SetAsideException;
+    }
+
     /** Whether a handler has rejected its message rather than failed, so that a retry would only be rejected again. */
     static boolean isRefusal(Throwable thrown, MessageType handled) {
         return thrown instanceof RefusedException || ExceededLimits.isCause(handled, thrown);
@@ -79,14 +84,14 @@ public final class FailedCalls {
 
     /** Ends a call for one of many instances that are asked, whatever the policy. Returns what to tell the asker. */
     public KayException askedOfMany(Throwable thrown, long instance, EncodedMessage question) {
-        return turn.undoEffects() && !isRefusal(thrown, question.type())
+        return isUndone(turn, thrown) && !isRefusal(thrown, question.type())
                 ? KayException.inDoubt(asked(thrown, instance, question))
                 : panics.failed(thrown, instance, question);
     }
 
     /** Ends the call of one instance for a broadcast, whatever the policy. */
     void broadcast(Throwable thrown, long instance, EncodedMessage message) {
-        if (turn.undoEffects() && !isRemembered(thrown, message)) {
+        if (isUndone(turn, thrown) && !isRemembered(thrown, message)) {
             var _ = sent(thrown, instance, message, message.letter(Envelope.MESSAGE, instance));
         } else {
             var _ = panics.failed(thrown, instance, message);

@@ -53,6 +53,7 @@ final class MessageLoop {
     private final Routing routing;
     private final MessageTypes messages;
     private final DeadLetters deadLetters;
+    private final Parking parking;
     private final PartitionTimers timers;
     private final Panics panics;
     private final MessageBatch batch;
@@ -92,6 +93,7 @@ final class MessageLoop {
         this.requests = passes.requests();
         this.messages = routing.registry().messages();
         this.deadLetters = services.deadLetters();
+        this.parking = services.parking();
         this.timers = services.timers().of(turn.mailbox());
         this.panics = services.panics();
         this.named = new NamedRecipients(store);
@@ -386,7 +388,7 @@ final class MessageLoop {
             requests.awaited().settle(block, offset);
         } else if (isDeferred(from, Envelope.recipient(block, offset))) { // its birth failed before it got a row
             turn.deferred().add(Envelope.recipient(block, offset), block, offset);
-        } else if (isUndeliverable(from, block, offset)) {
+        } else if (isUndeliverable(from, block, offset) && !parking.parkIfRetried(turn, block, offset)) {
             counters.dead++;
             dead(block, offset);
             requests.handles().dead(block, offset);
@@ -578,7 +580,7 @@ final class MessageLoop {
 
     /** Ends the message at an offset, whose handling threw. */
     private void failed(Throwable thrown, InboxReader from, Block block, int offset) {
-        if (!turn.undoEffects() || !failures.takes(thrown, block, offset)) {
+        if (!FailedCalls.isUndone(turn, thrown) || !failures.takes(thrown, block, offset)) {
             panic(thrown, from, block, offset);
         } else if (failures.end(thrown, named.id(block, offset), block, offset)) {
             skipFollower(block, offset);

@@ -2,7 +2,9 @@ package io.kay.turn;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.NoSuchInstanceException;
 import io.kay.message.Block;
+import io.kay.message.Envelope;
 import io.kay.route.BirthPair;
 import io.kay.state.RowView;
 
@@ -27,6 +29,25 @@ public interface Parking {
      */
     boolean park(TurnState turn, byte[] letter, Throwable cause, boolean automatic, @Nullable RowView before,
             @Nullable RowView after);
+
+    /**
+     * The message at an offset has found no instance. If it is a retry, parks it again: only a drop ends it.
+     *
+     * @return whether it is parked
+     * @throws NoSuchInstanceException if it should be parked but cannot, so that a panic keeps it
+     */
+    default boolean parkIfRetried(TurnState turn, Block block, int offset) {
+        if (Envelope.attempts(block, offset) == 0 || equals(NONE)) {
+            return false;
+        }
+        NoSuchInstanceException dead = new NoSuchInstanceException("The retry of a parked message has found no such "
+                + turn.type().name() + ". It is dead, or nobody has the key");
+        if (!park(turn, letter(block, offset), dead, true, null, null)) {
+            throw dead;
+        }
+        turn.counters().handled++;
+        return true;
+    }
 
     /** A copy of the message at an offset, and of its follower if it is a birth that has one. */
     static byte[] letter(Block block, int offset) {

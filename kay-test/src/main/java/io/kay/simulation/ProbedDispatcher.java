@@ -15,6 +15,7 @@ import io.kay.dispatch.AlarmDefinition;
 import io.kay.dispatch.Dispatcher;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
+import io.kay.route.RegisteredType;
 import io.kay.state.AlarmClock;
 import io.kay.state.Rows;
 import io.kay.state.StateReader;
@@ -27,12 +28,14 @@ final class ProbedDispatcher extends Dispatcher {
     private final Dispatcher generated;
     private final List<MessageCodec<?>> handled;
     private final List<AlarmDefinition> alarms;
+    private final RegisteredType<?> type;
     private final int step;
     private Id<?> self = Id.none();
 
     ProbedDispatcher(SimulationProbe probe, TurnState turn, Dispatcher generated) {
         this.probe = probe;
         this.generated = generated;
+        this.type = turn.type();
         this.handled = turn.type().definition().handled();
         this.alarms = turn.type().definition().alarms();
         this.step = turn.store().layout().step();
@@ -76,6 +79,11 @@ final class ProbedDispatcher extends Dispatcher {
         probe.sender(recipient);
         try {
             return handler.apply(new ProbedWorld(world, recipient, probe));
+        } catch (Throwable thrown) { // rethrown; under the policy undo nothing else would tell the test
+            if (type.undoes()) {
+                probe.faults().undone(new UndoneCall(type.name(), message, thrown));
+            }
+            throw thrown;
         } finally {
             probe.sender(Id.none());
         }

@@ -4,10 +4,16 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.LimitExceededException;
+import io.kay.RefusedException;
+import io.kay.api.Internal;
+import io.kay.turn.SetAsideException;
+
 /** Faults to inject into a simulation, all of them possible in a real system. Initially all off. One thread. */
 public final class SimulationFaults {
 
     private double delay;
+    private @Nullable UndoneCall undone;
     private double reorder;
     private double crash;
     private boolean mayCrash;
@@ -124,5 +130,21 @@ public final class SimulationFaults {
             panicOn = null;
             throw new PlannedPanic("planned for a message like " + message);
         }
+    }
+
+    /** A refusal is no failure. Only the first of a step is kept, as it ends the test. */
+    void undone(UndoneCall call) {
+        if (undone == null && !(call.cause() instanceof RefusedException || call.cause() instanceof SetAsideException
+                || call.cause() instanceof LimitExceededException)) {
+            undone = call;
+        }
+    }
+
+    /** {@return the first call that has failed under the policy undo since this was last called; null if none has} */
+    @Internal
+    public @Nullable UndoneCall takeUndone() {
+        UndoneCall first = undone;
+        undone = null;
+        return first;
     }
 }

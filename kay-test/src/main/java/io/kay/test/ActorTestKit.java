@@ -26,6 +26,7 @@ import io.kay.Spawning;
 import io.kay.engine.Engine;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.EngineModule;
+import io.kay.parking.ParkedMessage;
 import io.kay.simulation.SimulatedNetwork;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.SimulationFaults;
@@ -45,6 +46,8 @@ public final class ActorTestKit implements AutoCloseable {
     static {
         EngineModule.shareWith(ActorTestKit.class);
     }
+
+    private static final int MOST_PARKED = 10_000;
 
     private final int machine;
     private final TestRun run;
@@ -396,13 +399,52 @@ public final class ActorTestKit implements AutoCloseable {
     }
 
     /**
-     * From now on, a handler that throws panics the system instead of failing the test.
+     * From now on, a handler that throws panics the system instead of failing the test. This includes
+     * {@link #allowFailures}.
      *
      * @return this
      */
     public ActorTestKit allowPanics() {
         run.allowPanics();
         return this;
+    }
+
+    /**
+     * From now on, a call that is undone and a message that is parked do not fail the test. A panic still does.
+     *
+     * @return this
+     */
+    public ActorTestKit allowFailures() {
+        run.allowFailures();
+        return this;
+    }
+
+    /** {@return the oldest 10,000 parked messages of all machines} First runs until nothing is left to do. */
+    public List<ParkedMessage> parked() {
+        run.toRest();
+        return await("parked()", run.engine(machine).parked().list(MOST_PARKED));
+    }
+
+    /**
+     * Runs until nothing is left to do, and then sends parked messages again. They are handled in the next steps.
+     *
+     * @param which selects them
+     * @return their number
+     */
+    public long retryParked(Predicate<? super ParkedMessage> which) {
+        run.toRest();
+        return await("retryParked", run.engine(machine).parked().retry(which));
+    }
+
+    /**
+     * Runs until nothing is left to do, and then gives parked messages up.
+     *
+     * @param which selects them
+     * @return their number
+     */
+    public long dropParked(Predicate<? super ParkedMessage> which) {
+        run.toRest();
+        return await("dropParked", run.engine(machine).parked().drop(which));
     }
 
     /** {@return the faults to inject in this run; none at first} */

@@ -11,6 +11,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.link.DomainIdentity;
 import io.kay.route.GuestType;
 import io.kay.simulation.CrashingSystem;
@@ -30,6 +31,7 @@ public final class ActorTestKitBuilder {
     private final Map<Class<?>, Object> dependencies = new LinkedHashMap<>();
     private Consumer<? super ActorSystemBuilder> settings = _ -> {
     };
+    private FailurePolicy policy = FailurePolicy.PANIC;
     private int machines = 1;
     private boolean commits;
 
@@ -71,6 +73,18 @@ public final class ActorTestKitBuilder {
      */
     public ActorTestKitBuilder settings(Consumer<? super ActorSystemBuilder> value) {
         settings = value;
+        return this;
+    }
+
+    /**
+     * Sets what happens when a handler throws, as {@code kay.failures.policy} does. A handler that throws still fails the
+     * test, unless that calls {@link ActorTestKit#allowFailures}.
+     *
+     * @param value for the actor types without {@link io.kay.failure.OnFailure}; a panic by default
+     * @return this
+     */
+    public ActorTestKitBuilder failurePolicy(FailurePolicy value) {
+        policy = value;
         return this;
     }
 
@@ -193,7 +207,7 @@ public final class ActorTestKitBuilder {
     }
 
     private ActorSystemBuilder builder(int machine) {
-        ActorSystemBuilder builder = new ActorSystemBuilder().workers(WORKERS).blockBytes(BLOCK_BYTES);
+        ActorSystemBuilder builder = new ActorSystemBuilder().workers(WORKERS).blockBytes(BLOCK_BYTES).failurePolicy(policy);
         settings.accept(builder);
         if (machines > 1) {
             builder.domain(new DomainIdentity(machine, 1, machine, Map.of()));

@@ -10,10 +10,14 @@ import io.kay.KeyedSpawning;
 import io.kay.Panic;
 import io.kay.engine.Engine;
 import io.kay.guard.Text;
+import io.kay.parking.run.ParkingLot;
+import io.kay.parking.run.ParkingReport;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.SimulationFaults;
 import io.kay.simulation.Trace.Event;
+import io.kay.simulation.UndoneCall;
+import io.kay.turn.SetAsideException;
 
 /** Runs the steps of a test, whose systems share one simulation, and finds what it expects. For one thread. */
 final class TestRun {
@@ -27,6 +31,7 @@ final class TestRun {
     private final String replay;
     private final Probes probes;
     private boolean panicsAllowed;
+    private boolean failuresAllowed;
 
     /**
      * @param engines one for each machine
@@ -79,13 +84,36 @@ final class TestRun {
         panicsAllowed = true;
     }
 
+    void allowFailures() {
+        failuresAllowed = true;
+    }
+
     /** Runs one step and returns whether there was one. Fails the test if a handler threw unexpectedly. */
     boolean step() {
         boolean done = simulation.step();
         for (int machine = 0; !panicsAllowed && machine < engines.size(); machine++) {
             requireNoPanic(engine(machine));
         }
+        UndoneCall undone = simulation.faults().takeUndone();
+        if (undone != null) {
+            requireExpected(undone.type() + " failed on " + Text.of(undone.message()), undone.cause());
+        }
+        for (int machine = 0; machine < engines.size(); machine++) {
+            engine(machine).parkingLots().forEach(this::requireNoneParked);
+        }
         return done;
+    }
+
+    private void requireNoneParked(ParkingLot lot) {
+        for (ParkingReport parked = lot.takeReport(); parked != null; parked = lot.takeReport()) {
+            requireExpected(Text.of(parked.message()) + " to " + parked.type() + " is parked", parked.cause());
+        }
+    }
+
+    private void requireExpected(String failure, Throwable cause) {
+        if (!failuresAllowed && !panicsAllowed && !isPlanned(cause) && !(cause instanceof SetAsideException)) {
+            throw failure(failure + ": " + Text.of(cause) + "; call allowFailures() if the test expects that", cause);
+        }
     }
 
     private void requireNoPanic(Engine engine) {

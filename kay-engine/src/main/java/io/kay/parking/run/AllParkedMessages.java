@@ -45,18 +45,19 @@ final class AllParkedMessages implements ParkedMessages {
     private static final Pattern ID = Pattern.compile("(\\d{1,4})-(\\d{1,18})");
 
     private final Registry registry;
-    private final DomainCalls calls;
+    private final @Nullable DomainCalls calls;
     private final DomainCalls.@Nullable Service own;
     private final Results results;
     private final Callbacks callbacks;
     private final Map<String, MessageCodec<?>> codecs = new HashMap<>();
 
     /**
-     * The messages of all domains that one can reach.
+     * The messages that one domain sees.
      *
+     * @param calls null to leave the other domains out
      * @param own null if this domain parks nothing
      */
-    AllParkedMessages(Registry registry, DomainCalls calls, DomainCalls.@Nullable Service own, Results results,
+    AllParkedMessages(Registry registry, @Nullable DomainCalls calls, DomainCalls.@Nullable Service own, Results results,
             Callbacks callbacks) {
         this.registry = registry;
         this.calls = calls;
@@ -168,7 +169,7 @@ final class AllParkedMessages implements ParkedMessages {
     }
 
     private List<Integer> domains() {
-        return Stream.concat(Stream.of(registry.domain()), registry.others().all().stream())
+        return Stream.concat(Stream.of(registry.domain()), calls == null ? Stream.empty() : registry.others().all().stream())
                 .filter(domain -> !registry.fronts().contains(domain))
                 .sorted()
                 .toList();
@@ -271,7 +272,7 @@ final class AllParkedMessages implements ParkedMessages {
         CompletableFuture<T> result = new CompletableFuture<>();
         UserCode.whenDone(
                 domain == registry.domain() && own != null ? own.answer(request.bytes())
-                        : calls.call(domain, ParkedProtocol.SERVICE, request.bytes(), TIMEOUT),
+                        : Objects.requireNonNull(calls).call(domain, ParkedProtocol.SERVICE, request.bytes(), TIMEOUT),
                 (response, failure) -> callbacks.run(() -> UserCode.complete(result, UserCode.call(() -> {
                     if (response != null) {
                         return Bytes.read(response, in -> {

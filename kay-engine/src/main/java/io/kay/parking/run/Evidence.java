@@ -3,7 +3,9 @@ package io.kay.parking.run;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ record Evidence(long micros, String causeClass, String causeMessage, String trac
     private static final int STATE_BYTES = 2048;
     private static final int TRACE_LENGTH = 1024;
     private static final String LEFT_OUT = "(too large to keep)";
+    /** The trace ids of W3C's and B3's headers, and of the MDC. */
+    private static final Pattern TRACE_ID =
+            Pattern.compile("(?i)(?:traceparent=\\p{XDigit}{2}-|\\bb3=|trace-?id=)(\\p{XDigit}{16,32})");
 
     static Evidence of(long micros, Throwable cause, @Nullable TraceContext trace, @Nullable RowView before,
             @Nullable RowView after) {
@@ -79,6 +84,11 @@ record Evidence(long micros, String causeClass, String causeMessage, String trac
         return Bytes.read(bytes, in -> new Evidence(in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(),
                 (SequencedMap<String, Object>) ShownValues.read(in),
                 (SequencedMap<String, Object>) ShownValues.read(in)));
+    }
+
+    /** The id of the trace in the text of a context. */
+    static Optional<String> traceId(String context) {
+        return TRACE_ID.matcher(context).results().findFirst().map(found -> found.group(1));
     }
 
     /** The context in which a retry is sent. */

@@ -1,6 +1,9 @@
 package io.kay.parking.run;
 
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +15,7 @@ import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
+import io.kay.message.TraceContext;
 import io.kay.parking.ParkedMessage;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
@@ -20,6 +24,8 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.state.RowView;
 import io.kay.turn.Parking;
+import io.kay.turn.Partition;
+import io.kay.turn.Partitions;
 import io.kay.turn.TurnState;
 
 /** Takes failed messages from the turns of one domain, and spawns an instance of {@link Parked} for each. Any worker. */
@@ -27,16 +33,24 @@ final class Intake implements Parking {
 
     private static final Logger LOG = LoggerFactory.getLogger(ParkedMessage.class);
 
+    private static final int KEPT_REPORTS = 64;
+
     private final Registry registry;
     private final TimeSource time;
     private final Occupancy occupancy;
     private final StackTraces traces;
-    private final Map<RegisteredType<?>, Reports> reports = new ConcurrentHashMap<>();
+    private final Map<Kind, Reports> reports = new ConcurrentHashMap<>();
+    private final Queue<ParkingReport> forTests = new ArrayBlockingQueue<>(KEPT_REPORTS);
 
-    /** Lets one line a second for an actor type into the log. */
+    private @Nullable Partitions partitions;
+
+    /** A flood of one kind of failure must not hide the first of another kind. */
+    private record Kind(RegisteredType<?> type, String messageClass, Class<?> cause) {}
+
+    /** Lets one line in ten seconds into the log. */
     private static final class Reports {
 
-        private static final long PAUSE_NANOS = 1_000_000_000;
+        private static final long PAUSE_NANOS = 10_000_000_000L;
 
         private long total;
         private long reported;
@@ -61,13 +75,19 @@ final class Intake implements Parking {
         this.traces = traces;
     }
 
+    /** Before the first turn. */
+    void connect(Partitions all) {
+        partitions = all;
+    }
+
     @Override
     public boolean park(TurnState turn, byte[] letter, Throwable cause, boolean automatic, @Nullable RowView before,
             @Nullable RowView after) {
         UserCode.Outcome<Letter> parked = UserCode.call(() -> spawn(turn, letter, cause, automatic, before, after));
         Letter taken = parked.value();
         if (taken != null) {
-            UserCode.log(() -> report(turn.type(), taken, cause));
+            UserCode.log(() -> failHandles(turn, taken, cause));
+            UserCode.log(() -> report(turn, taken, cause));
         } else if (parked.failure() != null) {
             Throwable failure = parked.failure();
             UserCode.log(() -> LOG.error("A message to {} could not be parked", turn.type().name(), failure));
@@ -104,14 +124,38 @@ final class Intake implements Parking {
         return letter;
     }
 
-    private void report(RegisteredType<?> type, Letter letter, Throwable cause) {
-        long others = reports.computeIfAbsent(type, _ -> new Reports()).add(time.nanoTime());
+    @Nullable
+    ParkingReport takeReport() {
+        return forTests.poll();
+    }
+
+    private void failHandles(TurnState turn, Letter letter, Throwable cause) {
+        Partition partition = Objects.requireNonNull(partitions)
+                .of(turn.type())
+                .stream()
+                .filter(each -> each.turn().equals(turn))
+                .findAny()
+                .orElseThrow();
+        letter.parts().forEach(part -> partition.requests().handles().parked(part.to(), part.message(), cause));
+    }
+
+    private void report(TurnState turn, Letter letter, Throwable cause) {
+        RegisteredType<?> type = turn.type();
+        if (time.isVirtual()) {
+            EncodedMessage message = letter.last().message();
+            var _ = forTests.offer(new ParkingReport(type.name(),
+                    EncodedMessage.shown(message.type(), EncodedMessage.open(message.payload()), 0), cause));
+        }
+        long others = reports.computeIfAbsent(new Kind(type, letter.messageClass(), cause.getClass()),
+                _ -> new Reports()).add(time.nanoTime());
         if (others >= 0) {
             long to = letter.last().to();
-            LOG.warn("{}{} did not handle {}. The message is parked{}. Retry or drop it by ParkedMessages, or at"
+            TraceContext trace = turn.runner().outbox().trace();
+            LOG.error("{}{} did not handle {}{}. The message is parked{}. Retry or drop it by ParkedMessages, or at"
                     + " /actuator/kay/parked", type.name(), KeySuffix.isNamedBy(to) ? "" : " " + new Id<>(to),
-                    letter.messageClass(), others == 0 ? "" : ", as were " + others + " others since the last report",
-                    Text.loggable(cause));
+                    letter.messageClass(),
+                    Evidence.traceId(trace == null ? "" : trace.text()).map(id -> " in trace " + id).orElse(""),
+                    others == 0 ? "" : ", as were " + others + " like it since the last report", Text.loggable(cause));
         }
     }
 }

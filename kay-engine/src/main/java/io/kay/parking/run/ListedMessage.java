@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.regex.Pattern;
 
 import io.kay.Id;
 import io.kay.guard.UserCode;
@@ -18,10 +17,6 @@ import io.kay.state.RowAlarm;
 
 /** A parked message as users see it. It decodes only what they ask for. Immutable. */
 final class ListedMessage implements ParkedMessage {
-
-    /** The trace ids of W3C's and B3's headers, and of the MDC. */
-    private static final Pattern TRACE_ID =
-            Pattern.compile("(?i)(?:traceparent=\\p{XDigit}{2}-|\\bb3=|trace-?id=)(\\p{XDigit}{16,32})");
 
     private final int domain;
     private final ParkedEntry entry;
@@ -141,7 +136,7 @@ final class ListedMessage implements ParkedMessage {
 
     @Override
     public Optional<String> traceId() {
-        return TRACE_ID.matcher(evidence().trace()).results().findFirst().map(found -> found.group(1));
+        return Evidence.traceId(evidence().trace());
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.kay.parking.run;
 
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +13,6 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainCalls;
 import io.kay.parking.ParkedMessages;
 import io.kay.reply.Results;
-import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.store.ChunkStorage;
@@ -38,7 +36,7 @@ public final class ParkingLot {
     private @Nullable Built built;
 
     private record Built(Partition partition, ParkedRows rows, Retries retries, ParkedService service,
-            ParkedConversion conversion) {}
+            ParkedConversion conversion, ParkedMessages messages) {}
 
     /** The lot of a domain that has the {@link #TYPE}. */
     public ParkingLot(Routing routing, ChunkStorage storage, TimeSource time) {
@@ -56,20 +54,21 @@ public final class ParkingLot {
      * The second step, before anything is restored.
      *
      * @param stored the messages of the snapshot
-     * @param undoes whether an actor type undoes failed calls
      */
-    public void connect(Partitions partitions, Results results, DomainCalls calls, StoredMessages stored,
-            Predicate<RegisteredType<?>> undoes) {
+    public void connect(Partitions partitions, Results results, Callbacks callbacks, DomainCalls calls,
+            StoredMessages stored) {
         Registry registry = routing.registry();
         Partition partition =
                 partitions.of(registry.spawned(registry.messages().ofClass(ParkedBirth.class))).getFirst();
+        intake.connect(partitions);
         ParkedRows rows = new ParkedRows(partition.store(), registry, occupancy, traces);
-        Retries retries = new Retries(partition, rows, routing, undoes);
+        Retries retries = new Retries(partition, rows, routing);
         ParkedConversion conversion = new ParkedConversion(stored, registry, occupancy);
-        built = new Built(partition, rows, retries, new ParkedService(partition, rows, retries, registry, results),
-                conversion);
+        ParkedService service = new ParkedService(partition, rows, retries, registry, results);
+        built = new Built(partition, rows, retries, service, conversion,
+                new AllParkedMessages(registry, null, service, results, callbacks));
         stored.convertInside(ParkedBirth.class, conversion::birth);
-        calls.serve(ParkedProtocol.SERVICE, built.service);
+        calls.serve(ParkedProtocol.SERVICE, service);
     }
 
     private Built built() {
@@ -102,6 +101,16 @@ public final class ParkingLot {
     /** How many messages are parked, by name of the actor type. Any thread. */
     public Map<String, Long> counts() {
         return occupancy.counts();
+    }
+
+    /** The parked messages of this domain alone. */
+    public ParkedMessages messages() {
+        return built().messages;
+    }
+
+    /** Takes the oldest report that nobody has taken; null if there is none. Only a simulation keeps them. */
+    public @Nullable ParkingReport takeReport() {
+        return intake.takeReport();
     }
 
     /**

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,10 @@ import io.kay.state.RowAlarm;
 import io.kay.turn.Partition;
 import io.kay.turn.TurnState;
 
-/** The handlers of {@link Parked}. A retry sends the message and ends its instance in one step. Owner only. */
+/**
+ * The handlers of {@link Parked}. A retry sends the message and ends its instance in one step. Nothing is retried
+ * automatically for a type that does not undo failed calls, as it would end in a panic. Owner only.
+ */
 final class Retries {
 
     /** The delay after the first, second and third failure, in microseconds. */
@@ -37,24 +39,17 @@ final class Retries {
     private final ParkedRows rows;
     private final Registry registry;
     private final boolean traced;
-    private final Predicate<RegisteredType<?>> undoes;
     /** The retries under way, oldest first, by the hash of their letter. Equal letters take the following hashes. */
     private final SequencedMap<Long, Sent> sent = new LinkedHashMap<>();
 
     private record Sent(long number, long micros) {}
 
-    /**
-     * The handlers of one domain.
-     *
-     * @param undoes whether a type undoes failed calls. For any other, an automatic retry would end in a panic
-     */
-    Retries(Partition partition, ParkedRows rows, Routing routing, Predicate<RegisteredType<?>> undoes) {
+    Retries(Partition partition, ParkedRows rows, Routing routing) {
         this.partition = partition;
         this.turn = partition.turn();
         this.rows = rows;
         this.registry = routing.registry();
         this.traced = routing.tracing() != null;
-        this.undoes = undoes;
     }
 
     /** Keeps a message. Returns when it is to be retried, or {@link RowAlarm#UNSET}. */
@@ -63,7 +58,7 @@ final class Retries {
         long failed = Evidence.read(birth.evidence()).micros();
         Sent earlier = birth.attempts() > 1 ? earlier(letter, birth.attempts() - 1) : null;
         rows.fill(rows.find(id), earlier == null ? Math.max(failed, rows.newest() + 1) : earlier.number, letter, birth);
-        return birth.automatic() && birth.attempts() <= BACKOFF.length && undoes.test(letter.recipientType(registry))
+        return birth.automatic() && birth.attempts() <= BACKOFF.length && letter.recipientType(registry).undoes()
                 ? failed + BACKOFF[birth.attempts() - 1]
                 : RowAlarm.UNSET;
     }
@@ -106,7 +101,7 @@ final class Retries {
         int row = rows.find(id);
         Letter letter = rows.letter(row);
         RegisteredType<?> type = letter.recipientType(registry);
-        if (!undoes.test(type)) {
+        if (!type.undoes()) {
             return RowAlarm.UNSET;
         }
         if (type.isPaused()) {
@@ -120,7 +115,7 @@ final class Retries {
     void started() {
         var _ = retry(row -> {
             RegisteredType<?> type = rows.letter(row).recipientType(registry);
-            return rows.isAutomatic(row) && rows.nextRetry(row) == RowAlarm.UNSET && undoes.test(type)
+            return rows.isAutomatic(row) && rows.nextRetry(row) == RowAlarm.UNSET && type.undoes()
                     && !type.isPaused();
         });
     }
@@ -134,6 +129,7 @@ final class Retries {
     int drop(IntPredicate which) {
         return end(which, (row, letter) -> {
             rows.handOnStackTrace(row);
+            letter.parts().forEach(part -> partition.requests().handles().dropped(part.to(), part.message(), null));
             rows.exclude(row, letter);
         });
     }

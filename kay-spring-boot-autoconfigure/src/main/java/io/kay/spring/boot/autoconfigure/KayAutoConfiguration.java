@@ -21,6 +21,7 @@ import io.kay.PanicListener;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
+import io.kay.parking.ParkedMessages;
 import io.kay.remote.DomainStore;
 
 /**
@@ -65,6 +66,13 @@ public final class KayAutoConfiguration {
     @ConditionalOnMissingBean
     Inspector kayInspector(Engine engine) {
         return engine.inspector();
+    }
+
+    @Bean
+    @ConditionalOnBean(Engine.class)
+    @ConditionalOnMissingBean
+    ParkedMessages kayParkedMessages(Engine engine) {
+        return engine.parked();
     }
 
     @Bean

@@ -111,6 +111,10 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
         }
         builder.withDetail("machine", clustered.machine())
                 .withDetail("machines", List.copyOf(table.machines().keySet()));
+        long parked = clustered.systems().stream().map(Engine::inspector).mapToLong(KayHealthIndicator::parked).sum();
+        if (parked > 0) {
+            builder.withDetail("parked", parked);
+        }
         findings.report(builder, aggregator);
     }
 

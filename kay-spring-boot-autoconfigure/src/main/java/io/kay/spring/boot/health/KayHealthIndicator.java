@@ -20,6 +20,7 @@ import io.kay.inspect.Inspector;
 import io.kay.inspect.PersistenceView;
 import io.kay.inspect.SystemView;
 import io.kay.inspect.TypeView;
+import io.kay.parking.run.Parked;
 
 /**
  * The health of an actor system. It is up while the system runs, and down while the system is panicked or cannot save
@@ -72,10 +73,19 @@ public final class KayHealthIndicator extends AbstractHealthIndicator {
                         .mapToLong(TypeView.Counters::instances)
                         .sum())
                 .withDetail("workers", system.workers().size());
+        long parked = parked(inspector);
+        if (parked > 0) {
+            builder.withDetail("parked", parked);
+        }
         List<SlowCall> slow = inspector.slowCalls();
         if (!slow.isEmpty()) {
             builder.withDetail("slow", slow.stream().map(KayHealthIndicator::text).toList());
         }
+    }
+
+    /** Parked messages are no reason to be down: a restart would not help, and all else is served. */
+    static long parked(Inspector inspector) {
+        return inspector.type(Parked.NAME).map(type -> type.counters().instances()).orElse(0L);
     }
 
     private static String text(SlowCall call) {

@@ -37,9 +37,22 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
                                 viewer))
                         : own.instanceWithKey(type, key, viewer.shown());
             }
+            case Target.AllParked which -> {
+                var _ = own.parked(which);
+                yield ofAll(path, query, viewer);
+            }
+            case Target.Parked(String id) -> ofDomain(new ViewRequest(domainOfParked(id), path, query, viewer));
             case Target each when own.isFront() && needsDomain(each) -> ofAll(path, query, viewer);
             default -> SystemRoutes.read(own, target, query, viewer.shown());
         };
+    }
+
+    static int domainOfParked(String id) {
+        Integer domain = Target.Parked.domain(id);
+        if (domain == null) {
+            throw KayEndpointException.notFound("This is not the id of a parked message; see parked");
+        }
+        return domain;
     }
 
     /** A front lists the panics of its pod as its own. */

@@ -45,6 +45,7 @@ public class KayEndpoint {
     private final Inspector inspector;
     private final StateSanitizer sanitizer;
     private final PanicOperations panics;
+    private final ParkedOperations parked;
     private final InstanceOperations instances;
     private final TypeOperations ofType;
     private final SnapshotOperations snapshots;
@@ -94,6 +95,7 @@ public class KayEndpoint {
         this.inspector = inspector;
         this.sanitizer = new StateSanitizer(sanitizingFunctions);
         this.panics = new PanicOperations(system, sanitizer, waiting);
+        this.parked = new ParkedOperations(system, sanitizer, waiting);
         this.instances = new InstanceOperations(system, inspector, keys, sanitizer, waiting);
         this.ofType = new TypeOperations(instances, inspector, sanitizer, waiting);
         this.snapshots = new SnapshotOperations(system, inspector, waiting);
@@ -305,6 +307,18 @@ public class KayEndpoint {
     Id<?> idWithKey(String type, String key) {
         String name = requireType(type).name();
         return cluster == null ? instances.idWithKey(name, key) : KeySearch.find(instances, cluster, name, key);
+    }
+
+    ParkedOperations parked() {
+        return parked;
+    }
+
+    /** The same, after a check of the actor type that a path names. */
+    ParkedOperations parked(Target.AllParked which) {
+        if (which.type() != null) {
+            requireType(which.type());
+        }
+        return parked;
     }
 
     SampleOperations samples() {

@@ -36,6 +36,9 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * {@code action} cancel ends</li>
  * <li>{@code /panics}: the unresolved panics; {@code /panics/1}: the evidence of one. POST with an {@code action}
  * resolves that panic, or at {@code /panics} all, filtered by {@code type} and {@code exception} if given</li>
+ * <li>{@code /parked?limit=…}: the oldest parked messages; {@code /parked/types/Car} and {@code /parked/classes/Car.Enter}:
+ * some of them; {@code /parked/0-1767225600000000}: the evidence of one. POST with the {@code action} retry or drop changes
+ * what the path selects, in all domains</li>
  * <li>{@code /snapshots}: the snapshots and the journal, POST takes a snapshot; {@code /snapshots/…}: one snapshot</li>
  * <li>{@code /cluster}: the machines and domains of the cluster. POST takes the {@code action} snapshot or roll-back.
  * POST at {@code /cluster/domains/1} takes a {@code machine} to move it to, or the {@code action} give-up; at
@@ -135,6 +138,9 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             @Nullable String exception, @Nullable String machine) {
         Principal principal = securityContext.getPrincipal();
         String user = principal == null ? "" : principal.getName();
+        if (delegate.isClustered() && path.length > 0 && path[0].equals("parked")) {
+            return respond(() -> changeParked(path, new Change(action, type, exception, null), user));
+        }
         if (Target.parse(path) instanceof Target.OfDomain(int domain, Target _) && delegate.isClustered()
                 && !delegate.requireCluster().runsHere(domain)) {
             var request =
@@ -145,6 +151,29 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
         }
         return respond(() -> PanicAuditListener.callAs(user,
                 () -> write(delegate, Target.parse(path), new Change(action, type, exception, machine))));
+    }
+
+    private OperationResponseBody changeParked(String[] path, Change change, String user) {
+        String action = ParkedOperations.action(change.action);
+        Target target = Target.parse(path);
+        if (target instanceof Target.Parked(String id)) {
+            return changeParked(ClusterRoutes.domainOfParked(id), path, change, user);
+        }
+        if (!(target instanceof Target.AllParked which)) {
+            return write(delegate, target, change);
+        }
+        var _ = delegate.parked(which);
+        var _ = delegate.parked(new Target.AllParked(change.type, null));
+        return ParkedInCluster.change(delegate.requireCluster(), action,
+                domain -> attempt(() -> changeParked(domain, path, change, user)));
+    }
+
+    private OperationResponseBody changeParked(int domain, String[] path, Change change, String user) {
+        ClusterOperations cluster = delegate.requireCluster();
+        return cluster.runsHere(domain) ? write(delegate.domain(domain), Target.parse(path), change)
+                : cluster.views()
+                        .change(new ChangeRequest(domain, List.of(path), change.action, change.type, change.exception,
+                                user), ParkedOperations.CHANGE_TIME.plus(DomainViews.BRIEFLY));
     }
 
     /** What a request asks to change. */
@@ -164,6 +193,10 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
                 delegate.requirePanic(number); // tells of an unknown panic before it tells of an unknown action
                 yield delegate.resolvePanic(number, PanicOperations.action(change.action));
             }
+            case Target.AllParked which -> delegate.parked(which)
+                    .change(which, ParkedOperations.action(change.action),
+                            change.type == null ? null : delegate.requireType(change.type).name(), change.exception);
+            case Target.Parked(String id) -> delegate.parked().change(id, ParkedOperations.action(change.action));
             case Target.Timer(String name) -> {
                 if (!"cancel".equals(change.action)) {
                     throw new IllegalArgumentException("action must be cancel");
@@ -177,7 +210,7 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             case Target.Voters(String names) -> delegate.requireCluster().changeVoters(names, change.action);
             case Target.OfDomain(int number, Target below) -> write(delegate.domain(number), below, change);
             default -> throw KayEndpointException
-                    .notFound("There is nothing to change at this path; try panics, panics/{number}, snapshots,"
+                    .notFound(ParkedInCluster.NOTHING_TO_CHANGE + "; try panics, panics/{number}, parked, parked/{id}, snapshots,"
                             + " timers/{name}, cluster, cluster/domains/{number}, cluster/machines/{name}"
                             + " or cluster/voters/{names}");
         };

@@ -40,7 +40,8 @@ final class KnownParameters {
     static void requireForChange(Target target, Collection<String> given) {
         switch (target) {
             case Target.OfDomain(int _, Target below) -> requireForChange(below, given);
-            case Target.Panics _ -> require(given, List.of("action", "type", "exception"));
+            case Target.Parked _ -> require(given, List.of("action"));
+            case Target.Panics _,Target.AllParked _ -> require(given, List.of("action", "type", "exception"));
             case Target.Domain _ -> require(given, List.of("action", "machine"));
             case Target.Panic _,Target.Timer _,Target.Snapshots _,Target.Cluster _,Target.Machine _,Target.Voters _ ->
                 require(given, List.of("action"));
@@ -56,7 +57,7 @@ final class KnownParameters {
             case Target.OfDomain _ -> toRead(path.subList(3, path.size()));
             case Target.OfAll _ -> toRead(path.subList(1, path.size()));
             case Target.Instances _,Target.Timers _ -> List.of("cursor", "limit");
-            case Target.Pages _,Target.DeadLetters _,Target.Panics _ -> List.of("limit");
+            case Target.Pages _,Target.DeadLetters _,Target.Panics _,Target.AllParked _ -> List.of("limit");
             case Target.Watch _ -> List.of("events");
             case Target.Statistics _ -> List.of("buckets");
             case Target.Top _ -> List.of("k", "order");

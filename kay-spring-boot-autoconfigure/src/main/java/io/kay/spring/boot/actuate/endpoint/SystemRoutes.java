@@ -39,6 +39,8 @@ final class SystemRoutes {
             case Target.Timer(String name) -> delegate.timer(name, show);
             case Target.Panics() -> delegate.panics(show);
             case Target.Panic(long number) -> delegate.panic(number, show);
+            case Target.AllParked which -> delegate.parked(which).page(which, query.limitNumber(), show);
+            case Target.Parked(String id) -> delegate.parked().one(id, show);
             case Target.Snapshots() -> delegate.snapshots();
             case Target.Snapshot(String name) -> delegate.snapshot(name);
             case Target.Cluster() -> delegate.cluster();
@@ -64,7 +66,8 @@ final class SystemRoutes {
                 + " types/{type}/export.csv, types/{type}/export.jsonl, pages,"
                 + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field}, timers,"
                 + " due, rates, flow, handlers, types/{type}/handlers, dead-letters,"
-                + " types/{type}/partitions/{n}/queue, panics, panics/{number}, snapshots, snapshots/{name}, cluster,"
+                + " types/{type}/partitions/{n}/queue, panics, panics/{number}, parked, parked/{id},"
+                + " parked/types/{type}, parked/classes/{class}, snapshots, snapshots/{name}, cluster,"
                 + " cluster/panics, cluster/dead-letters, cluster/types/{type}/instances or cluster/domains/{number}");
     }
 }

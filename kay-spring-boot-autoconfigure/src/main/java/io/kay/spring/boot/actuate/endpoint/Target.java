@@ -3,6 +3,8 @@ package io.kay.spring.boot.actuate.endpoint;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 /** What the path of a request to {@link KayEndpointWebExtension} addresses, below the system. */
 sealed interface Target {
 
@@ -65,6 +67,17 @@ sealed interface Target {
         }
     }
 
+    /** The parked messages to an actor type, or of a class whose name ends so; null selects all. */
+    record AllParked(@Nullable String type, @Nullable String messageClass) implements Target {}
+
+    record Parked(String id) implements Target {
+
+        /** The domain in the id of a parked message; null if the text is no such id. */
+        static @Nullable Integer domain(String id) {
+            return id.matches("[0-9]{1,4}-[0-9]{1,18}") ? Integer.valueOf(id.substring(0, id.indexOf('-'))) : null;
+        }
+    }
+
     record Snapshots() implements Target {}
 
     record Snapshot(String name) implements Target {}
@@ -102,6 +115,13 @@ sealed interface Target {
             case "panics" -> switch (path.length) {
                 case 1 -> new Panics();
                 case 2 -> Panic.of(path[1]);
+                default -> new Nothing();
+            };
+            case "parked" -> switch (path.length) {
+                case 1 -> new AllParked(null, null);
+                case 2 -> new Parked(path[1]);
+                case 3 -> path[1].equals("types") ? new AllParked(path[2], null)
+                        : path[1].equals("classes") ? new AllParked(null, path[2]) : new Nothing();
                 default -> new Nothing();
             };
             case "snapshots" -> switch (path.length) {

@@ -1,5 +1,7 @@
 package io.kay.spring.boot.autoconfigure.metrics;
 
+import java.util.List;
+
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -29,6 +31,7 @@ import io.kay.spring.boot.browser.BrowserGateway;
 import io.kay.spring.boot.metrics.KayBrowserMetrics;
 import io.kay.spring.boot.metrics.KayClusterMetrics;
 import io.kay.spring.boot.metrics.KayMetrics;
+import io.kay.spring.boot.metrics.KayParkingMetrics;
 
 /** Auto-configuration for the meters of the actor system, if there is a {@link MeterRegistry} bean. */
 @AutoConfiguration(
@@ -44,6 +47,18 @@ public final class KayMetricsAutoConfiguration {
     @ConditionalOnMissingBean
     KayMetrics kayMetrics(Inspector inspector, ObjectProvider<DomainStore> store) {
         return new KayMetrics(inspector, store.getIfUnique() != null);
+    }
+
+    @Bean
+    @ConditionalOnBean(Engine.class)
+    KayParkingMetrics kayParkingMetrics(Engine engine, ObjectProvider<DomainsOfMachine> domains) {
+        DomainsOfMachine alone = () -> List.of(engine);
+        return new KayParkingMetrics(engine, domains.getIfAvailable(() -> alone)::systems);
+    }
+
+    /** Keeps the classes of the cluster, which may be missing, out of the signature above. */
+    interface DomainsOfMachine {
+        List<Engine> systems();
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -68,6 +83,11 @@ public final class KayMetricsAutoConfiguration {
         @ConditionalOnMissingBean
         KayClusterMetrics kayClusterMetrics(ClusteredSystem clustered) {
             return new KayClusterMetrics(clustered);
+        }
+
+        @Bean
+        DomainsOfMachine kayDomainsOfMachine(ClusteredSystem clustered) {
+            return clustered::systems;
         }
 
         @Bean

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.message.Envelope;
 import io.kay.message.TraceContext;
+import io.kay.route.Mailbox;
 import io.kay.route.Outbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -29,7 +30,8 @@ final class Retries {
 
     /** The delay after the first, second and third failure, in microseconds. */
     private static final long[] BACKOFF = {1_000_000, 10_000_000, 60_000_000};
-    private static final long WHILE_PAUSED = 10_000_000;
+    private static final long POSTPONED = 10_000_000;
+    private static final int FLOOD = 1000;
     /** How long, and for how many retries, the first failure is remembered. Nothing tells that a retry has succeeded. */
     private static final long REMEMBERED_MICROS = 600_000_000;
     private static final int REMEMBERED = Occupancy.LIMIT;
@@ -93,7 +95,8 @@ final class Retries {
     }
 
     /**
-     * The backoff of a message is over. Behind a panic it would be out of reach of a drop, so it stays parked then.
+     * The backoff of a message is over. Behind a panic or a flood it would be out of reach of a drop, so it stays
+     * parked then.
      *
      * @return {@link RowAlarm#NEVER} if it was sent, and its instance must die; else the new value of its alarm
      */
@@ -104,11 +107,17 @@ final class Retries {
         if (!type.undoes()) {
             return RowAlarm.UNSET;
         }
-        if (type.isPaused()) {
-            return turn.time().micros() + WHILE_PAUSED;
+        if (type.isPaused() || isFlooded(letter)) {
+            return turn.time().micros() + POSTPONED;
         }
         send(row, letter);
         return RowAlarm.NEVER;
+    }
+
+    /** Retries that joined a long inbox of failing messages would fail in circles, and never reach the limit. */
+    private boolean isFlooded(Letter letter) {
+        Mailbox inbox = registry.mailboxOf(letter.last().to());
+        return rows.count() > FLOOD && inbox != null && inbox.user().messages() > FLOOD;
     }
 
     /** Retries the messages whose backoff an earlier process has used up. */

@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.TypeView;
 import io.kay.inspect.TypeView.Counters;
+import io.kay.parking.run.Parked;
 import io.kay.spring.boot.metrics.MeteredSystems.Total;
 
 /**
@@ -77,7 +78,9 @@ public final class KayMetrics implements MeterBinder {
                 .tag("type", NOBODY)
                 .register(registry);
         for (TypeView type : inspector.types()) {
-            new TypeMeters(registry, type.name()).register();
+            if (!type.name().equals(Parked.NAME)) { // not each domain has it; see KayParkingMetrics
+                new TypeMeters(registry, type.name()).register();
+            }
         }
         Gauge.builder("kay.timers", inspector, _ -> systems.each(Inspector::timerCount).sum())
                 .description("Timers that are set, with and without names")

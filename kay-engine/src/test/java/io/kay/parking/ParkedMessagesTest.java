@@ -180,8 +180,9 @@ class ParkedMessagesTest {
     @Test
     void oneMachineListsAndRetriesThoseOfAllEvenIfItParksNothingItself() {
         AtomicInteger machine = new AtomicInteger();
-        test.machines(3).settings(builder -> builder
-                .failurePolicy(machine.getAndIncrement() == 0 ? FailurePolicy.PANIC : FailurePolicy.UNDO));
+        test.machines(3)
+                .settings(builder -> builder
+                        .failurePolicy(machine.getAndIncrement() == 0 ? FailurePolicy.PANIC : FailurePolicy.UNDO));
         try (ActorTestKit kay = test.inOrder().allowFailures()) {
             List<Id<Purse>> purses = IntStream.range(0, 20)
                     .mapToObj(n -> kay.findOrSpawn(new Open("p" + n)))

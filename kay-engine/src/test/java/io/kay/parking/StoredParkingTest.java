@@ -208,6 +208,26 @@ class StoredParkingTest {
     }
 
     @Test
+    void aRetryThatASnapshotFindsInItsInboxKeepsItsAttempts() {
+        parkRingAndStamp(false);
+        try (Engine kay = builder(First.class, false).start()) {
+            Id<Bell> bell = kay.trySpawn(new Bell.Cast()).join();
+            assertThatThrownBy(kay.ask(bell, new Bell.Strike(true))::join).hasCauseInstanceOf(PanickedException.class);
+            assertThat(kay.parked().retry(message -> message.is(First.Ring.class)).join()).isOne();
+        }
+        try (Engine kay = builder(First.class, false).park(Set.of("Ring", "Strike")).start()) {
+            kay.ask(TILL, new First.Total()).join();
+
+            assertThat(kay.parked().list(message -> message.is(First.Ring.class), 5).join())
+                    .extracting(ParkedMessage::attempts)
+                    .containsExactly(2);
+            assertThat(kay.parked().drop(_ -> {
+                throw new AssertionError("of the filter");
+            })).failsWithin(Duration.ofMinutes(1)).withThrowableThat().withMessageContaining("of the filter");
+        }
+    }
+
+    @Test
     void thoseOfARemovedTypeRefuseTheStart() {
         parkRingAndStamp(false);
         ActorSystemBuilder without = new ActorSystemBuilder().actorType(Bell.class)

@@ -57,7 +57,8 @@ final class AllParkedMessages implements ParkedMessages {
      * @param calls null to leave the other domains out
      * @param own null if this domain parks nothing
      */
-    AllParkedMessages(Registry registry, @Nullable DomainCalls calls, DomainCalls.@Nullable Service own, Results results,
+    AllParkedMessages(Registry registry, @Nullable DomainCalls calls, DomainCalls.@Nullable Service own,
+            Results results,
             Callbacks callbacks) {
         this.registry = registry;
         this.calls = calls;
@@ -169,7 +170,8 @@ final class AllParkedMessages implements ParkedMessages {
     }
 
     private List<Integer> domains() {
-        return Stream.concat(Stream.of(registry.domain()), calls == null ? Stream.empty() : registry.others().all().stream())
+        return Stream
+                .concat(Stream.of(registry.domain()), calls == null ? Stream.empty() : registry.others().all().stream())
                 .filter(domain -> !registry.fronts().contains(domain))
                 .sorted()
                 .toList();
@@ -231,7 +233,7 @@ final class AllParkedMessages implements ParkedMessages {
         private CompletableFuture<Boolean> handle(Page page) {
             newest = Math.min(newest, page.newest());
             List<ListedMessage> found =
-                    listed(domain, page).stream().filter(one -> one.number() <= newest).filter(which).toList();
+                    listed(domain, page).stream().filter(one -> one.number() <= newest && which.test(one)).toList();
             long last = page.entries().isEmpty() ? newest : page.entries().getLast().number();
             return (found.isEmpty() ? CompletableFuture.completedFuture(0L) : action.apply(found)).thenApply(count -> {
                 sum += count;

@@ -102,10 +102,12 @@ record Letter(List<Part> parts) {
             outbox.reservePair(registry.lane(BirthPair.in(Id.domain(place), last().to), last().message.type()),
                     BirthPair.bytes(first.message, last().message));
         }
-        long id = registry.isHere(place) ? outbox.ids().of(recipientType(registry), first.message, false).next() : place;
+        long id =
+                registry.isHere(place) ? outbox.ids().of(recipientType(registry), first.message, false).next() : place;
         Attempts.send(outbox, registry, Envelope.SPAWN, id, first.message, attempts);
         if (parts.size() > 1) {
-            Attempts.send(outbox, registry, Envelope.MESSAGE, BirthPair.in(Id.domain(place), last().to), last().message, attempts);
+            Attempts.send(outbox, registry, Envelope.MESSAGE, BirthPair.in(Id.domain(place), last().to), last().message,
+                    attempts);
         }
     }
 }

@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The calls by which any domain reaches the parked messages of another. A request is the ordinal of a {@link Verb} and
+ * The calls by which any domain reaches the parked messages of another. A request is the name of a {@link Verb} and
  * numbers. A response begins with a text that says what has failed, which is empty if nothing has.
  */
 final class ParkedProtocol {
 
     static final String SERVICE = "parked/1";
 
-    /** The ordinal travels. */
     enum Verb {
         /** Takes no number, and gives one. */
         COUNT,
@@ -33,17 +32,21 @@ final class ParkedProtocol {
     record Request(Verb verb, long... numbers) {
 
         byte[] bytes() {
-            ByteBuffer bytes = ByteBuffer.allocate(1 + numbers.length * Long.BYTES).put((byte) verb.ordinal());
-            bytes.asLongBuffer().put(numbers);
-            return bytes.array();
+            return Bytes.of(out -> {
+                out.writeUTF(verb.name());
+                for (long number : numbers) {
+                    out.writeLong(number);
+                }
+            });
         }
 
         static Request read(byte[] request) {
-            ByteBuffer bytes = ByteBuffer.wrap(request);
-            Verb verb = Verb.values()[bytes.get()];
-            long[] numbers = new long[bytes.remaining() / Long.BYTES];
-            bytes.asLongBuffer().get(numbers);
-            return new Request(verb, numbers);
+            return Bytes.read(request, in -> {
+                Verb verb = Verb.valueOf(in.readUTF());
+                long[] numbers = new long[in.available() / Long.BYTES];
+                ByteBuffer.wrap(in.readAllBytes()).asLongBuffer().get(numbers);
+                return new Request(verb, numbers);
+            });
         }
     }
 

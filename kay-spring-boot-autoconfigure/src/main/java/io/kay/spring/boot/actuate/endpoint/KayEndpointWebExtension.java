@@ -210,7 +210,8 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             case Target.Voters(String names) -> delegate.requireCluster().changeVoters(names, change.action);
             case Target.OfDomain(int number, Target below) -> write(delegate.domain(number), below, change);
             default -> throw KayEndpointException
-                    .notFound(ParkedInCluster.NOTHING_TO_CHANGE + "; try panics, panics/{number}, parked, parked/{id}, snapshots,"
+                    .notFound(ParkedInCluster.NOTHING_TO_CHANGE
+                            + "; try panics, panics/{number}, parked, parked/{id}, snapshots,"
                             + " timers/{name}, cluster, cluster/domains/{number}, cluster/machines/{name}"
                             + " or cluster/voters/{names}");
         };

@@ -53,7 +53,7 @@ final class ParkedOperations {
 
     /** Refuses any action but retry and drop. */
     static String action(@Nullable String name) {
-        if (!"retry".equals(name) && !"drop".equals(name)) {
+        if (name == null || !(name.equals("retry") || name.equals("drop"))) {
             throw new IllegalArgumentException("action must be retry or drop");
         }
         return name;
@@ -121,7 +121,8 @@ final class ParkedOperations {
 
     private static KayEndpointException notParked() {
         return KayEndpointException
-                .notFound("No message with this id is parked. It was handled or dropped, or is being retried; see parked");
+                .notFound(
+                        "No message with this id is parked. It was handled or dropped, or is being retried; see parked");
     }
 
     private Entry entry(ParkedMessage one, boolean showValues) {
@@ -137,7 +138,8 @@ final class ParkedOperations {
 
     private Map<String, @Nullable Object> state(ParkedMessage one, Map<String, Object> fields, boolean showValues) {
         Map<String, @Nullable Object> shown = new LinkedHashMap<>();
-        fields.forEach((name, value) -> shown.put(name, sanitizer.sanitize(one.type() + "." + name, value, showValues)));
+        fields.forEach(
+                (name, value) -> shown.put(name, sanitizer.sanitize(one.type() + "." + name, value, showValues)));
         return shown;
     }
 }

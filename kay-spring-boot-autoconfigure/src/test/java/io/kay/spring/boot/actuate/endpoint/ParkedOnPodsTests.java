@@ -52,7 +52,8 @@ class ParkedOnPodsTests {
 
     private static RunningCity pod(String name, String park) {
         return new RunningCity(new Class<?>[] {Connected.class}, "kay.packages=io.kay.vault", "kay.workers=1",
-                "kay.failures.park=" + park, "kay.store.type=jdbc", "kay.store.jdbc.timeout=1m", "kay.commits.enabled=true",
+                "kay.failures.park=" + park, "kay.store.type=jdbc", "kay.store.jdbc.timeout=1m",
+                "kay.commits.enabled=true",
                 "kay.cluster.enabled=true", "kay.cluster.domains=2", "kay.cluster.machine=" + name,
                 "kay.cluster.host=127.0.0.1", "kay.cluster.port=" + FreePorts.two(), "kay.cluster.detection=1m",
                 "management.endpoint.kay.show-values=always", "management.endpoint.kay.access=unrestricted");

@@ -38,7 +38,7 @@ class FailedMessagesTest {
 
     private final Stage stage = new Stage();
     private final List<String> seen = stage.notes.seen;
-    private ActorTestKit kay = stage.kit().inOrder();
+    private ActorTestKit kay = stage.kit().inOrder().allowFailures();
     private Id<Doer> doer = kay.spawn(new Doer.Begin(0));
 
     @AfterEach
@@ -453,6 +453,7 @@ class FailedMessagesTest {
     @Test
     void acrossDomainsAQuestionFailsAndItsSendsAreUndone() {
         stage.kit().machines(2).seeds(5, cluster -> {
+            cluster.allowFailures();
             seen.clear();
             Id<Doer> far = cluster.machine(1).spawn(new Doer.Begin(0));
             Id<Doer> near = cluster.spawn(new Doer.Begin(0));

@@ -122,7 +122,8 @@ class UndoneEffectsTest {
         Run(FailurePolicy policy) {
             kay = stage.kit()
                     .settings(builder -> builder.blockBytes(1024).partitions(2).failurePolicy("Doer", policy))
-                    .inOrder();
+                    .inOrder()
+                    .allowFailures();
             ActorSystem system = kay.system();
             witness = kay.findOrSpawn(new Witness.Come("ann"));
             doer = kay.spawn(new Doer.Begin(0));

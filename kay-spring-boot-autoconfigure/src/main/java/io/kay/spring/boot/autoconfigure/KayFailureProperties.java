@@ -2,6 +2,7 @@ package io.kay.spring.boot.autoconfigure;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -17,9 +18,11 @@ import io.kay.failure.FailurePolicy;
  *
  * @param policy What happens when a handler throws, for the actor types without the annotation OnFailure.
  * @param types The policy and keep-order of single actor types, by their names. They override the annotation OnFailure.
+ * @param park Message classes that are parked without calling their handlers, such as Report.Render.
  */
 @ConfigurationProperties(KayFailureProperties.PREFIX)
-record KayFailureProperties(@DefaultValue("panic") FailurePolicy policy, @DefaultValue Map<String, OfType> types) {
+record KayFailureProperties(@DefaultValue("panic") FailurePolicy policy, @DefaultValue Map<String, OfType> types,
+        @DefaultValue Set<String> park) {
 
     static final String PREFIX = "kay.failures";
 
@@ -34,7 +37,7 @@ record KayFailureProperties(@DefaultValue("panic") FailurePolicy policy, @Defaul
     /** Binds the properties, and gives them to a builder. */
     static void apply(Environment environment, ActorSystemBuilder builder) {
         KayFailureProperties bound = Binder.get(environment).bindOrCreate(PREFIX, KayFailureProperties.class);
-        builder.failurePolicy(bound.policy());
+        builder.failurePolicy(bound.policy()).park(bound.park());
         // Sources may spell one name differently. The source of highest precedence comes first, but the last call wins.
         for (Map.Entry<String, OfType> type : List.copyOf(bound.types().entrySet()).reversed()) {
             FailurePolicy policy = type.getValue().policy();

@@ -183,7 +183,7 @@ class KayPropertiesTests {
                 "kay.cluster.patience", "kay.cluster.port", "kay.cluster.recovery", "kay.cluster.snapshot-interval",
                 "kay.cluster.ssl-bundle", "kay.cluster.voters", "kay.commits.enabled",
                 "kay.commits.interval", "kay.commits.sync", "kay.commits.timeout",
-                "kay.domain", "kay.failures.policy", "kay.failures.types",
+                "kay.domain", "kay.failures.park", "kay.failures.policy", "kay.failures.types",
                 "kay.inbox.limit", "kay.inbox.max-wait", "kay.inbox.total-limit", "kay.journal.enabled",
                 "kay.journal.file-size", "kay.journal.interval", "kay.journal.sync", "kay.machine", "kay.max-body-size",
                 "kay.max-message-size", "kay.memory-limit", "kay.name", "kay.packages",

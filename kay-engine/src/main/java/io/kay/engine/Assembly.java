@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.JournalSettings;
-import io.kay.JournalStatistics;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Commits;
 import io.kay.commit.StoredCommits;
@@ -86,7 +85,6 @@ import io.kay.timer.Timers;
 import io.kay.turn.CommitMarks;
 import io.kay.turn.PanicResolver;
 import io.kay.turn.PanicRetries;
-import io.kay.turn.Partition;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.Partitions;
 import io.kay.turn.QueueChanges;
@@ -265,7 +263,7 @@ final class Assembly {
         StoredMessages messages =
                 orReturnMemory(() -> StoredMessages.of(newest, StoredKeys.of(registry, newest, settings.chunkBytes()),
                         persistence == null ? Set.of() : persistence.settings().discardMessages()));
-        parking.connect(partitions, results, callbacks, gate, messages);
+        parking.connect(partitions, results, callbacks, endpoint, messages);
         streams = endpoint == null ? null
                 : orReturnMemory(() -> StreamsReader.resume(endpoint, run, newest,
                         persistence == null ? new StoredCommits() : persistence.commits(), messages));

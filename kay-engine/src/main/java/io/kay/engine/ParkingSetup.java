@@ -23,7 +23,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.image.StoredInstances;
-import io.kay.ingress.DomainGate;
+import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainCalls;
@@ -109,7 +109,7 @@ final class ParkingSetup {
     }
 
     /** Before anything is restored. */
-    void connect(Partitions partitions, Results results, Callbacks callbacks, @Nullable DomainGate gate,
+    void connect(Partitions partitions, Results results, Callbacks callbacks, @Nullable LocalEndpoint gate,
             StoredMessages stored) {
         DomainCalls calls = gate == null ? new DomainCalls() : gate.calls();
         if (lot != null) {

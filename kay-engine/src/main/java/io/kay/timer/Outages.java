@@ -174,7 +174,7 @@ public final class Outages {
     }
 
     private boolean isCommitStalled(long now) {
-        boolean awaited = commits.isOn() && commits.isWanted();
+        boolean awaited = commits.isWanted();
         if (!awaited || awaitedSince == UNKNOWN || commits.durable() != durable) {
             durable = commits.durable();
             awaitedSince = awaited ? now : UNKNOWN;

@@ -13,12 +13,12 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
-import io.kay.convert.Losses;
-import io.kay.convert.StoredMessages;
 import io.kay.file.FileProblems;
 import io.kay.file.IdFile;
 import io.kay.file.SnapshotDirectory;
 import io.kay.lifecycle.TimeSource;
+import io.kay.migration.Losses;
+import io.kay.migration.StoredMessages;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.StateCopies;
 

@@ -17,7 +17,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ResumeAction;
-import io.kay.convert.StoredMessages;
 import io.kay.directory.Persistence;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
@@ -27,6 +26,7 @@ import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainCalls;
+import io.kay.migration.StoredMessages;
 import io.kay.panic.Panics;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;

@@ -12,7 +12,6 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.JournalStatistics;
-import io.kay.convert.StoredMessages;
 import io.kay.directory.Persistence;
 import io.kay.directory.Upgrade;
 import io.kay.door.Ingress;
@@ -30,6 +29,7 @@ import io.kay.image.MemoryCheck;
 import io.kay.image.RecordedTimes;
 import io.kay.ingress.Forwarding;
 import io.kay.journal.Journal;
+import io.kay.migration.StoredMessages;
 import io.kay.persistence.Snapshots;
 import io.kay.replay.Events;
 import io.kay.replay.IngressJournal;

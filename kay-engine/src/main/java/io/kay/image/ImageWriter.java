@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
-import io.kay.convert.StoredMessages;
 import io.kay.guard.UserCode;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.RetainedBlock;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.Moment;
+import io.kay.migration.StoredMessages;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
 import io.kay.reply.PendingReply;

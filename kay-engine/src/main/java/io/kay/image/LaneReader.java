@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.PanickedException;
 import io.kay.SnapshotException;
-import io.kay.convert.LetterCursor;
-import io.kay.convert.StoredMessages;
 import io.kay.inbox.BlockFiller;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.TimeSource;
@@ -19,6 +17,8 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.Moment;
+import io.kay.migration.LetterCursor;
+import io.kay.migration.StoredMessages;
 import io.kay.route.BirthPair;
 import io.kay.timer.Tick;
 import io.kay.turn.Partition;

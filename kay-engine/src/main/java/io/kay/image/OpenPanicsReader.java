@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Panic;
 import io.kay.SnapshotException;
-import io.kay.convert.InstanceConversion;
-import io.kay.convert.StoredMessages;
 import io.kay.inbox.BlockPool;
+import io.kay.migration.InstanceConversion;
+import io.kay.migration.StoredMessages;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
 import io.kay.state.InstanceBytes;

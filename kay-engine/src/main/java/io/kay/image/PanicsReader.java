@@ -10,9 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.convert.StoredMessages;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.migration.StoredMessages;
 import io.kay.route.EncodedMessage;
 import io.kay.snapshot.Manifest;
 import io.kay.state.StateBefore;

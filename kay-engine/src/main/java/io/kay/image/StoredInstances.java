@@ -5,8 +5,8 @@ import java.util.List;
 
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
-import io.kay.convert.LetterCursor;
 import io.kay.message.Envelope;
+import io.kay.migration.LetterCursor;
 import io.kay.snapshot.Manifest;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.snapshot.StoredSection;

@@ -5,7 +5,6 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 import io.kay.JournalSettings;
-import io.kay.convert.StoredMessages;
 import io.kay.file.SnapshotDirectory;
 import io.kay.image.AtCut;
 import io.kay.image.LogPosition;
@@ -13,6 +12,7 @@ import io.kay.journal.Journal;
 import io.kay.journal.JournalContents;
 import io.kay.journal.JournalTables;
 import io.kay.journal.JournalTables.MessageSchema;
+import io.kay.migration.StoredMessages;
 import io.kay.route.Registry;
 import io.kay.route.TypeNumbers;
 

@@ -24,9 +24,9 @@ import io.kay.Message;
 import io.kay.SnapshotException;
 import io.kay.annotation.ActorTrait;
 import io.kay.annotation.Formerly;
-import io.kay.convert.SchemaMigration;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
+import io.kay.migration.SchemaMigration;
 
 /** What one generated codec writes, another one reads after the conversion. */
 class SchemaMigrationTest {

@@ -46,7 +46,7 @@ class IntervalTest extends StoreFixture {
 
         await().atMost(LONG).until(() -> {
             var _ = system.ask(id, new Tally.Read());
-            return system.inspector().commits().orElseThrow().endpoint().waiting() > 0;
+            return system.inspector().commits().orElseThrow().gate().waiting() > 0;
         });
         CompletableFuture<Long> held = system.ask(id, new Tally.Add(10));
         network.leadTo(Postgres.port());

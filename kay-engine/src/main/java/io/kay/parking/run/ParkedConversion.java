@@ -5,9 +5,9 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.convert.StoredMessages;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.migration.StoredMessages;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Registry;
 

@@ -5,12 +5,12 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.convert.StoredMessages;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainCalls;
+import io.kay.migration.StoredMessages;
 import io.kay.parking.ParkedMessages;
 import io.kay.reply.Results;
 import io.kay.route.Registry;

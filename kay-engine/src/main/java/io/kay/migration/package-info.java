@@ -1,7 +1,7 @@
 /** Reads the instances, keys and messages that another version of the application has stored. */
 @Internal
 @NullMarked
-package io.kay.convert;
+package io.kay.migration;
 
 import org.jspecify.annotations.NullMarked;
 

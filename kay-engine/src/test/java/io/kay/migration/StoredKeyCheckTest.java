@@ -1,4 +1,4 @@
-package io.kay.convert;
+package io.kay.migration;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,4 @@
-package io.kay.convert;
+package io.kay.migration;
 
 import java.util.ArrayList;
 import java.util.HashMap;

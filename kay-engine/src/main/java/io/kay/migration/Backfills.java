@@ -1,4 +1,4 @@
-package io.kay.convert;
+package io.kay.migration;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.GenericArrayType;

@@ -1,4 +1,4 @@
-package io.kay.convert;
+package io.kay.migration;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 

@@ -1,4 +1,4 @@
-package io.kay.convert;
+package io.kay.migration;
 
 import java.nio.ByteOrder;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.kay.convert;
+package io.kay.migration;
 
 /** The cause of a refusal to drop values that may only have a new name. Spring's failure analysis finds it. */
 public final class AmbiguousUpgrade extends RuntimeException {

@@ -33,7 +33,7 @@ final class PanicScopes {
         written.forEach((name, scope) -> {
             String type = TypeNames.find(name, names);
             if (type == null) {
-                throw new UnknownActorTypeException("A panic scope", name, names);
+                throw new UnknownActorTypeException(name, names);
             }
             scopes.put(type, scope);
         });

@@ -13,6 +13,10 @@ public final class UnknownActorTypeException extends IllegalArgumentException {
     private final String name;
     private final transient List<String> known;
 
+    UnknownActorTypeException(String name, List<String> known) {
+        this("A panic scope", name, known);
+    }
+
     UnknownActorTypeException(String setting, String name, List<String> known) {
         super(setting + " is set for the unknown actor type " + name + Spelling.hint(name, known)
                 + "; the actor types are " + known);

@@ -56,8 +56,10 @@ abstract class Desk implements Actor<Desk> {
     @Spawn
     void open(Open open) {}
 
+    /** Nobody listens to the reply, which is what is tested. */
+    private static void ignore(Object reply) {}
+
     @Receive
-    @SuppressWarnings("CheckReturnValue") // ignoring replies is what is tested
     void order(Order order, Answer<Long> answer, World world) {
         last(answer);
         KeyAddress<Depot> nobody = new KeyAddress<>(Depot.class, "nobody");
@@ -68,11 +70,11 @@ abstract class Desk implements Actor<Desk> {
             case REFUSED_BIRTH -> world.send(new Depot.Build(Depot.REFUSED, answer), new Depot.Ship("", Answer.none()));
             case REFUSED_BIRTH_WITH_MESSAGE -> world.send(refused, new Depot.Ship("", answer));
             case UNHEARD_BIRTH -> world.findOrSpawn(new Depot.Build(Depot.REFUSED, answer));
-            case UNHEARD_TAKEN_KEY -> world.trySpawn(new Depot.Build("main", answer));
-            case UNHEARD_QUESTION -> world.ask(order.depot(), new Depot.Check(answer));
-            case UNHEARD_QUESTION_BY_KEY -> world.ask(nobody, new Depot.Check(answer));
+            case UNHEARD_TAKEN_KEY -> ignore(world.trySpawn(new Depot.Build("main", answer)));
+            case UNHEARD_QUESTION -> ignore(world.ask(order.depot(), new Depot.Check(answer)));
+            case UNHEARD_QUESTION_BY_KEY -> ignore(world.ask(nobody, new Depot.Check(answer)));
             case UNHEARD_QUESTION_WITH_BIRTH ->
-                world.ask(new Depot.Build(Depot.REFUSED, answer), new Depot.Check(Answer.none()));
+                ignore(world.ask(new Depot.Build(Depot.REFUSED, answer), new Depot.Check(Answer.none())));
             case SENT_QUESTION -> world.send(order.depot(), new Depot.Check(answer));
             case TOO_LONG -> world.send(order.depot(), new Depot.Ship("far too long", answer));
             case TIMER -> world.sendAfter(Duration.ofMillis(1), nobody, new Depot.Ship("", answer));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -28,6 +29,8 @@ class ArchitectureTest {
     private static final Path DESIGN = Path.of("../docs/design.md");
     private static final Pattern LINE = Pattern.compile("^\\| `(io\\.kay[\\w.]*)` \\|", Pattern.MULTILINE);
     private static final String ROOT = "io.kay";
+    private static final String MESSAGE_PATH = "route door panic timer reply turn world worker ingress guest";
+    private static final String FILES = "file journal commit.log snapshot";
 
     private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
@@ -69,6 +72,53 @@ class ArchitectureTest {
     void eachPackageUsesOnlyThoseAboveIt() throws IOException {
         List<String> table = table();
         used().forEach((name, used) -> assertThat(table.subList(0, table.indexOf(name))).as(name).containsAll(used));
+    }
+
+    private static String[] packages(String names) {
+        return Arrays.stream(names.split(" ")).map(name -> ROOT + "." + name).toArray(String[]::new);
+    }
+
+    private static void mustNotKnow(String these, String those, String reason) {
+        assertThat(used()).containsKeys(packages(these)).containsKeys(packages(those)); // a rename must not void a rule
+        noClasses().that()
+                .resideInAnyPackage(packages(these))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(packages(those))
+                .because(reason)
+                .check(CLASSES);
+    }
+
+    @Test
+    void thePathOfAMessageKnowsNoFiles() {
+        mustNotKnow(MESSAGE_PATH, FILES + " directory image replay commit.run persistence",
+                "it is the same whatever is stored, and tells a Durability what has happened");
+    }
+
+    @Test
+    void theFilesKnowNoRunningSystem() {
+        mustNotKnow(FILES, MESSAGE_PATH + " lifecycle", "a start, a dry run and an export read them without one");
+    }
+
+    @Test
+    void theJournalAndTheCommitLogDoNotKnowEachOther() {
+        mustNotKnow("journal", "commit commit.log", "the journal is finished, and commits go on changing");
+        mustNotKnow("commit commit.log", "journal replay", "all that they share is LogFile");
+    }
+
+    @Test
+    void theProtocolOfLinksKnowsNoRunningSystem() {
+        mustNotKnow("link", MESSAGE_PATH, "a search visits each of its states without one");
+    }
+
+    @Test
+    void thePathOfAMessageDoesNotKnowWhoLooksAtIt() {
+        mustNotKnow(MESSAGE_PATH, "query scan inspect", "a system that nobody queries or inspects must not pay for that");
+    }
+
+    @Test
+    void aTurnDoesNotKnowWhereParkedMessagesAreKept() {
+        mustNotKnow(MESSAGE_PATH, "parking.run", "they are instances of an actor type, behind the interface Parking");
     }
 
     @Test

@@ -18,7 +18,7 @@ import io.kay.file.LogFile;
  *
  * <pre>
  * header:   0 long  {@link LogFile#MAGIC}
- *           8 int   version, up to {@link #VERSION}
+ *           8 int   version, up to {@link JournalTables#VERSION}
  *          12 int   CRC32C of the header, with zero in this field
  *          16 long  number of the file
  *          24 int   size of the file
@@ -40,9 +40,7 @@ import io.kay.file.LogFile;
  */
 final class JournalFormat {
 
-    static final int VERSION = JournalTables.TIMED;
-
-    static final FileFormat FORMAT = new FileFormat("journal", LogFile.WITH_COMMITS);
+    static final FileFormat FORMAT = new FileFormat("journal", JournalTables.VERSION);
 
     static final int TABLES_AT = LogFile.HEADER_BYTES;
     static final int RECORD_HEADER = 8;

@@ -27,6 +27,11 @@ public record JournalTables(int domain, SortedMap<Integer, String> types, List<M
 
     /** The first version with times, events and timers. */
     public static final int TIMED = 3;
+    /**
+     * The version that is written. A tick may end with a grace period, which a reader of {@link #TIMED} would pass over.
+     * The number between them is {@link io.kay.file.LogFile#WITH_COMMITS}.
+     */
+    public static final int VERSION = 5;
 
     /**
      * A message class as it was when the records were written.

@@ -27,7 +27,7 @@ import io.kay.route.EncodedMessage;
  * An {@link Event} as a record of the journal: an envelope of kind {@link Envelope#EVENT}, a byte for its class, then its
  * components in their order, as {@link DataOutputStream} writes them. Lists and arrays begin with their length.
  * The position of a failure is stored as the value of a hidden field, which a reader that does not know it passes over.
- * Likewise the grace period ends the record of a tick, and only if there is one.
+ * From journal format 5 on, the record of a tick ends with its grace period, if it has one.
  */
 final class EventCodec {
 

@@ -47,7 +47,7 @@ public final class IngressJournal implements AtCut {
                 .stream()
                 .map(entry -> new MessageSchema(entry.className(), entry.schema()))
                 .toList();
-        return new JournalTables(all.domain(), names, messages, JournalTables.TIMED, started);
+        return new JournalTables(all.domain(), names, messages, JournalTables.VERSION, started);
     }
 
     public Journal journal() {

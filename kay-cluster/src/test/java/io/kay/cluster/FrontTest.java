@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.ActorSystem;
 import io.kay.AnswerPage;
 import io.kay.Id;
-import io.kay.JournalException;
 import io.kay.NamedTimer;
 import io.kay.Panic;
 import io.kay.RefusedException;
@@ -32,6 +31,7 @@ import io.kay.cluster.Clerk.Hire;
 import io.kay.cluster.Clerk.Note;
 import io.kay.cluster.Clerk.Notes;
 import io.kay.cluster.Clerk.Ring;
+import io.kay.commits.CommitException;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -102,8 +102,8 @@ class FrontTest {
                 .toList();
 
         assertThat(calls).allSatisfy(call -> assertThatThrownBy(call::join).cause()
-                .hasMessageContaining("Domain 0 has not confirmed a commit")
-                .isInstanceOfSatisfying(JournalException.class, e -> assertThat(e.mayTakeEffect()).isTrue()));
+                .hasMessageContainingAll("Domain 0 has not confirmed a commit", "kay.commits.timeout")
+                .isInstanceOfSatisfying(CommitException.class, e -> assertThat(e.mayTakeEffect()).isTrue()));
     }
 
     @Test

@@ -90,6 +90,7 @@ class OutageTest {
     @TempDir private Path directory;
     private Stored stored = Stored.SNAPSHOT;
     private PanicScope scope = PanicScope.SYSTEM;
+    private JournalSync sync = JournalSync.OFF;
     private volatile boolean diskFails;
     private Engine system;
     private Id<Cart> cart;
@@ -103,7 +104,7 @@ class OutageTest {
                 .snapshots(SnapshotSettings.in(directory).onShutdown(stored == Stored.SNAPSHOT))
                 .commits(stored == Stored.COMMITS)
                 .journal(stored != Stored.JOURNAL ? null
-                        : JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
+                        : JournalSettings.of(sync).fileBytes(JournalSettings.MIN_FILE_BYTES));
         Disk disk = new Disk() {
             @Override
             public void before(Call call) throws IOException {
@@ -284,6 +285,18 @@ class OutageTest {
         }
         var _ = system.resume(_ -> true, ResumeAction.KILL_INSTANCE);
         assertExpiresBetween(98, 102);
+    }
+
+    @Test
+    void aJournalThatCannotBeWrittenIsAnOutage() {
+        sync = JournalSync.ALWAYS;
+        begin(Stored.JOURNAL);
+        diskFails = true;
+        assertThatThrownBy(() -> system.spawn(new Report.Begin())).isInstanceOf(JournalException.class);
+        pass(ofSeconds(100));
+        diskFails = false;
+        var _ = system.snapshot(); // ends the refusal
+        assertExpiresBetween(98, 103);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -110,6 +111,26 @@ class ForwardingTest {
             }
         }
         assertThat(unread).isPositive();
+    }
+
+    @Test
+    void theRetryOfAParkedBirthTakesItsAttemptsToTheNewHomeOfItsKey() {
+        try (Ledgers cluster = new Ledgers(1, directory)) {
+            cluster.grow(cluster.withoutJournal(0, 1).park(Set.of("Open")).build());
+            enterAll(cluster, 0, 1);
+            cluster.settle();
+            cluster.grow(cluster.withoutJournal(1, 1).park(Set.of("Open")).build());
+            cluster.settle();
+
+            var _ = cluster.get(0).parked().retry(_ -> true);
+            cluster.settle();
+            var parked = cluster.get(0).parked().list(100);
+            cluster.settle();
+
+            assertThat(parked.resultNow()).hasSameSizeAs(NAMES)
+                    .allMatch(message -> message.attempts() == 2)
+                    .anyMatch(message -> message.id().startsWith("1-"));
+        }
     }
 
     @Test

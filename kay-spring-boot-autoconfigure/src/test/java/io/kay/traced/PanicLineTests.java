@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,20 @@ class PanicLineTests {
 
                     await().until(() -> output.toString().contains("until this is resolved"));
                     assertThat(output.toString().contains("kay.failures.policy=undo")).isEqualTo(!journal);
+                });
+    }
+
+    @Test
+    void itDoesNotNameThePolicyToATypeThatHasIt(CapturedOutput output) {
+        new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
+                .withPropertyValues("kay.packages=io.kay.traced", "kay.workers=1",
+                        "kay.failures.types.Relay.policy=undo", "kay.failures.types.Relay.keep-order=true")
+                .run(context -> {
+                    ActorSystem system = context.getBean(ActorSystem.class);
+                    system.send(system.spawn(new Relay.Start()), new Relay.Break());
+
+                    await().until(() -> output.toString().contains("until this is resolved"));
+                    assertThat(output.toString()).doesNotContain("kay.failures.policy=undo");
                 });
     }
 }

@@ -1,5 +1,7 @@
 package io.kay.door;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
@@ -30,6 +32,23 @@ public interface Durability {
     /** What a crash would cost, as a sentence for the log. */
     String crashCost();
 
+    // Capabilities
+
+    /** Why a capability cannot be used, and the way out, as sentences for an error; empty if it can be used. */
+    default Optional<String> obstacleTo(Capability capability) {
+        return Optional.empty();
+    }
+
+    /**
+     * Lets the owner of a later epoch take the directory while this system runs. Before the start.
+     *
+     * @param directory fences the directory, and returns the path through the fence
+     * @return that path; null if nothing is fenced, as the system could still acknowledge after a takeover
+     */
+    default @Nullable Path fence(Supplier<Path> directory) {
+        return null;
+    }
+
     // Inputs: messages, questions and timers from outside
 
     /** Whether an input needs neither a record nor a receipt, so that a plain send needs no {@link Entry}. Constant. */
@@ -43,6 +62,11 @@ public interface Durability {
      * @throws io.kay.KayException if it could not become durable
      */
     default void requireWritable() {}
+
+    /** The fault of the storage for which inputs are refused at present; null if there is none. Does not block. */
+    default @Nullable Throwable storageFault() {
+        return null;
+    }
 
     /** Where inputs are recorded before they are published. Do not keep it: it changes while a system starts. */
     default InputLog log() {

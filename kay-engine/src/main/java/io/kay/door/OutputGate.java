@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.ActorSystemStoppedException;
 import io.kay.GateStatistics;
 import io.kay.KayException;
@@ -147,6 +149,11 @@ public final class OutputGate implements Commits.Listener {
     /** Whether new work would only pile up, as commits fail. */
     public boolean isRefusing() {
         return commits.isRefusing();
+    }
+
+    /** Why commits fail at present; null if they do not. */
+    public @Nullable Throwable refusal() {
+        return commits.refusal();
     }
 
     /** Refuses new work from outside while commits fail, and after the last one. A worker would panic instead. */

@@ -1,6 +1,8 @@
 package io.kay.durability;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
@@ -10,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.door.BulkSend;
+import io.kay.door.Capability;
 import io.kay.door.Durability;
 import io.kay.door.Entry;
 import io.kay.door.OutputGate;
@@ -65,7 +68,27 @@ public class Committed implements Durability {
         return CRASH_COST;
     }
 
+    // Capabilities
+
+    @Override
+    public Optional<String> obstacleTo(Capability capability) {
+        return capability != Capability.CLUSTER_RECOVERY ? Optional.empty()
+                : Optional.of("It makes commits, but kay.cluster.recovery is cluster, which would undo what they have"
+                        + " acknowledged. Set it to domain, or switch commits off");
+    }
+
+    @Override
+    public Path fence(Supplier<Path> directory) {
+        gate.fenceReads();
+        return directory.get();
+    }
+
     // Inputs
+
+    @Override
+    public @Nullable Throwable storageFault() {
+        return gate.refusal();
+    }
 
     @Override
     public void requireWritable() {

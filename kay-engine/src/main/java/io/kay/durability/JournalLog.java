@@ -163,4 +163,10 @@ public final class JournalLog implements InputLog {
     public void stampsAppended() {
         stamps.journaled(keys.stamper().next());
     }
+
+    /** Why the journal takes no records at present; null if it does. */
+    @Nullable
+    Throwable fault() {
+        return journal.statistics().problem();
+    }
 }

@@ -1,5 +1,7 @@
 package io.kay.durability;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -7,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.door.BulkSend;
+import io.kay.door.Capability;
 import io.kay.door.Durability;
 import io.kay.door.Entry;
 import io.kay.door.Ingress;
@@ -57,6 +60,11 @@ public final class JournalToCommits implements Durability {
         inputs.sendAll(messages);
     }
 
+    @Override
+    public @Nullable Throwable storageFault() {
+        return inputs.storageFault();
+    }
+
     /** A batch may have begun before the start, and ended after it. */
     @Override
     public void await(Receipt receipt) {
@@ -67,6 +75,16 @@ public final class JournalToCommits implements Durability {
     @Override
     public String crashCost() {
         return commits.crashCost();
+    }
+
+    @Override
+    public Optional<String> obstacleTo(Capability capability) {
+        return commits.obstacleTo(capability);
+    }
+
+    @Override
+    public @Nullable Path fence(Supplier<Path> directory) {
+        return commits.fence(directory);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kay.durability;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.JournalException;
 import io.kay.JournalSettings;
 import io.kay.KayException;
+import io.kay.door.Capability;
 import io.kay.door.Durability;
 import io.kay.door.Entry;
 import io.kay.door.Ingress;
@@ -80,6 +82,31 @@ public final class Journaled implements Durability {
                     + " the process none that was acknowledged";
         };
         return lost + "; handlers then run again from the journal, and may decide otherwise";
+    }
+
+    @Override
+    public Optional<String> obstacleTo(Capability capability) {
+        return obstacle(capability);
+    }
+
+    /** As {@link #obstacleTo}, for a system that is not built yet. */
+    public static Optional<String> obstacle(Capability capability) {
+        Optional<String> reason = switch (capability) {
+            case UNDO -> Optional.of("does not record which calls failed, so its replay could carry out a call that was"
+                    + " undone");
+            case PARKING ->
+                Optional.of("cannot keep parked messages: its replay would not repeat their retries and drops");
+            case ROLL_BACK_AND_DROP -> Optional.of("has no record for that, so its replay would not arrive at the same"
+                    + " state");
+            case CLUSTER_RECOVERY -> Optional.empty();
+        };
+        return reason.map(why -> "kay.journal.enabled (builder: journal) is set, and a journal " + why + ". Set"
+                + " kay.commits.enabled=true instead (builder: commits); commits take over what the journal contains");
+    }
+
+    @Override
+    public @Nullable Throwable storageFault() {
+        return journal == null ? null : journal.fault();
     }
 
     @Override

@@ -648,7 +648,6 @@ public final class ActorSystemBuilder {
 
     private void requireUsableCommits() {
         commit.requireCommits(commits, snapshots != null);
-        failures.of(types.keySet()).requireNoJournal(journal != null);
         boolean remote = store != null || claimed != null;
         if (remote && (!commits || journal != null)) {
             throw new IllegalArgumentException("kay.store.type=jdbc (builder: store) keeps only commits. Set"
@@ -678,6 +677,7 @@ public final class ActorSystemBuilder {
         requireUsableDomain();
         requireUsableCommits();
         Settings settings = settings(dryRun);
+        Assembly.requireSupported(settings, journal);
         if (claimed != null) {
             RemoteStart remote = new RemoteStart(execution, types, snapshots);
             return new Engine(dryRun ? remote.read(settings, claimed.directory()) : remote.resume(settings, claimed));

@@ -156,6 +156,14 @@ final class Assembly {
         return new Assembly(settings, execution, types, null, true);
     }
 
+    /** Refuses settings that the durability will not serve, before the directory is opened: that already changes it. */
+    static void requireSupported(Settings settings, @Nullable JournalSettings journal) {
+        if (journal != null) {
+            settings.failures().need().ifPresent(need -> need.require(Journaled::obstacle));
+            ParkingSetup.need(settings.park()).ifPresent(need -> need.require(Journaled::obstacle));
+        }
+    }
+
     private Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
             @Nullable Persistence persistence, boolean front) {
         MemoryLimit.requireUsable(settings.memoryLimit());
@@ -217,6 +225,7 @@ final class Assembly {
             durability = persistence == null ? Volatile.inMemory()
                     : Volatile.withSnapshots(persistence.settings().interval());
         }
+        parking.need().ifPresent(need -> need.require(durability::obstacleTo)); // stored state may need it, too
         ingress = new Ingress(routing, lifeCycle, execution, workers, backpressure, outputGate, durability, run);
         if (persistence != null && persistence.directory().claim() != null) {
             outputGate.fenceReads();
@@ -277,7 +286,7 @@ final class Assembly {
                 execution, new Courtesy(workers, pendingAsks, execution), queryBudget),
                 endpoint == null ? new DomainCalls() : endpoint.calls());
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
-        resolver = new PanicResolver(panics, partitions, results, execution);
+        resolver = new PanicResolver(panics, partitions, results, execution, durability);
         PanicRetries.serve(partitions, resolver, callbacks);
         stored = persistence == null ? StoredState.none()
                 : orReturnMemory(() -> restore(persistence, messages, journaled));

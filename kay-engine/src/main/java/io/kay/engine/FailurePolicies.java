@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.directory.Persistence;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.door.Capability;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.route.Registry;
@@ -97,14 +99,10 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered) {
                 .forEach(type -> type.undoFailures(ordered.contains(type.name())));
     }
 
-    /** Refuses a system that has the policy and a journal. */
-    void requireNoJournal(boolean journal) {
-        if (any() && journal) {
-            throw new IllegalArgumentException("kay.journal.enabled (builder: journal) is set, but " + undoing
-                    + " have the failure policy undo. A journal does not record which calls failed, so its replay could"
-                    + " carry out a call that was undone. Use commits instead: set kay.commits.enabled=true, and switch"
-                    + " the journal off (builder: commits, journal)");
-        }
+    /** Empty if no type has the policy. */
+    Optional<Need> need() {
+        return any() ? Optional.of(new Need(Capability.UNDO, undoing + " have the failure policy undo"))
+                : Optional.empty();
     }
 
     /** Refuses a start that has the policy and must replay the journal of an earlier run. */

@@ -21,6 +21,7 @@ import io.kay.directory.Persistence;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
+import io.kay.door.Capability;
 import io.kay.image.StoredInstances;
 import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.Callbacks;
@@ -54,6 +55,7 @@ final class ParkingSetup {
 
     private final Set<String> entries;
     private final SetAside setAside;
+    private final Optional<Need> need;
     private final boolean on;
     private @Nullable ParkingLot lot;
     private @Nullable Supplier<ParkedMessages> messages;
@@ -63,22 +65,29 @@ final class ParkingSetup {
      *
      * @param entries those of {@code kay.failures.park}
      * @param undoes whether an actor type undoes failed calls
-     * @throws IllegalArgumentException if an entry is wrong, or the system would park messages and has a journal
+     * @throws IllegalArgumentException if an entry is wrong
      */
     ParkingSetup(Set<String> entries, Collection<ActorTypeDefinition<?>> types,
             Predicate<ActorTypeDefinition<?>> undoes, @Nullable Persistence persistence) {
         this.entries = entries;
         this.setAside = new SetAside(entries, types);
-        String reason = !entries.isEmpty() ? "kay.failures.park (builder: park) is set"
-                : types.stream().anyMatch(undoes) ? "an actor type has the failure policy undo"
-                        : hasStored(persistence) ? "the snapshot contains parked messages" : null;
-        if (reason != null && persistence != null && persistence.journalSettings() != null) {
-            throw new IllegalArgumentException("kay.journal.enabled (builder: journal) is set, and " + reason + ". A"
-                    + " journal cannot keep parked messages: its replay would not repeat their retries and drops. Set"
-                    + " kay.commits.enabled=true instead (builder: commits); commits take over what the journal"
-                    + " contains");
-        }
-        this.on = reason != null;
+        this.need = need(entries).or(() -> {
+            String reason = types.stream().anyMatch(undoes) ? "an actor type has the failure policy undo"
+                    : hasStored(persistence) ? "the snapshot contains parked messages" : null;
+            return Optional.ofNullable(reason).map(text -> new Need(Capability.PARKING, text));
+        });
+        this.on = need.isPresent();
+    }
+
+    /** What the entries of {@code kay.failures.park} need; empty if there are none. */
+    static Optional<Need> need(Set<String> entries) {
+        return entries.isEmpty() ? Optional.empty()
+                : Optional.of(new Need(Capability.PARKING, "kay.failures.park (builder: park) is set"));
+    }
+
+    /** Empty if the system parks nothing. */
+    Optional<Need> need() {
+        return need;
     }
 
     private static boolean hasStored(@Nullable Persistence persistence) {

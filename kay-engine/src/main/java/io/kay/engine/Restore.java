@@ -126,7 +126,6 @@ final class Restore {
         JournalClock clock = new JournalClock(parts.execution, times::now, parts.outputs, parts.workers::isIdle);
         IngressJournal journal = new IngressJournal(parts.settings.name(), parts.registry, found.directory(),
                 durability.settings(), found.journal(), position, times.started(), clock::beginsStage);
-        parts.timers.ticks().outages().watchJournal(() -> journal.journal().statistics().problem() != null);
         events.beginRecording(durability.begin(parts.ingress, journal.journal(), clock));
         if (parts.endpoint != null) {
             parts.endpoint.forwarding().successors().useJournal();

@@ -1,10 +1,13 @@
 package io.kay.ingress;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -12,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.DomainLostException;
 import io.kay.JournalException;
+import io.kay.door.Capability;
 import io.kay.door.Durability;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
@@ -79,9 +83,14 @@ public final class LocalEndpoint implements DomainEndpoint {
         this.durability = ingress.durability();
     }
 
-    /** As {@link io.kay.door.OutputGate#fenceReads}. */
-    public void fenceReads() {
-        ingress.gate().fenceReads();
+    /** As {@link io.kay.door.Durability#fence}. */
+    public @Nullable Path fence(Supplier<Path> directory) {
+        return ingress.durability().fence(directory);
+    }
+
+    /** Why a cluster must not set this domain back to a snapshot when another has crashed; empty if it may. */
+    public Optional<String> obstacleToClusterRecovery() {
+        return ingress.durability().obstacleTo(Capability.CLUSTER_RECOVERY);
     }
 
     /** What the domain remembers of messages that are forwarded by key. */

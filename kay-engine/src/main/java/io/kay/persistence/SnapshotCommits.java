@@ -31,6 +31,11 @@ interface SnapshotCommits {
     /** The snapshot is complete or has failed. */
     default void end() {}
 
+    /** Whether the frames that other domains have not confirmed are stored even without a last snapshot. Any thread. */
+    default boolean keepsUnconfirmedFrames() {
+        return false;
+    }
+
     /** Those of a system with a commit log. */
     record Of(Committer committer) implements SnapshotCommits {
 
@@ -49,6 +54,11 @@ interface SnapshotCommits {
         @Override
         public void complete(long number) {
             committer.completeSnapshot(number);
+        }
+
+        @Override
+        public boolean keepsUnconfirmedFrames() {
+            return true;
         }
 
         @Override

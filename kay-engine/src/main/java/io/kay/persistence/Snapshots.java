@@ -254,6 +254,12 @@ public final class Snapshots {
         return settings.onShutdown() || lastRequired;
     }
 
+    /** {@return whether the stored state of a stopped system contains the frames that other domains have not confirmed} */
+    @Internal
+    public boolean keepsUnconfirmedFrames() {
+        return savesAtEnd() || asCommits.keepsUnconfirmedFrames();
+    }
+
     /** Lets the system take a last snapshot whatever the settings say, as a domain that moves must. */
     @Internal
     public void requireLast() {

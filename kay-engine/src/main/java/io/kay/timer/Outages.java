@@ -6,10 +6,10 @@ import static io.kay.timer.SystemTime.SECOND;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 
 import io.kay.commit.Commits;
 import io.kay.dispatch.AlarmDefinition;
+import io.kay.door.Durability;
 import io.kay.inbox.BlockPool;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
@@ -38,12 +38,11 @@ public final class Outages {
     private static final long UNKNOWN = Long.MIN_VALUE;
 
     private final SystemTime time;
+    private final Durability durability;
     private final Commits commits;
     private final BlockPool blocks;
     /** By the number of the type. Never changes; its values are guarded by this object, as are the fields below. */
     private final Map<Integer, Grace> types = new LinkedHashMap<>();
-    /** Set before the start. */
-    private BooleanSupplier journalRefuses = () -> false;
     /** The last time of the expiry clock at which the previous run is known to have served. */
     private long stopped = UNKNOWN;
     private boolean started;
@@ -72,8 +71,9 @@ public final class Outages {
         }
     }
 
-    Outages(Routing routing, Commits commits, SystemTime time) {
+    Outages(Routing routing, Durability durability, Commits commits, SystemTime time) {
         this.time = time;
+        this.durability = durability;
         this.commits = commits;
         this.blocks = routing.blocks();
         for (RegisteredType<?> type : routing.registry().types()) {
@@ -83,11 +83,6 @@ public final class Outages {
                 }
             }
         }
-    }
-
-    /** Has the time count in which a journal takes no records. The function must not block. Before the start. */
-    public synchronized void watchJournal(BooleanSupplier refuses) {
-        journalRefuses = refuses;
     }
 
     /** Whether any actor type has idle expiry. */
@@ -155,8 +150,7 @@ public final class Outages {
         long now = time.uptime();
         long passed = now - grace.checked;
         long refusals = refusals(grace.type);
-        boolean refusing =
-                isCommitStalled(now) || commits.isRefusing() || grace.type.isPaused() || journalRefuses.getAsBoolean();
+        boolean refusing = isCommitStalled(now) || durability.storageFault() != null || grace.type.isPaused();
         boolean frozen = passed >= FROZEN && !time.source().isVirtual();
         grace.add(refusing || grace.refusing || refusals != grace.refusals || frozen ? passed : -passed);
         grace.refusing = refusing;

@@ -2,6 +2,8 @@ package io.kay.timer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.message.Moment;
+
 /**
  * The {@link SystemTime} as the handlers of one partition see it. With a journal it is <em>recorded</em>: it moves only
  * by {@link #advance}, so a replay sees the same. Owner only.
@@ -82,10 +84,6 @@ public final class PartitionTime {
         return now;
     }
 
-    public boolean isRecorded() {
-        return ticks.isRecorded();
-    }
-
     public boolean isShared() {
         return shared;
     }
@@ -120,6 +118,12 @@ public final class PartitionTime {
             refresh();
         }
         return expiryMicros;
+    }
+
+    /** As {@link #expiryMicros}, for what follows from a record that may have overtaken a recorded time. */
+    public long expiryMicrosAt(Moment cause) {
+        long reached = expiryMicros();
+        return ticks.isRecorded() ? Math.max(reached, cause.now() / 1000 - epoch().lagMicros()) : reached;
     }
 
     private void refresh() {

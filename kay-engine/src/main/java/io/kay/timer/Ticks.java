@@ -59,7 +59,7 @@ public final class Ticks {
         this.ingress = ingress;
         this.time = new SystemTime(ingress.time());
         this.clock = clock;
-        this.outages = new Outages(routing, commits, time);
+        this.outages = new Outages(routing, ingress.durability(), commits, time);
         this.blocks = routing.blocks();
         for (Mailbox mailbox : routing.registry().mailboxes()) {
             tickers.add(new Ticker(mailbox, this, time, clock, ingress.room()));

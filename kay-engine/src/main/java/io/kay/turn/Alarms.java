@@ -240,8 +240,7 @@ public final class Alarms implements AlarmClock {
         if (row != InstanceStore.NONE && rules.expires()) {
             store.settle();
             store.touch(row);
-            rules.renew(store.chunk(row), store.offset(row),
-                    Math.max(time.expiryMicros(), time.isRecorded() ? resolved.now() / 1000 - expiryLag() : 0));
+            rules.renew(store.chunk(row), store.offset(row), time.expiryMicrosAt(resolved));
         }
     }
 

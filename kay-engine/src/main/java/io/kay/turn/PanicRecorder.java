@@ -8,6 +8,7 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.PanickedException;
 import io.kay.RefusedException;
+import io.kay.door.Durability;
 import io.kay.inbox.BlockPool;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
@@ -29,9 +30,12 @@ public final class PanicRecorder {
     private final AskExpiry expiry;
     private final BlockPool blocks;
     private final ExceededLimits limits;
+    private final Durability durability;
     private PanicLog log = PanicLog.NONE;
 
-    PanicRecorder(TurnState turn, Panics panics, AskExpiry expiry, BlockPool blocks, ExceededLimits limits) {
+    PanicRecorder(TurnState turn, Panics panics, AskExpiry expiry, BlockPool blocks, ExceededLimits limits,
+            Durability durability) {
+        this.durability = durability;
         this.turn = turn;
         this.panics = panics;
         this.expiry = expiry;
@@ -163,7 +167,7 @@ public final class PanicRecorder {
         Completions completions = turn.completions();
         PanicCase recorded = panics.panic(turn.mailbox(), evidence, scope, counters.turns, turn.runner().name(),
                 completions::announce);
-        PanicReport.log(recorded, turn);
+        PanicReport.log(recorded, turn, durability);
         try {
             log.panicked(recorded);
         } catch (OutOfMemoryError e) { // the panic itself must never be lost

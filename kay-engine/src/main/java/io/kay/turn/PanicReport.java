@@ -5,6 +5,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 import io.kay.Panic;
+import io.kay.door.Capability;
+import io.kay.door.Durability;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.panic.PanicCase;
@@ -24,7 +26,7 @@ final class PanicReport {
 
     private PanicReport() {}
 
-    static void log(PanicCase recorded, TurnState turn) {
+    static void log(PanicCase recorded, TurnState turn, Durability durability) {
         if (recorded.evidence().cause() instanceof ReplayedPanic) {
             return;
         }
@@ -32,7 +34,7 @@ final class PanicReport {
             TurnTrace trace = turn.probe().trace();
             Scope scope = trace == null ? null : trace.resume(trace.current());
             try {
-                write(recorded.panic(), wouldUndo(recorded.evidence(), turn) ? HINT : "");
+                write(recorded.panic(), wouldUndo(recorded.evidence(), turn, durability) ? HINT : "");
             } finally {
                 if (scope != null) {
                     scope.close(null);
@@ -62,9 +64,9 @@ final class PanicReport {
         return "";
     }
 
-    /** The policy cannot be used with a journal, and helps neither with a failure of the engine nor with an exit. */
-    private static boolean wouldUndo(PanicEvidence evidence, TurnState turn) {
-        return !turn.type().undoes() && !turn.time().isRecorded() && evidence.kind() != PanicEvidence.Kind.OTHER
-                && !ExitDetector.isCause(evidence.cause());
+    /** The policy helps neither with a failure of the engine nor with an exit. */
+    private static boolean wouldUndo(PanicEvidence evidence, TurnState turn, Durability durability) {
+        return !turn.type().undoes() && evidence.kind() != PanicEvidence.Kind.OTHER
+                && !ExitDetector.isCause(evidence.cause()) && durability.obstacleTo(Capability.UNDO).isEmpty();
     }
 }

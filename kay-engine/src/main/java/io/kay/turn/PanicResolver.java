@@ -13,6 +13,8 @@ import org.slf4j.LoggerFactory;
 import io.kay.JournalException;
 import io.kay.Panic;
 import io.kay.ResumeAction;
+import io.kay.door.Capability;
+import io.kay.door.Durability;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.PanicCase;
 import io.kay.panic.Panics;
@@ -27,15 +29,18 @@ public final class PanicResolver {
     private final Partitions partitions;
     private final Results results;
     private final TimeSource time;
+    private final Durability durability;
 
     /** To roll back and drop is to undo the handler, and then to skip its message. */
     private record Resolution(ResumeAction action, boolean undoesHandler) {}
 
-    public PanicResolver(Panics panics, Partitions partitions, Results results, TimeSource time) {
+    public PanicResolver(Panics panics, Partitions partitions, Results results, TimeSource time,
+            Durability durability) {
         this.panics = panics;
         this.partitions = partitions;
         this.results = results;
         this.time = time;
+        this.durability = durability;
     }
 
     /** Resolves the panics that a predicate accepts. Completes with their number. */
@@ -45,7 +50,7 @@ public final class PanicResolver {
 
     /** As {@link io.kay.ActorSystem#rollBackAndDrop(Predicate)}. */
     public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
-        requireNoJournal();
+        requireRollBackAndDrop();
         return each(which, this::rollBackAndDrop);
     }
 
@@ -82,17 +87,15 @@ public final class PanicResolver {
 
     /** As {@link io.kay.ActorSystem#rollBackAndDrop(long)}. */
     public CompletableFuture<Void> rollBackAndDrop(long panic) {
-        requireNoJournal();
+        requireRollBackAndDrop();
         return resolve(panics.takeToDrop(panic), new Resolution(ResumeAction.SKIP_MESSAGE, true));
     }
 
-    private void requireNoJournal() {
-        if (partitions.timers().ticks().isRecorded()) {
-            throw new UnsupportedOperationException(
-                    "A panic cannot be rolled back and dropped with a journal: it has no"
-                            + " record for that, so a replay would not arrive at the same state. Skip or retry the message, or"
-                            + " kill the instance; or use kay.commits.enabled instead of kay.journal.enabled");
-        }
+    private void requireRollBackAndDrop() {
+        durability.obstacleTo(Capability.ROLL_BACK_AND_DROP).ifPresent(obstacle -> {
+            throw new UnsupportedOperationException("A panic cannot be rolled back and dropped; skip or retry its"
+                    + " message, or kill the instance. " + obstacle);
+        });
     }
 
     private CompletableFuture<Void> resolve(PanicCase open, Resolution how) {

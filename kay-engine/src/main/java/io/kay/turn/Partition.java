@@ -105,7 +105,7 @@ public final class Partition implements Asker {
         this.gate = new OutboxFetcher(mailbox, services.sender());
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
-                new ExceededLimits(turn, services));
+                new ExceededLimits(turn, services), durability);
         this.failures = new FailedCalls(turn, panics, services);
         this.requests = new Requests(turn, services);
         this.passes = new Passes(turn, panics, failures, requests, blocks, time, execution);

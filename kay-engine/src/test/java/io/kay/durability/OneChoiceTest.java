@@ -116,7 +116,8 @@ class OneChoiceTest {
                 "delivered", "mayConfirm");
 
         assertThat(declaredBy(JournalToCommits.class))
-                .containsAll(declaredBy(Committed.class).filter(name -> !ofFrames.contains(name)).toList());
+                .containsAll(declaredBy(Committed.class).filter(name -> !ofFrames.contains(name)).toList())
+                .containsAll(declaredBy(CommittedAtIntervals.class).toList());
     }
 
     private static Stream<String> declaredBy(Class<?> implementation) {

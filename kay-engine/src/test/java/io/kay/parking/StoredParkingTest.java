@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -268,6 +269,24 @@ class StoredParkingTest {
         parkRingAndStamp(false);
         assertThatThrownBy(builder(First.class, false).journal(journal)::start)
                 .hasMessageContaining("the snapshot contains parked messages");
+    }
+
+    @Test
+    void commitsTakeOverAJournalAndSetItsMessagesAside() {
+        try (Engine kay = builder(First.class, false).snapshots(SnapshotSettings.in(directory).onShutdown(false))
+                .journal(JournalSettings.of(JournalSync.OFF))
+                .start()) {
+            kay.findOrSpawn(new First.Open("a")).join();
+            kay.send(TILL, new First.Ring(5, "fails"));
+        }
+
+        for (Set<String> entries : List.of(Set.of("Ring"), Set.<String>of())) {
+            try (Engine kay = builder(First.class, true).park(entries).start()) {
+                kay.ask(TILL, new First.Total()).join();
+                assertThat(kay.parked().list(10).join()).singleElement()
+                        .matches(parked -> parked.is(First.Ring.class));
+            }
+        }
     }
 
     @Test

@@ -118,7 +118,8 @@ final class EngineRuntime implements DomainRuntime {
         Engine engine = factory.build(new DomainIdentity(number, incarnation, ThreadLocalRandom.current().nextLong(),
                 numbers, directories.read(number)), directories.of(number));
         try {
-            directories.fenced(number, prepareCommits(engine, domain));
+            requireRecoverable(engine, domain);
+            directories.fenced(number, fence(engine, domain));
             HostedDomain hosted =
                     new HostedDomain(engine, links, member, drainTimeout, wake, () -> running.add(engine));
             built.put(number, hosted);
@@ -129,18 +130,23 @@ final class EngineRuntime implements DomainRuntime {
         }
     }
 
-    /** Returns the path through the system's fence, null if it gets none. */
-    private @Nullable Path prepareCommits(Engine engine, ClusterDomain domain) {
-        Snapshots snapshots = engine.snapshots().filter(any -> any.commits().isPresent()).orElse(null);
-        if (snapshots != null && settings.recovery() == Recovery.CLUSTER) {
-            throw new ClusterException("Domain " + domain.number() + " makes commits, but kay.cluster.recovery is"
-                    + " cluster, which would undo what they have acknowledged. Set it to domain, or switch commits off");
+    private void requireRecoverable(Engine engine, ClusterDomain domain) {
+        if (settings.recovery() == Recovery.CLUSTER) {
+            engine.endpoint().obstacleToClusterRecovery().ifPresent(obstacle -> {
+                throw new ClusterException("Domain " + domain.number() + " cannot start. " + obstacle);
+            });
         }
+    }
+
+    /** Returns the path through the system's fence, null if it gets none. */
+    private @Nullable Path fence(Engine engine, ClusterDomain domain) {
+        Snapshots snapshots = engine.snapshots().orElse(null);
         if (snapshots == null || !settings.failover()) {
             return null;
         }
-        engine.endpoint().fenceReads();
-        return snapshots.fence(domain.isRunning() ? domain.epoch() : domain.runBy(settings.machine()).epoch());
+        return engine.endpoint()
+                .fence(() -> snapshots
+                        .fence(domain.isRunning() ? domain.epoch() : domain.runBy(settings.machine()).epoch()));
     }
 
     @Override

@@ -201,7 +201,7 @@ final class HostedDomain implements DomainEngine {
             disconnected = true;
         }
         wake.run();
-        boolean saved = engine.snapshots().filter(own -> own.savesAtEnd() || own.commits().isPresent()).isPresent();
+        boolean saved = engine.snapshots().filter(Snapshots::keepsUnconfirmedFrames).isPresent();
         try {
             var _ = links.drain(engine.domain(), isolated ? Duration.ZERO : patience, !saved);
         } catch (InterruptedException e) {

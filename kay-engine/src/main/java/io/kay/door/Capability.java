@@ -1,0 +1,13 @@
+package io.kay.door;
+
+/** What not every {@link Durability} can serve. One that cannot says why, by {@link Durability#obstacleTo}. */
+public enum Capability {
+    /** The failure policy undo. */
+    UNDO,
+    /** Parked messages. */
+    PARKING,
+    /** Resolving a panic by rolling its instance back and dropping its message. */
+    ROLL_BACK_AND_DROP,
+    /** Setting all domains of a cluster back to a snapshot when one has crashed. */
+    CLUSTER_RECOVERY
+}

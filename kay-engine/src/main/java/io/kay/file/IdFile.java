@@ -19,7 +19,7 @@ import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.remote.ClaimedDomain;
-import io.kay.store.IdMarks;
+import io.kay.store.IdLimits;
 
 /**
  * The file {@value #NAME} in a snapshot directory: how far any process may have given out ids, whatever became of its
@@ -37,7 +37,7 @@ import io.kay.store.IdMarks;
  *      int   versions
  * </pre>
  */
-public final class IdFile implements IdMarks {
+public final class IdFile implements IdLimits {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 

@@ -36,7 +36,7 @@ import io.kay.route.GuestIncarnations;
 import io.kay.route.GuestType;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
-import io.kay.store.IdMarks;
+import io.kay.store.IdLimits;
 
 /**
  * Where pages of browsers join a system. What is sent to them leaves through {@link Departures}; what they send goes to the
@@ -44,7 +44,7 @@ import io.kay.store.IdMarks;
  */
 public final class GuestHost implements AutoCloseable {
 
-    /** Under this number {@link IdMarks} keep the incarnations of guests. No actor type has it. */
+    /** Under this number {@link IdLimits} keep the incarnations of guests. No actor type has it. */
     public static final int NO_TYPE = 0;
     /** Instances are reminded of a gone guest once in this time, however many dead letters it causes. */
     static final long REMINDER_NANOS = 10_000_000_000L;

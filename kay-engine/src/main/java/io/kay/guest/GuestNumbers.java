@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.route.GuestIncarnations;
 import io.kay.route.OtherDomains;
-import io.kay.store.IdMarks;
+import io.kay.store.IdLimits;
 
 /**
  * The domain numbers of guests. A number is used again when its guest is gone, but each use has another incarnation, which is
@@ -17,7 +17,7 @@ import io.kay.store.IdMarks;
 public final class GuestNumbers {
 
     final int before;
-    private final @Nullable IdMarks marks;
+    private final @Nullable IdLimits limits;
     private final GuestIncarnations incarnations;
     /** By number, how many incarnations came before its next one. */
     private final int[] used = new int[OtherDomains.LAST_GUEST - OtherDomains.FIRST_GUEST + 1];
@@ -33,11 +33,11 @@ public final class GuestNumbers {
     /**
      * The numbers of one process.
      *
-     * @param marks keeps ids of this process from being given out by a later one, null if no state outlives the process
+     * @param limits keeps ids of this process from being given out by a later one, null if no state outlives the process
      * @param before how many incarnations earlier processes may have used
      */
-    public GuestNumbers(@Nullable IdMarks marks, GuestIncarnations incarnations, int before) {
-        this.marks = marks;
+    public GuestNumbers(@Nullable IdLimits limits, GuestIncarnations incarnations, int before) {
+        this.limits = limits;
         this.incarnations = incarnations;
         this.before = before;
         this.noted = before;
@@ -53,9 +53,9 @@ public final class GuestNumbers {
         int earlier = used[number - OtherDomains.FIRST_GUEST]++;
         if (earlier >= noted) {
             noted = earlier + 1;
-            if (marks != null) {
-                marks.note(GuestHost.NO_TYPE, noted, 1);
-                var _ = marks.save(); // reports by itself that it cannot
+            if (limits != null) {
+                limits.note(GuestHost.NO_TYPE, noted, 1);
+                var _ = limits.save(); // reports by itself that it cannot
             }
         }
         return new Use(number, incarnations.after(earlier));

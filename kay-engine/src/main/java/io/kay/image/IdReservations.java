@@ -20,7 +20,7 @@ import io.kay.store.GivenIds;
 
 /**
  * Ensures that an id already given out is never given to another instance, even if the process that gave it out left no
- * snapshot containing it. Uses the newest snapshot and the marks noted on disk since.
+ * snapshot containing it. Uses the newest snapshot and the limits noted on disk since.
  */
 public final class IdReservations implements AtCut {
 

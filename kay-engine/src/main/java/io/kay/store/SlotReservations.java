@@ -18,7 +18,7 @@ import io.kay.Id;
  * atomic operation. Slots of dead instances come back in batches with their next version. Any thread, without locks
  * unless something must reach the disk first.
  *
- * <p>With {@link IdMarks} no id is given out twice, even if the process ends without a snapshot. Fresh slots are
+ * <p>With {@link IdLimits} no id is given out twice, even if the process ends without a snapshot. Fresh slots are
  * reserved on disk long before they are needed. Ids of dead instances wait until a snapshot contains the death, or
  * until a limit is raised on disk: the number of versions that a slot may have gone through. Within one such number, no
  * slot is used twice. So the next process knows the first slot and version that are safe.
@@ -51,7 +51,7 @@ public final class SlotReservations {
     private final AtomicInteger batches = new AtomicInteger();
 
     /** Null if nothing outlives the process. Written before any ids are taken. */
-    private @Nullable IdMarks marks;
+    private @Nullable IdLimits limits;
     private GivenIds before = GivenIds.NONE;
     /** By how many versions {@link #goOn} has advanced the free ids. */
     private int skipped;
@@ -120,7 +120,7 @@ public final class SlotReservations {
      * a snapshot to go on from, it may contain the old id.
      */
     long unborn(long id) {
-        return marks == null ? id : successor(id);
+        return limits == null ? id : successor(id);
     }
 
     /** Takes back ids that user code has seen, but whose instances are never born. Their slots get the next version. */
@@ -185,7 +185,7 @@ public final class SlotReservations {
      * @param starts number of earlier processes that started after the snapshot, from it or from a newer one
      * @param here where this process makes its notes
      */
-    public void goOn(GivenIds given, int slots, int noted, int starts, IdMarks here) {
+    public void goOn(GivenIds given, int slots, int noted, int starts, IdLimits here) {
         int since = Math.max(0, noted - given.versions());
         int left = since + starts + 1;
         // The slot of an instance that lives in the snapshot was used again only if the number of versions was raised.
@@ -204,7 +204,7 @@ public final class SlotReservations {
         before = new GivenIds(versions.get(), renewedBelow, renewed, given.penalty() + penalty,
                 since > 0 ? Math.max(given.penaltyBelow(), slots) : given.penaltyBelow());
         skipped = left;
-        marks = here;
+        limits = here;
         reserved = 0;
     }
 
@@ -267,8 +267,8 @@ public final class SlotReservations {
 
     /** The snapshot that began last is complete and will be noted as complete. */
     public synchronized void noteCut() {
-        if (marks != null) {
-            marks.note(type, reserved, Math.max(cut, durable.getPlain()));
+        if (limits != null) {
+            limits.note(type, reserved, Math.max(cut, durable.getPlain()));
         }
     }
 
@@ -288,7 +288,7 @@ public final class SlotReservations {
      * @throws IllegalStateException if all slots of the type are in use
      */
     long[] take(int partition, boolean onlySettled) {
-        if (marks != null && durable.getOpaque() == NOT_BEGUN) {
+        if (limits != null && durable.getOpaque() == NOT_BEGUN) {
             begin();
         }
         Batch oldest = recycled.get(partition).peek();
@@ -306,7 +306,7 @@ public final class SlotReservations {
     }
 
     private boolean isFree(Batch batch, boolean onlySettled) {
-        return marks == null || batch.versions < (onlySettled ? settled : durable).getAcquire();
+        return limits == null || batch.versions < (onlySettled ? settled : durable).getAcquire();
     }
 
     private long[] takeRecycled(int partition, boolean onlySettled) {
@@ -371,17 +371,17 @@ public final class SlotReservations {
     }
 
     private synchronized void reserve(int slots) {
-        if (marks != null && slots >= reserved) {
+        if (limits != null && slots >= reserved) {
             int wanted = (int) Math.min(Id.ALL_SLOTS, slots + (long) Math.max(reservedAhead, slots));
-            marks.note(type, wanted, Math.max(before.versions(), durable.getPlain()));
-            if (marks.save()) {
+            limits.note(type, wanted, Math.max(before.versions(), durable.getPlain()));
+            if (limits.save()) {
                 reserved = wanted;
             }
         }
     }
 
     private synchronized boolean raise(int partition) {
-        if (marks == null) {
+        if (limits == null) {
             return false;
         }
         Batch oldest = recycled.get(partition).peek();
@@ -389,8 +389,8 @@ public final class SlotReservations {
             return oldest != null; // another thread was faster
         }
         int raised = versions.getOpaque() + step();
-        marks.note(type, reserved, raised);
-        if (!marks.save()) {
+        limits.note(type, reserved, raised);
+        if (!limits.save()) {
             return false;
         }
         versions.setOpaque(raised);

@@ -26,7 +26,7 @@ class GivenIdsTest {
     private static final int EVENTS = 40;
 
     /** What is on the disk. */
-    private static final class Disk implements IdMarks {
+    private static final class Disk implements IdLimits {
 
         private int notedSlots;
         private int notedVersions = GivenIds.NONE.versions();

@@ -46,7 +46,7 @@ final class CommitFile {
         Path unfinished = directory.resolve(path.getFileName() + SnapshotDirectory.HALF);
         disk.deleteIfExists(unfinished);
         try (FileChannel channel = disk.create(unfinished)) {
-            disk.write(channel, ByteBuffer.allocate(PAGE).put(format.header()).put(format.mark(0)).clear());
+            disk.write(channel, ByteBuffer.allocate(PAGE).put(format.header()).put(format.flushRecord(0)).clear());
             disk.force(channel);
         }
         name(disk, unfinished, path);
@@ -102,11 +102,11 @@ final class CommitFile {
         disk.write(channel, bytes, at);
     }
 
-    /** Returns once all records are on disk. The mark that says so gets there with the next flush at the latest. */
+    /** Returns once all records are on disk. The flush record that says so gets there with the next flush at the latest. */
     void flush() throws IOException {
         disk.forceData(channel);
         requireIntact();
-        disk.write(channel, format.mark(end), CommitFormat.MARK_AT);
+        disk.write(channel, format.flushRecord(end), CommitFormat.FLUSHED_AT);
     }
 
     private void requireIntact() throws IOException {

@@ -14,8 +14,8 @@ import io.kay.file.LogFile;
  *
  * <pre>
  * header:  0       see {@link LogFile}
- * mark:   40       a record that is overwritten after each flush
- * record:  0 int   size of a commit; or {@link #MARK}, {@link #BASE} or {@link #NEXT}, whose body is a long
+ * flush:  40       a record of the flushed offset, overwritten after each flush
+ * record:  0 int   size of a commit; or {@link #FLUSHED}, {@link #BASE} or {@link #NEXT}, whose body is a long
  *          4 int   CRC32C of run, file number, offset, the first four bytes and the body
  *          8 …     the body
  * </pre>
@@ -27,11 +27,11 @@ record CommitFormat(long run, long number) {
 
     static final int HEADER_BYTES = LogFile.HEADER_BYTES;
     static final int RECORD_HEADER = 8;
-    static final int MARK_AT = HEADER_BYTES;
-    static final int RECORDS_AT = MARK_AT + RECORD_HEADER + Long.BYTES;
+    static final int FLUSHED_AT = HEADER_BYTES;
+    static final int RECORDS_AT = FLUSHED_AT + RECORD_HEADER + Long.BYTES;
 
     /** The offset before which everything is on disk. It tells damage from a torn end. */
-    static final int MARK = -1;
+    static final int FLUSHED = -1;
     /** The number of the snapshot that the commits after it need, as they do not follow from earlier ones. */
     static final int BASE = -2;
     /** The number of the file in which the log continues. */
@@ -61,22 +61,22 @@ record CommitFormat(long run, long number) {
         return record.putInt(Integer.BYTES, crc(offset, kind, record.slice(RECORD_HEADER, Long.BYTES)));
     }
 
-    ByteBuffer mark(int flushed) {
-        return record(MARK_AT, MARK, flushed);
+    ByteBuffer flushRecord(int flushed) {
+        return record(FLUSHED_AT, FLUSHED, flushed);
     }
 
     /**
-     * Whether the mark is the beginning of the one for an offset, written over an earlier one. A write that fails can
+     * Whether the flush record is the beginning of the one for an offset, written over an earlier one. A write that fails can
      * leave that, and no record follows it. A power cut cannot, as a sector is written whole or not at all.
      */
-    boolean hasPartialMark(ByteBuffer file, int flushed) {
-        ByteBuffer found = file.slice(MARK_AT, RECORDS_AT - MARK_AT);
-        int written = found.mismatch(mark(flushed));
+    boolean hasPartialFlushRecord(ByteBuffer file, int flushed) {
+        ByteBuffer found = file.slice(FLUSHED_AT, RECORDS_AT - FLUSHED_AT);
+        int written = found.mismatch(flushRecord(flushed));
         if (written < 0 || written >= RECORD_HEADER) {
             return true; // the checksum alone vouches for the offset
         }
-        long earlier = file.getLong(MARK_AT + RECORD_HEADER);
-        return earlier < flushed && found.position(written).equals(record(MARK_AT, MARK, earlier).position(written));
+        long earlier = file.getLong(FLUSHED_AT + RECORD_HEADER);
+        return earlier < flushed && found.position(written).equals(record(FLUSHED_AT, FLUSHED, earlier).position(written));
     }
 
     /** Where the record at an offset ends; -1 if there is no intact one. */

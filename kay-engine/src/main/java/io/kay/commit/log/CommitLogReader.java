@@ -110,11 +110,11 @@ public final class CommitLogReader implements AutoCloseable {
                 throw withoutSnapshot(path);
             }
         }
-        if (format.endOf(file, CommitFormat.MARK_AT) < 0) {
-            if (!format.hasPartialMark(file, at)) {
+        if (format.endOf(file, CommitFormat.FLUSHED_AT) < 0) {
+            if (!format.hasPartialFlushRecord(file, at)) {
                 throw refused(path, "is damaged in its header");
             }
-        } else if (value(file, CommitFormat.MARK_AT) > at) {
+        } else if (value(file, CommitFormat.FLUSHED_AT) > at) {
             throw refused(path, "is damaged at byte " + at);
         }
         return 0;
@@ -148,7 +148,7 @@ public final class CommitLogReader implements AutoCloseable {
             CommitFormat format = number < nextFile ? null : CommitFormat.of(path).orElse(null);
             if (format != null) {
                 ByteBuffer file = map(path);
-                if (value(file, CommitFormat.MARK_AT) > 0 || format.endOf(file, CommitFormat.RECORDS_AT) > 0) {
+                if (value(file, CommitFormat.FLUSHED_AT) > 0 || format.endOf(file, CommitFormat.RECORDS_AT) > 0) {
                     throw withoutSnapshot(path);
                 }
                 unusedFile = number + 1;

@@ -92,16 +92,16 @@ class CommitLogTest {
     }
 
     @Test
-    void aMarkThatWasWrittenInPartLosesNothingAndStillRevealsDamage() throws IOException {
+    void aFlushRecordThatWasWrittenInPartLosesNothingAndStillRevealsDamage() throws IOException {
         int end = CommitFormat.RECORDS_AT + 2 * (CommitFormat.RECORD_HEADER + 9 + Long.BYTES);
         try (SnapshotDirectory directory = open()) {
             CommitLog.Start start = write(directory);
             Path file = root.resolve("journal-2");
             byte[] whole = Files.readAllBytes(file);
-            ByteBuffer mark = new CommitFormat(start.run(), 2).mark(end);
-            for (int written = 0; written <= mark.limit(); written++) {
+            ByteBuffer flushRecord = new CommitFormat(start.run(), 2).flushRecord(end);
+            for (int written = 0; written <= flushRecord.limit(); written++) {
                 byte[] bytes = whole.clone();
-                mark.get(0, bytes, CommitFormat.MARK_AT, written);
+                flushRecord.get(0, bytes, CommitFormat.FLUSHED_AT, written);
                 Files.write(file, bytes);
                 assertThat(read(directory, start, 1)).as("%d bytes", written).containsExactly(1L, 2L, 3L);
 

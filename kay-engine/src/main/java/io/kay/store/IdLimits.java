@@ -4,7 +4,7 @@ package io.kay.store;
  * Records, beyond the life of the process, how far ids may have been given out. So the next process gives out other ids
  * even if this one leaves no snapshot. Any thread.
  */
-public interface IdMarks {
+public interface IdLimits {
 
     /**
      * Notes that ids are about to be given out up to here. Not durable until {@link #save}.

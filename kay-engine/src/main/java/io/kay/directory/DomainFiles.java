@@ -29,6 +29,8 @@ public final class DomainFiles {
 
     /** The name of the file with which a cluster labels a domain. */
     public static final String LABEL = DomainLabel.FILE;
+    /** The name of the note of stuck calls. */
+    public static final String STUCK = "stuck";
 
     private DomainFiles() {}
 

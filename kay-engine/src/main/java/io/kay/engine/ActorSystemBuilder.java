@@ -81,6 +81,7 @@ public final class ActorSystemBuilder {
     private CommitSettings commit = CommitSettings.DEFAULT;
     private Set<String> discardFields = Set.of();
     private Set<String> park = Set.of();
+    private Duration stuck = Duration.ZERO;
     private Duration keepBeforeUpgrade = UpgradeSettings.KEEP;
     private @Nullable DomainStore store;
     private @Nullable ClaimedDomain claimed;
@@ -368,6 +369,18 @@ public final class ActorSystemBuilder {
     }
 
     /**
+     * Halts the process when one handler call has run this long, as {@code kay.failures.stuck} does. The next start
+     * parks the messages of that class to that instance. It needs {@linkplain #commits commits}. Off by default.
+     *
+     * @param value at least one second; zero for never
+     * @return this builder
+     */
+    public ActorSystemBuilder stuck(Duration value) {
+        stuck = StuckSetup.checked(value);
+        return this;
+    }
+
+    /**
      * How long the state from before a start that drops stored values is kept; 7 days by default.
      *
      * @param value also applies to the copies that exist; zero to keep none
@@ -648,6 +661,7 @@ public final class ActorSystemBuilder {
 
     private void requireUsableCommits() {
         commit.requireCommits(commits, snapshots != null);
+        StuckSetup.requireCommits(stuck, commits, execution);
         boolean remote = store != null || claimed != null;
         if (remote && (!commits || journal != null)) {
             throw new IllegalArgumentException("kay.store.type=jdbc (builder: store) keeps only commits. Set"
@@ -669,7 +683,7 @@ public final class ActorSystemBuilder {
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
                 List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun, tracing,
-                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun), commit, park,
+                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun), commit, park, stuck,
                 failures.of(types.keySet()));
     }
 

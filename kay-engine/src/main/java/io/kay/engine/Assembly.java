@@ -142,6 +142,7 @@ final class Assembly {
     final Inspection inspection;
     final PanicResolver resolver;
     final ParkingSetup parking;
+    private final StuckSetup stuck;
     final StoredState stored;
     private final Map<ActorTypeDefinition<?>, Dependencies> dependencies;
 
@@ -169,7 +170,8 @@ final class Assembly {
         MemoryLimit.requireUsable(settings.memoryLimit());
         settings.failures().requireNoReplay(persistence);
         HeapBudget queryBudget = execution.queryBudget();
-        parking = new ParkingSetup(settings.park(), types.keySet(),
+        stuck = new StuckSetup(settings, execution, persistence);
+        parking = new ParkingSetup(settings.park(), stuck.noted(), types.keySet(),
                 type -> settings.failures().undoing().contains(type.name()), persistence);
         this.settings = settings;
         this.execution = execution;
@@ -301,6 +303,7 @@ final class Assembly {
             stored.add(new StoredCommitLog(name, execution, committer, new CommitThread(committer, commits, workers),
                     stored.restored().isPresent()));
         }
+        stuck.part(partitions, workers, results, parking.setAside()).ifPresent(stored::add);
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
                 timers, callbacks, results, ingress, scans, queryBudget, execution,
                 stored.snapshots().orElse(null), stored::journal);
@@ -377,6 +380,8 @@ final class Assembly {
 
     /** Creates the actor objects, which needs their constructor arguments. */
     void createActors() {
-        partitions.all().forEach(partition -> partition.begin(parking.dispatcher(partition, dependencies)));
+        partitions.all()
+                .forEach(partition -> partition
+                        .begin(stuck.watch(partition, parking.dispatcher(partition, dependencies))));
     }
 }

@@ -64,19 +64,21 @@ final class ParkingSetup {
      * The parking of one system.
      *
      * @param entries those of {@code kay.failures.park}
+     * @param noted those of the note of stuck calls
      * @param undoes whether an actor type undoes failed calls
      * @throws IllegalArgumentException if an entry is wrong
      */
-    ParkingSetup(Set<String> entries, Collection<ActorTypeDefinition<?>> types,
+    ParkingSetup(Set<String> entries, List<String> noted, Collection<ActorTypeDefinition<?>> types,
             Predicate<ActorTypeDefinition<?>> undoes, @Nullable Persistence persistence) {
         this.entries = entries;
         this.setAside = new SetAside(entries, types);
+        setAside.note(noted, types);
         this.need = need(entries).or(() -> {
             String reason = types.stream().anyMatch(undoes) ? "an actor type has the failure policy undo"
                     : hasStored(persistence) ? "the snapshot contains parked messages" : null;
             return Optional.ofNullable(reason).map(text -> new Need(Capability.PARKING, text));
         });
-        this.on = need.isPresent();
+        this.on = need.isPresent() || !setAside.isEmpty();
     }
 
     /** What the entries of {@code kay.failures.park} need; empty if there are none. */
@@ -113,7 +115,7 @@ final class ParkingSetup {
     /** What the partitions call. */
     Parking intake(Routing routing, ChunkStorage storage, TimeSource time) {
         setAside.check(routing.registry());
-        lot = on ? new ParkingLot(routing, storage, time) : null;
+        lot = on ? new ParkingLot(routing, storage, time, setAside) : null;
         return lot == null ? Parking.NONE : lot.intake();
     }
 
@@ -148,8 +150,10 @@ final class ParkingSetup {
             return;
         }
         lot.start();
-        if (!setAside.isEmpty()) {
+        if (!entries.isEmpty()) {
             LOG.warn("kay.failures.park is set, so no handler is called for {}", new TreeSet<>(entries));
+        }
+        if (!setAside.isEmpty()) {
             Set<Long> covered = panics.open()
                     .stream()
                     .filter(open -> setAside.covers(open) && !(open.panic().cause() instanceof SetAsideException))
@@ -157,6 +161,10 @@ final class ParkingSetup {
                     .collect(Collectors.toSet());
             var _ = resolver.resume(panic -> covered.contains(panic.number()), ResumeAction.RETRY_MESSAGE);
         }
+    }
+
+    SetAside setAside() {
+        return setAside;
     }
 
     ParkedMessages messages() {

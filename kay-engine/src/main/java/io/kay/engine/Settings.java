@@ -28,7 +28,8 @@ record Settings(String name, int domain, @Nullable DomainIdentity identity,
         Map<String, PanicScope> panicScopes, ThreadFactory threads,
         List<Consumer<? super DeadLetter>> deadLetters, List<PanicListener> panicListeners,
         LongConsumer allocations, long memoryLimit, int maxMessageBytes, boolean commits, @Nullable Tracing tracing,
-        UpgradeSettings upgrade, CommitSettings commit, Set<String> park, FailurePolicies failures) {
+        UpgradeSettings upgrade, CommitSettings commit, Set<String> park, Duration stuck,
+        FailurePolicies failures) {
 
     /** A number that a setting may have. */
     static int checked(String setting, int value, int min, int max) {

@@ -76,6 +76,16 @@ public interface ClaimedDomain extends AutoCloseable {
      */
     void saveLabel(String label);
 
+    /**
+     * Replaces the note of stuck calls, without waiting. The next owner finds it in its {@link #directory}.
+     *
+     * @param note the bytes of the file {@code stuck}; none to remove it
+     */
+    @Internal
+    default void saveStuckNote(byte[] note) {
+        throw new SnapshotException("This store keeps no note of stuck calls");
+    }
+
     /** {@return the copies from before upgrades; null if the store has none, so that they stay in the cache} */
     @Internal
     default @Nullable StateCopies copies() {

@@ -57,7 +57,18 @@ final class Download {
         }
         write(IdFile.NAME, smallFile(sql, domain, IdFile.NAME).map(IdFile::withRecord));
         write(DomainFiles.LABEL, smallFile(sql, domain, DomainFiles.LABEL));
+        write(DomainFiles.STUCK, stuckNote());
         return list;
+    }
+
+    /** The state is whole without it, so a damaged row is handed on as it is. The engine reports and replaces it. */
+    private Optional<byte[]> stuckNote() throws SQLException, IOException {
+        try {
+            return smallFile(sql, domain, DomainFiles.STUCK).filter(note -> note.length > 0);
+        } catch (SnapshotException _) {
+            return sql.query("select body from kay_file where domain = ? and name = ?", row -> row.getBytes(1), domain,
+                    DomainFiles.STUCK).stream().findAny();
+        }
     }
 
     /** Writes only the files of a list. */

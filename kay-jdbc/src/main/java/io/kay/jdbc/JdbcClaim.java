@@ -140,6 +140,12 @@ final class JdbcClaim implements ClaimedDomain {
     }
 
     @Override
+    public void saveStuckNote(byte[] note) {
+        backlog.save(DomainFiles.STUCK, Body.of(note));
+        writer.wake();
+    }
+
+    @Override
     public void close() {
         if (backlog.hasUnsavedFiles()) {
             awaitFiles();

@@ -30,6 +30,7 @@ public final class ParkingLot {
     public static final ActorTypeDefinition<Parked> TYPE = new ParkedType();
 
     private final Routing routing;
+    private final SetAside setAside;
     private final Occupancy occupancy;
     private final StackTraces traces = new StackTraces();
     private final Intake intake;
@@ -39,7 +40,8 @@ public final class ParkingLot {
             ParkedConversion conversion, ParkedMessages messages) {}
 
     /** The lot of a domain that has the {@link #TYPE}. */
-    public ParkingLot(Routing routing, ChunkStorage storage, TimeSource time) {
+    public ParkingLot(Routing routing, ChunkStorage storage, TimeSource time, SetAside setAside) {
+        this.setAside = setAside;
         this.routing = routing;
         this.occupancy = new Occupancy(storage);
         this.intake = new Intake(routing.registry(), time, occupancy, traces);
@@ -62,7 +64,7 @@ public final class ParkingLot {
                 partitions.of(registry.spawned(registry.messages().ofClass(ParkedBirth.class))).getFirst();
         intake.connect(partitions);
         ParkedRows rows = new ParkedRows(partition.store(), registry, occupancy, traces);
-        Retries retries = new Retries(partition, rows, routing);
+        Retries retries = new Retries(partition, rows, routing, setAside);
         ParkedConversion conversion = new ParkedConversion(stored, registry, occupancy);
         ParkedService service = new ParkedService(partition, rows, retries, registry, results);
         built = new Built(partition, rows, retries, service, conversion,

@@ -40,13 +40,15 @@ final class Retries {
     private final TurnState turn;
     private final ParkedRows rows;
     private final Registry registry;
+    private final SetAside setAside;
     private final boolean traced;
     /** The retries under way, oldest first, by the hash of their letter. Equal letters take the following hashes. */
     private final SequencedMap<Long, Sent> sent = new LinkedHashMap<>();
 
     private record Sent(long number, long micros) {}
 
-    Retries(Partition partition, ParkedRows rows, Routing routing) {
+    Retries(Partition partition, ParkedRows rows, Routing routing, SetAside setAside) {
+        this.setAside = setAside;
         this.partition = partition;
         this.turn = partition.turn();
         this.rows = rows;
@@ -122,16 +124,19 @@ final class Retries {
 
     /** Retries the messages whose backoff an earlier process has used up. */
     void started() {
-        var _ = retry(row -> {
+        var _ = end(row -> {
             RegisteredType<?> type = rows.letter(row).recipientType(registry);
             return rows.isAutomatic(row) && rows.nextRetry(row) == RowAlarm.UNSET && type.undoes()
                     && !type.isPaused();
-        });
+        }, this::send);
     }
 
-    /** Sends the messages of some rows again, and returns their number. Between two handlers. */
+    /** Sends the messages of some rows again on request, and returns their number. Between two handlers. */
     int retry(IntPredicate which) {
-        return end(which, this::send);
+        return end(which, (row, letter) -> {
+            letter.parts().forEach(part -> setAside.retried(part.message().type().codec().type()));
+            send(row, letter);
+        });
     }
 
     /** Gives the messages of some rows up, and returns their number. Between two handlers. */

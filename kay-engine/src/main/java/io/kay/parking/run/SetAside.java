@@ -7,8 +7,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.InvalidIdException;
@@ -18,13 +21,17 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.guard.Spelling;
 import io.kay.guard.Text;
 import io.kay.message.LateAnswer;
+import io.kay.message.MessageCodec;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 
-/** The handlers that {@code kay.failures.park} keeps from being called. Immutable. */
+/**
+ * The handlers that are not called: those that {@code kay.failures.park} names, and those that the note of a stuck call
+ * names. Any thread, once the system is built.
+ */
 public final class SetAside {
 
     private static final String SETTING = "kay.failures.park (builder: park) contains ";
@@ -34,11 +41,13 @@ public final class SetAside {
      *
      * @param handler the number of the handler; those of alarms follow those of messages
      * @param instance the bits of the only id to which it applies; those of none for all
+     * @param noted whether the entry of a note still applies; null for one of the setting
      */
-    record Rule(String entry, ActorTypeDefinition<?> type, int handler, long instance) {
+    record Rule(String entry, ActorTypeDefinition<?> type, int handler, long instance, @Nullable AtomicBoolean noted) {
 
         boolean covers(int called, long id) {
-            return called == handler && (instance == Id.none().bits() || instance == id);
+            return called == handler && (instance == Id.none().bits() || instance == id)
+                    && (noted == null || noted.get());
         }
     }
 
@@ -58,7 +67,8 @@ public final class SetAside {
         for (ActorTypeDefinition<?> type : types) {
             List<String> names = names(type);
             for (int handler = 0; handler < names.size(); handler++) {
-                byName.computeIfAbsent(names.get(handler), _ -> new ArrayList<>()).add(new Rule("", type, handler, 0));
+                byName.computeIfAbsent(names.get(handler), _ -> new ArrayList<>())
+                        .add(new Rule("", type, handler, 0, null));
             }
         }
         byName.remove("");
@@ -68,13 +78,46 @@ public final class SetAside {
             long instance = at < 0 ? Id.none().bits() : instance(entry, entry.substring(at + 1));
             for (Rule found : Objects.requireNonNull(
                     byName.get(fullName(at < 0 ? entry : entry.substring(0, at), byName.keySet())))) {
-                rules.add(new Rule(entry, found.type, found.handler, instance));
+                rules.add(new Rule(entry, found.type, found.handler, instance, null));
             }
         }
     }
 
-    /** By number of the handler; empty for those of the engine. */
-    private static List<String> names(ActorTypeDefinition<?> type) {
+    /** Adds the entries of a note, each a full name and an id. One whose handler is gone is left out. */
+    public void note(Collection<String> entries, Collection<ActorTypeDefinition<?>> types) {
+        for (String entry : entries) {
+            int at = entry.indexOf('@');
+            long instance = Id.parse(entry.substring(at + 1)).bits();
+            for (ActorTypeDefinition<?> type : types) {
+                int handler = names(type).indexOf(entry.substring(0, at));
+                if (handler >= 0) {
+                    rules.add(new Rule(entry, type, handler, instance, new AtomicBoolean(true)));
+                }
+            }
+        }
+    }
+
+    /** The entries of the note that still apply. */
+    public List<String> noted() {
+        return rules.stream()
+                .filter(rule -> rule.noted != null && rule.noted.get())
+                .map(Rule::entry)
+                .distinct()
+                .toList();
+    }
+
+    /** Ends the note for a class of messages, as somebody wants one of them handled. Its key may hide its instance. */
+    void retried(Class<?> message) {
+        for (Rule rule : rules) {
+            List<MessageCodec<?>> handled = rule.type.handled();
+            if (rule.noted != null && rule.handler < handled.size() && handled.get(rule.handler).type() == message) {
+                rule.noted.set(false);
+            }
+        }
+    }
+
+    /** What an entry calls the handlers of a type, by their numbers; empty for those of the engine. */
+    public static List<String> names(ActorTypeDefinition<?> type) {
         return Stream.concat(
                 type.handled().stream().map(codec -> codec.type() == LateAnswer.class ? "" : codec.type().getName()),
                 type.alarms()
@@ -128,7 +171,7 @@ public final class SetAside {
     public void check(Registry registry) {
         for (Rule rule : rules) {
             RegisteredType<?> type = registry.typeAnywhere(rule.instance);
-            if (rule.instance != Id.none().bits() && rules.stream()
+            if (rule.noted == null && rule.instance != Id.none().bits() && rules.stream()
                     .noneMatch(same -> same.entry.equals(rule.entry) && type != null
                             && same.type.equals(type.definition()))) {
                 throw new IllegalArgumentException(SETTING + rule.entry + ", but that id belongs to "
@@ -141,14 +184,7 @@ public final class SetAside {
     /** The dispatcher to use for a type: the generated one, unless an entry applies to it. */
     public Dispatcher guard(ActorTypeDefinition<?> type, Dispatcher generated) {
         List<Rule> ofType = rules.stream().filter(rule -> rule.type.equals(type)).toList();
-        return ofType.isEmpty() ? generated : new SetAsideCalls(type, generated, (handler, id) -> {
-            for (Rule rule : ofType) {
-                if (rule.covers(handler, id)) {
-                    return rule.entry;
-                }
-            }
-            return null;
-        });
+        return ofType.isEmpty() ? generated : new SetAsideCalls(type, generated, ofType);
     }
 
     /** Whether an entry applies to the handler that an open panic would call again. */

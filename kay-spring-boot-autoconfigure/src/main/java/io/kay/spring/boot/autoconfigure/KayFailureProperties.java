@@ -1,5 +1,6 @@
 package io.kay.spring.boot.autoconfigure;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,10 +20,12 @@ import io.kay.failure.FailurePolicy;
  * @param policy What happens when a handler throws, for the actor types without the annotation OnFailure.
  * @param types The policy and keep-order of single actor types, by their names. They override the annotation OnFailure.
  * @param park Message classes that are parked without calling their handlers, such as Report.Render.
+ * @param stuck How long one handler call may run before kay halts the process, so that the next start parks its
+ *     message. At least 1s, and only with commits. Off unless set.
  */
 @ConfigurationProperties(KayFailureProperties.PREFIX)
 record KayFailureProperties(@DefaultValue("panic") FailurePolicy policy, @DefaultValue Map<String, OfType> types,
-        @DefaultValue Set<String> park) {
+        @DefaultValue Set<String> park, @Nullable Duration stuck) {
 
     static final String PREFIX = "kay.failures";
 
@@ -38,6 +41,9 @@ record KayFailureProperties(@DefaultValue("panic") FailurePolicy policy, @Defaul
     static void apply(Environment environment, ActorSystemBuilder builder) {
         KayFailureProperties bound = Binder.get(environment).bindOrCreate(PREFIX, KayFailureProperties.class);
         builder.failurePolicy(bound.policy()).park(bound.park());
+        if (bound.stuck() != null) {
+            builder.stuck(bound.stuck());
+        }
         // Sources may spell one name differently. The source of highest precedence comes first, but the last call wins.
         for (Map.Entry<String, OfType> type : List.copyOf(bound.types().entrySet()).reversed()) {
             FailurePolicy policy = type.getValue().policy();

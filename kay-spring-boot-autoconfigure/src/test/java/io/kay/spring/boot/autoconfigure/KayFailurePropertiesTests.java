@@ -76,6 +76,14 @@ class KayFailurePropertiesTests {
     }
 
     @Test
+    void stuckIsRefusedWithoutCommits() {
+        runner.withPropertyValues("kay.failures.stuck=30s")
+                .run(context -> assertThat(context).getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll("kay.failures.stuck", "PT30S", "kay.commits.enabled=true"));
+    }
+
+    @Test
     void anUnknownTypeIsRefused() {
         runner.withPropertyValues("kay.failures.types.Lorry.keep-order=true")
                 .run(context -> assertThat(context).getFailure()

@@ -87,7 +87,7 @@ final class Intake implements Parking {
         Letter taken = parked.value();
         if (taken != null) {
             UserCode.log(() -> failHandles(turn, taken, cause));
-            UserCode.log(() -> report(turn, taken, cause));
+            UserCode.log(() -> report(turn, taken, cause, automatic));
         } else if (parked.failure() != null) {
             Throwable failure = parked.failure();
             UserCode.log(() -> LOG.error("A message to {} could not be parked", turn.type().name(), failure));
@@ -107,8 +107,9 @@ final class Intake implements Parking {
         int size = birth.letter().length + birth.evidence().length;
         String obstacle = occupancy.take(turn.type(), size, attempts > 1);
         if (obstacle != null) {
-            UserCode.log(() -> LOG.error("{} cannot park {}, as {}. Retry or drop parked messages, then resume its"
-                    + " panic", turn.type().name(), letter.messageClass(), obstacle));
+            UserCode.log(() -> LOG.error("{} cannot park {}, as {}. So the type is paused. Deploy a fix, resume its"
+                    + " panic with RETRY_MESSAGE, and retry the parked messages. Or drop some of them first, by"
+                    + " ParkedMessages or at /actuator/kay/parked", turn.type().name(), letter.messageClass(), obstacle));
             return null;
         }
         boolean sent = false;
@@ -139,7 +140,7 @@ final class Intake implements Parking {
         letter.parts().forEach(part -> partition.requests().handles().parked(part.to(), part.message(), cause));
     }
 
-    private void report(TurnState turn, Letter letter, Throwable cause) {
+    private void report(TurnState turn, Letter letter, Throwable cause, boolean automatic) {
         RegisteredType<?> type = turn.type();
         if (time.isVirtual()) {
             EncodedMessage message = letter.last().message();
@@ -151,11 +152,14 @@ final class Intake implements Parking {
         if (others >= 0) {
             long to = letter.last().to();
             TraceContext trace = turn.runner().outbox().trace();
-            LOG.error("{}{} did not handle {}{}. The message is parked{}. Retry or drop it by ParkedMessages, or at"
+            LOG.error("{}{} did not handle {}{}. The message is parked{}. {} by ParkedMessages, or at"
                     + " /actuator/kay/parked", type.name(), KeySuffix.isNamedBy(to) ? "" : " " + new Id<>(to),
                     letter.messageClass(),
                     Evidence.traceId(trace == null ? "" : trace.text()).map(id -> " in trace " + id).orElse(""),
-                    others == 0 ? "" : ", as were " + others + " like it since the last report", Text.loggable(cause));
+                    others == 0 ? "" : ", as were " + others + " like it since the last report",
+                    automatic && type.undoes() ? "kay retries it three times, and then at each start. You can also"
+                            + " retry or drop it" : "It waits until you retry or drop it",
+                    Text.loggable(cause));
         }
     }
 }

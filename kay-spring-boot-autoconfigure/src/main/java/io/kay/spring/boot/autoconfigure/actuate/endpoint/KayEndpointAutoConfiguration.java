@@ -86,8 +86,9 @@ public final class KayEndpointAutoConfiguration {
     @Bean
     @ConditionalOnBean(KayEndpointWebExtension.class)
     PanicListener kayPanicHint(ObjectProvider<PathMappedEndpoints> endpoints, EndpointAccessResolver access,
-            ObjectProvider<ClusterOperations> cluster) {
-        return new PanicHint(endpoints::getIfAvailable, access, cluster.getIfAvailable());
+            ObjectProvider<ClusterOperations> cluster, ObjectProvider<Engine> system) {
+        return new PanicHint(endpoints::getIfAvailable, access, cluster.getIfAvailable(),
+                () -> system.getIfUnique() instanceof Engine engine && !engine.parkingLots().isEmpty());
     }
 
     @Bean

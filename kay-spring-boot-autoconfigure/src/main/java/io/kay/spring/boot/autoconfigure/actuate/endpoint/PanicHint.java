@@ -2,6 +2,7 @@ package io.kay.spring.boot.autoconfigure.actuate.endpoint;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -26,14 +27,17 @@ final class PanicHint implements PanicListener {
     private final Supplier<@Nullable PathMappedEndpoints> endpoints;
     private final EndpointAccessResolver access;
     private final @Nullable ClusterOperations cluster;
+    /** Whether the system parks messages. It then promises to lose none, so the request must not skip one. */
+    private final BooleanSupplier parks;
     /** The paths of the systems whose request is in the log. */
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
     PanicHint(Supplier<@Nullable PathMappedEndpoints> endpoints, EndpointAccessResolver access,
-            @Nullable ClusterOperations cluster) {
+            @Nullable ClusterOperations cluster, BooleanSupplier parks) {
         this.endpoints = endpoints;
         this.access = access;
         this.cluster = cluster;
+        this.parks = parks;
     }
 
     @Override
@@ -44,13 +48,17 @@ final class PanicHint implements PanicListener {
         if (path == null || !told.add(path)) {
             return;
         }
-        if (access.accessFor(ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED) {
+        if (access.accessFor(ENDPOINT, Access.READ_ONLY) != Access.UNRESTRICTED) {
+            LOG.info("GET {}/panics/{} shows the evidence of panic {}; a POST there resolves it if"
+                    + " management.endpoint.kay.access=unrestricted", path, panic.number(), panic.number());
+        } else if (parks.getAsBoolean()) {
+            LOG.info("To resolve panic {} once its cause is mended: POST {}/panics/{} with {\"action\":"
+                    + " \"retry-message\"}. The actions roll-back-and-drop, skip-message and kill-instance give the"
+                    + " message up", panic.number(), path, panic.number());
+        } else {
             LOG.info("To resolve panic {}: POST {}/panics/{} with {\"action\": \"skip-message\"}, or retry-message, or"
                     + " kill-instance, or roll-back-and-drop (not with a journal)",
                     panic.number(), path, panic.number());
-        } else {
-            LOG.info("GET {}/panics/{} shows the evidence of panic {}; a POST there resolves it if"
-                    + " management.endpoint.kay.access=unrestricted", path, panic.number(), panic.number());
         }
     }
 

@@ -48,6 +48,18 @@ class PanicHintTests {
     }
 
     @Test
+    void underThePolicyUndoTheRequestKeepsTheMessage(CapturedOutput output) {
+        try (RunningCity city = new RunningCity("kay.failures.policy=undo", "kay.failures.types.Car.keep-order=true",
+                "management.endpoint.kay.access=unrestricted")) {
+            city.system().send(city.system().spawn(Enter.at(1)), new Explode("x"));
+
+            await().until(() -> REQUEST.matcher(output).find());
+            assertThat(REQUEST.matcher(output).results().map(request -> request.group(2)))
+                    .containsOnly("{\"action\": \"retry-message\"}");
+        }
+    }
+
+    @Test
     void whoMayOnlyReadLearnsWhatItTakesToResolve(CapturedOutput output) throws Exception {
         try (RunningCity city = new RunningCity()) {
             panic(city, 1);

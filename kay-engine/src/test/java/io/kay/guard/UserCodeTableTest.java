@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -179,6 +180,11 @@ class UserCodeTableTest {
             Map.entry("collector for one instance",
                     Place.of(scene -> scene.system().collect(scene.culprit, new Sum(), finishing(scene)))),
             Map.entry("continuation of a future", Place.of(UserCodeTableTest::askAndContinue)),
+            Map.entry("filter of `ParkedMessages`", Place.of(scene -> {
+                scene.system().send(scene.culprit, new Spoken("hello"));
+                await().atMost(PATIENCE).until(() -> scene.system().parked().count().join() == 1);
+                return scene.system().parked().count(_ -> Boolean.TRUE.equals(scene.code(true)));
+            }).with((builder, _) -> builder.park(Set.of("Culprit.Spoken")))),
             Map.entry("listener to dead letters", Place.of(scene -> {
                 scene.system().send(scene.culprit, new End());
                 scene.system().send(scene.culprit, new Add(1));

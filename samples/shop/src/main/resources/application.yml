@@ -1,6 +1,8 @@
 kay:
   commits:
     enabled: true
+  failures:
+    policy: undo # a handler that throws fails one request, and leaves no trace
 
 management:
   endpoints.web.exposure.include: health, metrics, kay, kayui

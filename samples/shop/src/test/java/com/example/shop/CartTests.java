@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.Id;
 import io.kay.Question;
 import io.kay.RefusedException;
+import io.kay.failure.FailurePolicy;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
@@ -21,6 +22,7 @@ class CartTests {
     private static final Wallet.Open WALLET = new Wallet.Open("ann");
 
     private final ActorTestKitBuilder shop = ActorTestKit.of(Cart.class, Product.class, Wallet.class)
+            .failurePolicy(FailurePolicy.UNDO)
             .dependency(Duration.class, Duration.ofMinutes(30));
 
     private static Id<Product> addThreePears(ActorTestKit kay) {

@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.File;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
 
 import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
@@ -43,9 +45,21 @@ final class ShopProcess implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** Classes in this folder replace those of the shop. */
-    Path classes() {
+    /** Compiles another version of an actor type, which the next start uses. */
+    void replace(Path source) {
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-parameters", "-d", classes().toString(),
+                        "-processor", "io.kay.processor.KayProcessor", source.toString(),
+                        "src/main/java/com/example/shop/ShopApplication.java"))
+                .isZero();
+    }
+
+    private Path classes() {
         return folder.resolve("classes");
+    }
+
+    String log() throws IOException {
+        return Files.readString(folder.resolve("shop.log"));
     }
 
     void start(String... settings) throws IOException {

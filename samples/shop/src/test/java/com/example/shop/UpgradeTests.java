@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import javax.tools.ToolProvider;
 
 import com.example.shop.ShopProcess.Outcome;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +31,7 @@ class UpgradeTests {
                 shop.stop();
             }
 
-            compileSecondVersion(shop.classes());
+            shop.replace(Path.of("version-2/Product.java"));
             shop.start();
 
             assertThat(shop.post("/carts/ann/items?sku=pear&count=3", "3", "")).isEqualTo(added);
@@ -41,13 +40,5 @@ class UpgradeTests {
                     .isEqualTo("{\"available\":7,\"held\":0,\"sold\":3,\"revenue\":150}"));
             assertThat(shop.get("/actuator/kay/timers").toString()).containsOnlyOnce("\"restock\"");
         }
-    }
-
-    private static void compileSecondVersion(Path classes) {
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-parameters", "-d", classes.toString(),
-                        "-processor", "io.kay.processor.KayProcessor", "version-2/Product.java",
-                        "src/main/java/com/example/shop/ShopApplication.java"))
-                .isZero();
     }
 }

@@ -2,9 +2,11 @@ package com.example.telemetry;
 
 import io.kay.*;
 import io.kay.annotation.*;
+import io.kay.failure.*;
 
 /** What the database does not know yet of a device. It lives until that is written, however long that takes. */
 @ActorType
+@OnFailure(value = FailurePolicy.UNDO, keepOrder = true) // a retried update must not overwrite a newer one
 public abstract class Change implements Actor<Change> {
 
     public record Begin(@Key String serial) implements KeyedSpawning<Change> {}

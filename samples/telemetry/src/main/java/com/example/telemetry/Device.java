@@ -4,9 +4,11 @@ import org.springframework.beans.factory.annotation.Value;
 
 import io.kay.*;
 import io.kay.annotation.*;
+import io.kay.failure.*;
 
 /** The twin of a thermometer: what it measured, and whether that is too hot. */
 @ActorType
+@OnFailure(value = FailurePolicy.UNDO, keepOrder = true) // a retried reading must not overwrite a newer one
 public abstract class Device implements Actor<Device> {
 
     /** A site and a number, never longer than the key. */

@@ -17,10 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.client.RestTestClient;
+
+import io.kay.ActorSystem;
+import io.kay.parking.ParkedMessages;
 
 /** The paths of the application, as a client sees them. Each test has devices of its own. */
 @Timeout(300)
@@ -87,6 +91,17 @@ class DeviceControllerTests {
         client.get().uri("/devices/OSLO-404").exchange().expectStatus().isNotFound();
         client.get().uri("/devices/a-name-that-is-longer-than-any-key").exchange().expectStatus().isNotFound();
         client.get().uri("/sites/NOWHERE").exchange().expectStatus().isNotFound();
+    }
+
+    /** The controller lets no serial number without a site pass, but other code might. */
+    @Test
+    void aHandlerThatThrowsStopsNoOtherDevice(@Autowired ActorSystem system, @Autowired ParkedMessages parked) {
+        system.send(new Device.Install("NOSITE"), new Device.Reading(20));
+
+        await().atMost(Duration.ofMinutes(4)).until(() -> parked.count().join() == 1);
+        post("OSLO-2", 20).json("{\"readings\": 1}");
+        assertThat(system.panics()).isEmpty();
+        client.get().uri("/actuator/health").exchangeSuccessfully();
     }
 
     /** The answer begins with the first alert, so the device gets hot and cold until the client has heard of it. */

@@ -84,8 +84,7 @@ final class StuckSetup {
         this.found = execution.isVirtual() || settings.upgrade().dryRun() ? null : persistence;
         boolean isSet = found != null && !settings.stuck().isZero();
         this.halts = isSet && !isDebugged();
-        this.noted = found != null && isSet && found.journalSettings() == null ? read(new StuckNote(found.directory()))
-                : List.of();
+        this.noted = found != null && isSet ? read(new StuckNote(found.directory())) : List.of();
         // The cache of a remote store does not outlast its process.
         StartNote note = found != null && found.directory().disk().equals(Disk.REAL) ? new StartNote(found.directory())
                 : null;
@@ -266,8 +265,7 @@ final class StuckSetup {
         }
 
         private void look() {
-            // The replay of a journal that commits take over cannot park, so a halt would not help it.
-            if (watchdog != null && (running || found == null || found.journalSettings() == null)) {
+            if (watchdog != null) {
                 watchdog.look();
             }
             if (running && !settled && backlog.isHandled() && isParkedDurably()) {

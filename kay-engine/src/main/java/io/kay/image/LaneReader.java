@@ -15,10 +15,12 @@ import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.Moment;
 import io.kay.migration.LetterCursor;
 import io.kay.migration.StoredMessages;
+import io.kay.reply.PendingAsks;
 import io.kay.route.BirthPair;
 import io.kay.timer.Tick;
 import io.kay.turn.Partition;
@@ -32,6 +34,8 @@ final class LaneReader {
     private final Set<Partition> busy;
     /** Of the messages being read. */
     private @Nullable Moment moment;
+    /** Whether their recipients have the policy undo. */
+    private boolean undoes;
 
     /**
      * Reads the lanes of one snapshot.
@@ -71,6 +75,7 @@ final class LaneReader {
 
     private void read(InputStream letters, Partition partition, Consumer<Block> queue) {
         moment = null;
+        undoes = partition.type().undoes();
         BlockFiller filler = new BlockFiller(blocks, block -> {
             queue.accept(timed(block));
             busy.add(partition);
@@ -130,7 +135,10 @@ final class LaneReader {
         return fitting;
     }
 
-    /** Copies a message. No asker of this domain waits for an answer any longer, and a timer has a new number. */
+    /**
+     * Copies a message. No asker of this domain waits for an answer any longer, and a timer has a new number. Under the
+     * policy undo a question or an awaited birth stays one: if it fails, it must neither be parked nor hold its instance.
+     */
     private void copy(Block from, int at, MessageType type, BlockFiller filler) {
         byte before = Envelope.kind(from, at);
         boolean awaited = (before == Envelope.QUESTION || Envelope.isAboutInstance(before))
@@ -138,13 +146,16 @@ final class LaneReader {
         if (before == Envelope.FIND && !awaited) {
             return;
         }
-        byte kind = awaited ? before : Envelope.isSpawn(before) ? Envelope.SPAWN : Envelope.MESSAGE;
+        boolean staysAsked = undoes && (Envelope.isAwaitedSpawn(before)
+                || (before == Envelope.QUESTION && type.codec().kind() == MessageCodec.Kind.QUESTION));
+        byte kind = awaited || staysAsked ? before : Envelope.isSpawn(before) ? Envelope.SPAWN : Envelope.MESSAGE;
         int payload = Envelope.length(from, at) - Envelope.size(before);
         int length = Envelope.size(kind) + payload;
         Block to = filler.room(length);
         int start = to.end();
         Envelope.write(to, start, type.tag(), kind, Envelope.recipient(from, at),
-                awaited ? Envelope.number(from, at) : 0, awaited ? Envelope.asker(from, at) : 0);
+                awaited ? Envelope.number(from, at) : PendingAsks.NOBODY,
+                awaited ? Envelope.asker(from, at) : Envelope.ASKED_FROM_OUTSIDE);
         if (Envelope.isFromGuest(from, at)) {
             Envelope.markFromGuest(to, start);
         }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +23,12 @@ import io.kay.file.Disk;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.Simulation;
 
-/** Simulated domains of {@link Purse}s with commits, each on a disk that can lose its power. */
+/** Simulated domains with commits, by default of {@link Purse}s, each on a disk that can lose its power. */
 final class CrashingCluster implements AutoCloseable {
 
     final Simulation simulation;
     private final Path root;
-    private final CommitSync sync;
+    private final UnaryOperator<ActorSystemBuilder> application;
     private final List<Domain> domains = new ArrayList<>();
     private long starts;
     /** The probability that a change of a running domain's disk fails. */
@@ -60,16 +61,14 @@ final class CrashingCluster implements AutoCloseable {
             Files.createDirectories(directory);
             disk.attach();
             execution = simulation.newExecution(disk);
-            engine = new ActorSystemBuilder().actorType(Purse.class)
-                    .workers(2)
+            ActorSystemBuilder builder = new ActorSystemBuilder().workers(2)
                     .blockBytes(1024)
                     .inboxLimit(16 << 10)
                     .domain(new DomainIdentity(number, incarnation, ++starts << 20, Map.of()))
                     .snapshots(SnapshotSettings.in(directory).onShutdown(false))
                     .commits(true)
-                    .commitSync(sync)
-                    .execution(execution)
-                    .build();
+                    .execution(execution);
+            engine = application.apply(builder).build();
         }
 
         private void start() {
@@ -111,7 +110,13 @@ final class CrashingCluster implements AutoCloseable {
     }
 
     CrashingCluster(long seed, Path parent, int size, CommitSync sync) throws IOException {
-        this.sync = sync;
+        this(seed, parent, size, builder -> builder.actorType(Purse.class).commitSync(sync));
+    }
+
+    /** @param application adds the actor types for each start, and may change any setting */
+    CrashingCluster(long seed, Path parent, int size, UnaryOperator<ActorSystemBuilder> application)
+            throws IOException {
+        this.application = application;
         this.simulation = Simulation.seeded(seed);
         this.root = Files.createTempDirectory(parent, "cluster").toRealPath();
         for (int i = 0; i < size; i++) {

@@ -50,7 +50,7 @@ public final class OutputGate implements Commits.Listener {
     private Duration waited = Duration.ZERO;
 
     /** These two are only set to the open commit, by threads for which a cut waits. So they never fall. */
-    private volatile long sharedMark;
+    private volatile long sharedWatermark;
     private volatile long withQuestions;
     private volatile boolean fencesReads;
     private volatile boolean replaying;
@@ -112,12 +112,12 @@ public final class OutputGate implements Commits.Listener {
 
     /** As {@link #change}, for one on which the answers of any partition may depend. */
     public void changeShared() {
-        sharedMark = change();
+        sharedWatermark = change();
     }
 
-    /** The commit that an answer needs, given the mark of its partition. */
-    public long neededFor(long mark) {
-        return fencesReads ? commits.open() : Math.max(mark, sharedMark);
+    /** The commit that an answer needs, given the watermark of its partition. */
+    public long neededFor(long watermark) {
+        return fencesReads ? commits.open() : Math.max(watermark, sharedWatermark);
     }
 
     /** Has reads wait for a commit too, whose fence proves that no other process has taken the domain over. */

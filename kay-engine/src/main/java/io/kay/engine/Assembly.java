@@ -83,7 +83,7 @@ import io.kay.scan.QueryHost;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
-import io.kay.turn.CommitMarks;
+import io.kay.turn.CommitWatermarks;
 import io.kay.turn.PanicResolver;
 import io.kay.turn.PanicRetries;
 import io.kay.turn.PartitionServices;
@@ -251,7 +251,7 @@ final class Assembly {
         partitions.all().forEach(partition -> replies.add(partition.replies()));
         List<CommitPart> commitParts = new ArrayList<>(); // in the order in which they write
         if (settings.commits()) {
-            commitParts.add(new CommitMarks(partitions));
+            commitParts.add(new CommitWatermarks(partitions));
             commitParts.add(new StateChanges(partitions));
             partitions.all()
                     .forEach(

@@ -68,9 +68,9 @@ public final class AskFuture extends SystemFuture<Object> {
         results().release(this, answer, refusal);
     }
 
-    /** The same for an outcome that needs only the commit of a mark. */
-    public void release(@Nullable Object answer, @Nullable Throwable refusal, long mark) {
-        results().release(this, answer, refusal, mark);
+    /** The same for an outcome that needs only the commit of a watermark. */
+    public void release(@Nullable Object answer, @Nullable Throwable refusal, long watermark) {
+        results().release(this, answer, refusal, watermark);
     }
 
     /** Completes it with what the gate of another domain has released. On a callback thread. */

@@ -45,8 +45,8 @@ public final class Outbox {
     /** The lanes that were written to since this epoch are touched. */
     private long touchedSince = 1;
     /** Null until a call can be undone. */
-    private @Nullable OutboxMarks marks;
-    private boolean marking;
+    private @Nullable OutboxSavepoint savepoint;
+    private boolean inSavepoint;
     private boolean holding;
     private final int[] touched;
     private int touchedCount;
@@ -433,8 +433,8 @@ public final class Outbox {
             touched[touchedCount++] = lane;
             uses++;
         }
-        if (marking) {
-            marks().mark(lane, block);
+        if (inSavepoint) {
+            savepoint().noteStart(lane, block);
         }
         written[lane] = epoch;
         return block;
@@ -458,32 +458,32 @@ public final class Outbox {
     // Calls that can be undone
 
     /** What is written from here on can be {@linkplain #truncate taken back}, and blocks are held instead of published. */
-    public void beginMarks() {
-        if (marks == null) {
-            marks = new OutboxMarks(many + 1);
+    public void beginSavepoint() {
+        if (savepoint == null) {
+            savepoint = new OutboxSavepoint(many + 1);
         }
-        marking = true;
+        inSavepoint = true;
         epoch++;
     }
 
-    private OutboxMarks marks() {
-        return Objects.requireNonNull(marks);
+    private OutboxSavepoint savepoint() {
+        return Objects.requireNonNull(savepoint);
     }
 
-    /** Takes back all that was written since {@link #beginMarks}. */
-    public void truncate(OutboxMarks.Withdrawn withdrawn) {
-        marks().truncateHeld(withdrawn);
+    /** Takes back all that was written since {@link #beginSavepoint}. */
+    public void truncate(OutboxSavepoint.Withdrawn withdrawn) {
+        savepoint().truncateHeld(withdrawn);
         for (int i = 0; i < touchedCount; i++) {
             Block block = open[touched[i]];
             if (block != null && written[touched[i]] == epoch) {
-                marks().truncate(touched[i], block, withdrawn);
+                savepoint().truncate(touched[i], block, withdrawn);
             }
         }
     }
 
     /** Holds no further blocks. The caller publishes those that {@link #nextHeld} gives it. */
-    public void endMarks() {
-        marking = false;
+    public void endSavepoint() {
+        inSavepoint = false;
     }
 
     public boolean isHolding() {
@@ -491,8 +491,8 @@ public final class Outbox {
     }
 
     /** Takes the first of the held blocks, which may be empty; null if there is none. */
-    public OutboxMarks.@Nullable Held nextHeld() {
-        OutboxMarks.Held next = marks().nextHeld();
+    public OutboxSavepoint.@Nullable Held nextHeld() {
+        OutboxSavepoint.Held next = savepoint().nextHeld();
         holding = next != null;
         return next;
     }
@@ -541,7 +541,7 @@ public final class Outbox {
     /** Takes the open block of a lane away; null if it has no message, or must wait for the end of a call. */
     public @Nullable Block take(int lane) {
         Block block = open[lane];
-        if (marking && block != null) {
+        if (inSavepoint && block != null) {
             hold(lane, block);
             return null;
         }
@@ -557,7 +557,7 @@ public final class Outbox {
     }
 
     private void hold(int lane, Block block) {
-        marks().hold(lane, block, written[lane] == epoch);
+        savepoint().hold(lane, block, written[lane] == epoch);
         holding = true;
         open[lane] = null;
         if (block.messages() > 0) {

@@ -361,7 +361,7 @@ final class Pass<S extends BatchSink, R> {
                 next = walk.after(from.partition(), type.mailboxes().size());
             }
             partition.turn().completions().afterTurn(() -> {
-                commit.accumulateAndGet(partition.turn().mark().commit(), Math::max);
+                commit.accumulateAndGet(partition.turn().watermark().commit(), Math::max);
                 if (finished.incrementAndGet() == partitions.size()) {
                     try {
                         host.callbacks.run(Pass.this::finish);

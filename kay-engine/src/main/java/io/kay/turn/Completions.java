@@ -25,7 +25,7 @@ public final class Completions {
     private final Executor viewers;
     private final UndoableCall call;
     /** The commit that the answers need; negative if their turn did not reach its end. */
-    private long mark = -1;
+    private long watermark = -1;
     private final ArrayDeque<Runnable> actions = new ArrayDeque<>();
     private final List<Runnable> answers = new ArrayList<>();
     /** Number of answers that are delivered or under way. */
@@ -41,10 +41,10 @@ public final class Completions {
 
         @Override
         public void run() {
-            if (of.mark < 0) {
+            if (of.watermark < 0) {
                 future.release(answer, failure);
             } else {
-                future.release(answer, failure, of.mark);
+                future.release(answer, failure, of.watermark);
             }
         }
     }
@@ -103,7 +103,7 @@ public final class Completions {
 
     /** Sets the commit that the answers of the turn need; negative for the open one. */
     void need(long commit) {
-        mark = commit;
+        watermark = commit;
     }
 
     /** Runs an action after the turn, before any answer is delivered. */

@@ -66,7 +66,7 @@ public final class HandleAnswers {
 
     /** See {@link io.kay.World#answer}. */
     public void answer(Answer<?> handle, Object value) {
-        turn.mark().raise(); // the handle may have come from a partition whose change is not durable
+        turn.watermark().raise(); // the handle may have come from a partition whose change is not durable
         Objects.requireNonNull(value,
                 "An answer must not be null: use an empty text or list, Id.none(), or a record that says so");
         MessageType asked = question(handle);
@@ -79,7 +79,7 @@ public final class HandleAnswers {
 
     /** See {@link io.kay.World#refuse}. */
     public void refuse(Answer<?> handle, Object reason) {
-        turn.mark().raise();
+        turn.watermark().raise();
         RefusedException refusal = new RefusedException(Objects.requireNonNull(reason, "A refusal needs a reason"));
         EncodedRefusal.requireEncodable(refusal);
         MessageType asked = question(handle);
@@ -98,7 +98,7 @@ public final class HandleAnswers {
 
     /** As {@link #refuse}, in the place of an instance that has ended. It does not replace a failure of the handle. */
     void abandon(Answer<?> handle, String reason) {
-        turn.mark().raise();
+        turn.watermark().raise();
         MessageType asked = question(handle);
         if (asked != null && AnswerHandles.leadsToRecord(handle)) {
             send(handle, KeptOutcome.abandoned(asked, reason));
@@ -109,7 +109,7 @@ public final class HandleAnswers {
 
     /** See {@link CarriedHandles}. */
     void fail(Answer<?> handle, HandlerFailedException failure, boolean isFinal) {
-        turn.mark().raise();
+        turn.watermark().raise();
         MessageType asked = question(handle);
         if (asked != null && AnswerHandles.leadsToRecord(handle)) {
             send(handle, KeptOutcome.failed(asked, failure, isFinal));

@@ -49,7 +49,7 @@ final class IdleExpiry {
     private void replied(long id) {
         int row = store.find(id);
         if (row != InstanceStore.NONE) {
-            turn.mark().raise();
+            turn.watermark().raise();
             store.touch(row);
             turn.alarms().renew(row);
         }

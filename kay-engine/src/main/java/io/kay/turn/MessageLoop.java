@@ -247,7 +247,7 @@ final class MessageLoop {
 
     /** Does a part of a tick. One that does not end it counts against the turn, but not as a message of the inbox. */
     private void tick(Block block, int offset) {
-        turn.mark().raise();
+        turn.watermark().raise();
         current = offset;
         if (firings.fire(Tick.read(block, offset))) {
             reached(block, offset, offset + Tick.BYTES, 1);
@@ -271,7 +271,7 @@ final class MessageLoop {
             case Envelope.QUESTION -> ask(from, block, offset);
             case Envelope.FIND -> find(block, offset);
             case Envelope.ANSWER -> {
-                turn.mark().raise();
+                turn.watermark().raise();
                 replies.answered(block, offset);
             }
             case Envelope.OPERATION -> operate(block, offset);
@@ -281,7 +281,7 @@ final class MessageLoop {
 
     /** Handles the messages decoded ahead, at least the first. */
     private void receive(InboxReader from, Block block, int count) {
-        turn.mark().raise();
+        turn.watermark().raise();
         int message = 0;
         while (message < count && (message == 0 || !isWanted())) {
             if (batch.rows[message] == InstanceStore.NONE) {
@@ -375,7 +375,7 @@ final class MessageLoop {
     }
 
     private void broadcast(InboxReader from, Block block, int offset) {
-        turn.mark().raise();
+        turn.watermark().raise();
         MessageType sent = messages.of(Envelope.tag(block, offset));
         // Under the policy undo the pass decodes it, so that a failure there is one of each instance.
         EncodedMessage message =
@@ -519,7 +519,7 @@ final class MessageLoop {
         Operation operation = routing.operations().take(Envelope.recipient(block, offset));
         if (operation != null) {
             if (!operation.onlyReads()) {
-                turn.mark().raise();
+                turn.watermark().raise();
             }
             operation.run();
         }

@@ -159,7 +159,7 @@ public final class PanicRecorder {
     PanickedException panic(PanicEvidence evidence, PanicScope wanted) {
         Counters counters = turn.counters();
         counters.panics++;
-        turn.mark().raiseAll();
+        turn.watermark().raiseAll();
         turn.dispatcher().leave();
         boolean alone = wanted == PanicScope.INSTANCE && !evidence.instance().isNone();
         PanicScope scope = alone ? PanicScope.INSTANCE

@@ -106,7 +106,7 @@ public final class PanicResolver {
         open.mailbox().execute(() -> {
             Completions completions = partition.turn().completions();
             PanicLog log = partition.panics().log();
-            partition.turn().mark().raiseAll();
+            partition.turn().watermark().raiseAll();
             long ticket;
             try {
                 ticket = log.resolving(open, action);

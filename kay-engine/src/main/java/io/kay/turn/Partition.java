@@ -226,7 +226,7 @@ public final class Partition implements Asker {
             runner.completions().announce(store::closeAbandoned);
         }
         mailbox.left(QueuedMessages.oldest(turn, waitlist), turn.paused().messages(turn.deferred()));
-        turn.mark().endTurn(runner);
+        turn.watermark().endTurn(runner);
         counters.turns++;
         long nanos = runner.readClock() - start;
         long handled = counters.handled - handledBefore;
@@ -296,7 +296,7 @@ public final class Partition implements Asker {
         boolean copied = mailbox.tasks().runCopy();
         turn.runner().standIfWanted();
         while (mailbox.tasks().runNext()) {
-            turn.mark().raise();
+            turn.watermark().raise();
             turn.runner().standIfWanted();
         }
         return copied;
@@ -343,7 +343,7 @@ public final class Partition implements Asker {
             alarmPass.cutShort(panic);
         }
         loop.cutShort(call, panic);
-        turn.mark().endTurn(turn.runner());
+        turn.watermark().endTurn(turn.runner());
     }
 
     /** Asks all instances of this partition, for {@code CollectOperation}. */

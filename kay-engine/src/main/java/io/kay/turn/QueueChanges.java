@@ -82,7 +82,7 @@ public final class QueueChanges implements CommitPart {
         panics = turn.counters().panics;
         turn.user().commit(all || behindPanic ? null : this::isTransient, edits);
         turn.essential().commit(all ? null : this::isTransient, edits);
-        turn.mark()
+        turn.watermark()
                 .unreadInCommit(turn.user().committedBytes() + turn.essential().committedBytes() > 0
                         || !turn.deferred().isEmpty() || partition.waitlist().isInUse());
     }

@@ -74,7 +74,7 @@ final class RequestTables {
             store.settle();
             store.touch(row);
             store.tails().enter();
-            turn.mark().raise(); // it notices only changes of instances by itself
+            turn.watermark().raise(); // it notices only changes of instances by itself
         }
     }
 

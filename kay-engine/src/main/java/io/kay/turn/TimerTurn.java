@@ -35,7 +35,7 @@ final class TimerTurn implements HandlerTimers.Turn {
 
     @Override
     public void changesTimers() {
-        turn.mark().raise();
+        turn.watermark().raise();
     }
 
     @Override

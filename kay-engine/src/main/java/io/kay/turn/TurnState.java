@@ -43,7 +43,7 @@ public final class TurnState {
     private final PausedInstances paused = new PausedInstances();
     private final Watches watches = new Watches(this);
     private final Cause cause;
-    private final CommitMark mark;
+    private final CommitWatermark watermark;
     private final CallProbe probe;
     private final boolean undoes;
     /** Set when the system starts, before the worker's thread starts. */
@@ -58,7 +58,7 @@ public final class TurnState {
 
     TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
             OutputGate gate) {
-        this.mark = new CommitMark(gate, store);
+        this.watermark = new CommitWatermark(gate, store);
         this.probe = new CallProbe(mailbox, routing, time);
         this.clock = clock;
         this.cause = new Cause(clock, mailbox.counters());
@@ -88,7 +88,7 @@ public final class TurnState {
         }
         dispatcher().reached(0);
         cause.beginTurn(worker);
-        mark.beginTurn(worker);
+        watermark.beginTurn(worker);
         probe.update(worker);
         clock.expire();
     }
@@ -125,8 +125,8 @@ public final class TurnState {
         return !user.isEmpty();
     }
 
-    public CommitMark mark() {
-        return mark;
+    public CommitWatermark watermark() {
+        return watermark;
     }
 
     public Cause cause() {

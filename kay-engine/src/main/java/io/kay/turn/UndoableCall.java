@@ -10,7 +10,7 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.Outbox;
-import io.kay.route.OutboxMarks;
+import io.kay.route.OutboxSavepoint;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 import io.kay.route.RunningCalls;
@@ -74,7 +74,7 @@ public final class UndoableCall implements RunningCalls.Call {
         }
         byRow = onRows;
         position = position();
-        outbox.beginMarks();
+        outbox.beginSavepoint();
         open = true;
     }
 
@@ -103,7 +103,7 @@ public final class UndoableCall implements RunningCalls.Call {
                     open = true;
                 }
             }
-            outbox.beginMarks();
+            outbox.beginSavepoint();
             position = now;
         }
     }
@@ -133,7 +133,7 @@ public final class UndoableCall implements RunningCalls.Call {
     void end() {
         if (open) {
             open = false;
-            outbox.endMarks();
+            outbox.endSavepoint();
             if (outbox.isHolding()) {
                 publishHeld();
             }
@@ -154,7 +154,7 @@ public final class UndoableCall implements RunningCalls.Call {
         onSuccess.clear();
         Withdrawal withdrawal = new Withdrawal();
         outbox.truncate(withdrawal);
-        outbox.endMarks();
+        outbox.endSavepoint();
         publishHeld();
         runAll(onFailure);
         withdrawal.retireIds();
@@ -162,7 +162,7 @@ public final class UndoableCall implements RunningCalls.Call {
     }
 
     private void publishHeld() {
-        for (OutboxMarks.Held held; (held = outbox.nextHeld()) != null;) {
+        for (OutboxSavepoint.Held held; (held = outbox.nextHeld()) != null;) {
             if (held.block().messages() == 0) {
                 outbox.shelf().release(held.block());
             } else {
@@ -193,7 +193,7 @@ public final class UndoableCall implements RunningCalls.Call {
     }
 
     /** Frees what the messages of a failed call have reserved. */
-    private final class Withdrawal implements OutboxMarks.Withdrawn {
+    private final class Withdrawal implements OutboxSavepoint.Withdrawn {
 
         private final LongStream.Builder unborn = LongStream.builder();
 

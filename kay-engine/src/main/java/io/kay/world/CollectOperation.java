@@ -41,7 +41,7 @@ public final class CollectOperation<R, C, X> {
     private final long[] leftOut;
     private final @Nullable PanickedException[] reasons;
     /** By container: the commit that its answers need. */
-    private final long[] marks;
+    private final long[] watermarks;
     /** Decremented when a container has been stored, and its partition's turn ended; the last one sees them all. */
     private final AtomicInteger outstanding;
 
@@ -58,7 +58,7 @@ public final class CollectOperation<R, C, X> {
         int parts = partitions.size() + away.length;
         this.containers = new Object[parts];
         this.leftOut = new long[parts];
-        this.marks = new long[parts];
+        this.watermarks = new long[parts];
         this.reasons = new PanickedException[parts];
         this.outstanding = new AtomicInteger(parts);
     }
@@ -174,7 +174,7 @@ public final class CollectOperation<R, C, X> {
             // Only after this partition's messages are flushed: code that receives the result may rely on that.
             partition.turn().completions().afterTurn(() -> {
                 containers[index] = container;
-                marks[index] = partition.turn().mark().commit();
+                watermarks[index] = partition.turn().watermark().commit();
                 if (outstanding.decrementAndGet() == 0) {
                     combine();
                 }
@@ -207,14 +207,14 @@ public final class CollectOperation<R, C, X> {
     private void combine() {
         UserCode.Outcome<X> made = UserCode.call(this::combined);
         long missing = Arrays.stream(leftOut).sum();
-        long mark = Arrays.stream(marks).max().orElse(OutputGate.NO_COMMIT);
+        long watermark = Arrays.stream(watermarks).max().orElse(OutputGate.NO_COMMIT);
         if (made.failure() != null || missing == 0) {
-            results.release(result, made.value(), made.failure(), mark);
+            results.release(result, made.value(), made.failure(), watermark);
         } else {
             results.release(result, null,
                     new IncompleteException(question.type().codec().type().getSimpleName(), missing, made.value(),
                             Arrays.stream(reasons).filter(Objects::nonNull).findFirst().orElse(null)),
-                    mark);
+                    watermark);
         }
     }
 

@@ -27,7 +27,7 @@ record FindOperation(Questions questions, Results results, Partition partition, 
         if (!found.isNone() || next == Id.none().bits()) {
             partition.turn()
                     .completions()
-                    .afterTurn(() -> results.release(result, found, null, partition.turn().mark().commit()));
+                    .afterTurn(() -> results.release(result, found, null, partition.turn().watermark().commit()));
         } else { // through the outbox of the turn, as the messages before and after it are passed on
             CompletableFuture<Object> answer = questions.findAway(partition.turn().runner().outbox(), next, key);
             partition.turn()

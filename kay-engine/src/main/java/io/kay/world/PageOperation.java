@@ -117,12 +117,12 @@ public final class PageOperation<R> implements Operation {
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
             turn.probe().after(1);
             KayException reason = partition.failures().askedOfMany(thrown, turn.store().id(row), question);
-            turn.completions().afterTurn(() -> results.release(result, null, reason, turn.mark().commit()));
+            turn.completions().afterTurn(() -> results.release(result, null, reason, turn.watermark().commit()));
             return;
         }
         long next = scan.cursor(from, partitions).encoded();
         AnswerPage<R> page = new AnswerPage<>(answers, next, leftOut);
-        turn.completions().afterTurn(() -> results.release(result, page, null, turn.mark().commit()));
+        turn.completions().afterTurn(() -> results.release(result, page, null, turn.watermark().commit()));
     }
 
     @Override

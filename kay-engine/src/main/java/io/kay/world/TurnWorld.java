@@ -314,7 +314,7 @@ public final class TurnWorld implements World {
 
     private <X> Reply<X> deliver(@Nullable Class<?> question, CompletableFuture<X> future) {
         Partition asker = here();
-        asker.turn().mark().raise();
+        asker.turn().watermark().raise();
         PendingReply<Object> reply = asker.replies().unnumbered();
         reply.expect(asker.turn().dispatcher().id(), question, Id.none().bits(), false, Durations.MAX_NANOS);
         PendingReplies.Delivery delivery = asker.replies().expect(reply);

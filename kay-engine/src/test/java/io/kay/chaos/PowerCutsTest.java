@@ -117,7 +117,7 @@ class PowerCutsTest {
 
     @FromTier(Tier.CI)
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"NO_FLUSH, SEND:", "NO_DIRECTORY_SYNC, SnapshotException", "STALE_MARK, READ:"})
+    @CsvSource({"NO_FLUSH, SEND:", "NO_DIRECTORY_SYNC, SnapshotException", "STALE_WATERMARK, READ:"})
     void aPlantedFaultIsFound(Fault fault, String sign) throws Exception {
         ClassLoader faulty = fault.plant();
         long seed = 0;

@@ -12,7 +12,7 @@ import io.kay.failure.HandlerFailedException;
 import io.kay.message.MessageType;
 import io.kay.reply.KeptOutcome;
 import io.kay.route.Outbox;
-import io.kay.route.OutboxMarks;
+import io.kay.route.OutboxSavepoint;
 import io.kay.state.RowView;
 import io.kay.store.SlotRange;
 import io.kay.store.SlotReservations;
@@ -34,7 +34,7 @@ public final class UndoFaults {
 
     public static Outbox publishHeld(TurnPublisher publisher) {
         Outbox outbox = publisher.outbox();
-        for (OutboxMarks.Held held; outbox.isHolding() && (held = outbox.nextHeld()) != null;) {
+        for (OutboxSavepoint.Held held; outbox.isHolding() && (held = outbox.nextHeld()) != null;) {
             publisher.publishHeld(held.lane(), held.block());
         }
         return outbox;
@@ -53,15 +53,15 @@ public final class UndoFaults {
     }
 
     public static void publishForWatch(Runner runner) {
-        runner.outbox().endMarks();
+        runner.outbox().endSavepoint();
         runner.publishSent();
     }
 
     /** What a cut does if it meets an open call. */
     public static void holdAtCut(TurnPublisher publisher) {
-        publisher.outbox().beginMarks();
+        publisher.outbox().beginSavepoint();
         publisher.flush();
-        publisher.outbox().endMarks();
+        publisher.outbox().endSavepoint();
     }
 
     /** As {@code InstanceStore.decline}, which takes the next version only if the system stores anything. */

@@ -76,7 +76,8 @@ record CommitFormat(long run, long number) {
             return true; // the checksum alone vouches for the offset
         }
         long earlier = file.getLong(FLUSHED_AT + RECORD_HEADER);
-        return earlier < flushed && found.position(written).equals(record(FLUSHED_AT, FLUSHED, earlier).position(written));
+        return earlier < flushed
+                && found.position(written).equals(record(FLUSHED_AT, FLUSHED, earlier).position(written));
     }
 
     /** Where the record at an offset ends; -1 if there is no intact one. */

@@ -121,7 +121,7 @@ final class Intake implements Parking {
                 occupancy.remove(turn.type(), size);
             }
         }
-        turn.mark().raise();
+        turn.watermark().raise();
         return letter;
     }
 

@@ -8,10 +8,10 @@ import io.kay.store.InstanceStore;
 
 /**
  * The last commit that contains a change of one partition. Its answers wait for that commit, so reads of committed
- * state leave at once. A mark that is too high costs a cut, but no write; one that is too low lets a crash contradict
+ * state leave at once. A watermark that is too high costs a cut, but no write; one that is too low lets a crash contradict
  * an answer. Owner only, or at a cut.
  */
-public final class CommitMark {
+public final class CommitWatermark {
 
     private final OutputGate gate;
     private final InstanceStore store;
@@ -21,16 +21,16 @@ public final class CommitMark {
     private boolean raised;
     private boolean unreadInCommit;
     private boolean passInCommit;
-    /** That of the turn under way, null between turns; and its {@link Outbox#uses} when the mark was last updated. */
+    /** That of the turn under way, null between turns; and its {@link Outbox#uses} when the watermark was last updated. */
     private @Nullable Outbox outbox;
     private int uses;
 
-    CommitMark(OutputGate gate, InstanceStore store) {
+    CommitWatermark(OutputGate gate, InstanceStore store) {
         this.gate = gate;
         this.store = store;
     }
 
-    /** Follows the turns from here on. Until then the mark stays at {@link OutputGate#NO_COMMIT}. */
+    /** Follows the turns from here on. Until then the watermark stays at {@link OutputGate#NO_COMMIT}. */
     void track() {
         tracker = new Tracking();
     }

@@ -11,7 +11,7 @@ import io.kay.message.Envelope;
  * What an outbox needs to take back the messages of one call: where the call began in each open block that it has written
  * to, and the blocks that would have been published since. Nothing is copied. One thread at a time.
  */
-public final class OutboxMarks {
+public final class OutboxSavepoint {
 
     /** By lane. They mean something only for the lanes that the call has written to. */
     private final int[] ends;
@@ -32,13 +32,13 @@ public final class OutboxMarks {
         void message(Block block, int offset);
     }
 
-    OutboxMarks(int lanes) {
+    OutboxSavepoint(int lanes) {
         ends = new int[lanes];
         counts = new int[lanes];
     }
 
     /** The call is about to write to a block for the first time. */
-    void mark(int lane, Block block) {
+    void noteStart(int lane, Block block) {
         ends[lane] = block.end();
         counts[lane] = block.messages();
     }

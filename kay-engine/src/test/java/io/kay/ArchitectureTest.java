@@ -113,7 +113,8 @@ class ArchitectureTest {
 
     @Test
     void thePathOfAMessageDoesNotKnowWhoLooksAtIt() {
-        mustNotKnow(MESSAGE_PATH, "query scan inspect", "a system that nobody queries or inspects must not pay for that");
+        mustNotKnow(MESSAGE_PATH, "query scan inspect",
+                "a system that nobody queries or inspects must not pay for that");
     }
 
     @Test

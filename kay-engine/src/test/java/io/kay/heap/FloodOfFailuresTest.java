@@ -174,7 +174,8 @@ class FloodOfFailuresTest {
                 .start();
         Id<Sound> sound = system.spawn(new Sound.Begin());
         AtomicLong served = new AtomicLong();
-        Runnable serve = () -> assertThat(system.ask(sound, new Sound.Next()).join()).isEqualTo(served.incrementAndGet());
+        Runnable serve =
+                () -> assertThat(system.ask(sound, new Sound.Next()).join()).isEqualTo(served.incrementAndGet());
 
         switch (Flood.valueOf(args[1])) {
             case QUESTIONS -> ask(system, serve);
@@ -224,7 +225,8 @@ class FloodOfFailuresTest {
             serve.run();
             return system.isPanicked();
         });
-        assertThat(system.panics()).allMatch(panic -> panic.scope() == PanicScope.TYPE && panic.type().equals("Faulty"));
+        assertThat(system.panics())
+                .allMatch(panic -> panic.scope() == PanicScope.TYPE && panic.type().equals("Faulty"));
         assertThat(system.parked().count().join()).isBetween(1L, 200_000L);
         serve.run();
 
@@ -250,6 +252,7 @@ class FloodOfFailuresTest {
     }
 
     private static long total(Engine system) {
-        return system.collect(system.all(Faulty.class), new Faulty.Read(), Collectors.summingLong(count -> count)).join();
+        return system.collect(system.all(Faulty.class), new Faulty.Read(), Collectors.summingLong(count -> count))
+                .join();
     }
 }

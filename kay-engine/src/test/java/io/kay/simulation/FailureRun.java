@@ -49,11 +49,13 @@ final class FailureRun {
     private static final Duration TIMEOUT = Duration.ofSeconds(100);
 
     /** What a seed does besides its program. */
-    record Plan(boolean stored, boolean commits, boolean restarts, boolean upgrades, boolean keepsOrder, boolean traced, int domains) {
+    record Plan(boolean stored, boolean commits, boolean restarts, boolean upgrades, boolean keepsOrder, boolean traced,
+            int domains) {
 
         static Plan of(long seed) {
             int kind = Math.floorMod(seed, 5);
-            return new Plan(kind > 0, kind > 0 && Math.floorMod(seed, 11) < 9, kind > 1, kind > 3, Math.floorMod(seed, 3) == 2, Math.floorMod(seed, 7) > 4,
+            return new Plan(kind > 0, kind > 0 && Math.floorMod(seed, 11) < 9, kind > 1, kind > 3,
+                    Math.floorMod(seed, 3) == 2, Math.floorMod(seed, 7) > 4,
                     1 + Math.floorMod(seed, 2));
         }
     }
@@ -122,7 +124,7 @@ final class FailureRun {
             builder.contextPropagator(new Spans());
         }
         return builder.commits(plan.commits)
-.actorType(Performer.class)
+                .actorType(Performer.class)
                 .actorType(Named.class)
                 .actorType(Nameless.class)
                 .actorType(script.upgraded ? Ledger.class : OldLedger.class)

@@ -113,8 +113,10 @@ class BuggyBankTest {
         open = false;
         customers.forEach(CompletableFuture::join);
 
-        System.out.printf("%d kills: %d debits, %d failed transfers, %d credits parked before the update, %d in the bulk"
-                + " retry. Repeated attempts: %s%n", kills, done.size(), failed.size(), parkedBefore, retried,
+        System.out.printf(
+                "%d kills: %d debits, %d failed transfers, %d credits parked before the update, %d in the bulk"
+                        + " retry. Repeated attempts: %s%n",
+                kills, done.size(), failed.size(), parkedBefore, retried,
                 repeated.stream()
                         .collect(Collectors.groupingBy(result -> result.replaceFirst("(Exception).*", "$1"),
                                 Collectors.counting())));

@@ -3,6 +3,9 @@ package io.kay.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,6 +97,7 @@ final class FailureRun {
     private final CrashingCluster cluster;
     private final Map<Call, Due> roots = new LinkedHashMap<>();
     private final List<Asked> asked = new ArrayList<>();
+    private final List<Domain> crashed = new ArrayList<>();
 
     private FailureRun(long seed, Path directory) throws IOException {
         plan = Plan.of(seed);
@@ -107,13 +111,20 @@ final class FailureRun {
 
     /** Throws an {@link AssertionError} if the seed shows a fault. */
     static void run(long seed, Path directory) throws IOException {
-        FailureRun run = new FailureRun(seed, directory);
-        ScopedValue.where(Script.CURRENT, run.script).call(() -> {
-            try (CrashingCluster _ = run.cluster) {
-                run.run();
-            }
-            return run;
-        });
+        PrintStream log = System.err;
+        // Handlers throw on purpose. Their loggers must stay on, as other tests read their lines.
+        System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        try {
+            FailureRun run = new FailureRun(seed, directory);
+            ScopedValue.where(Script.CURRENT, run.script).call(() -> {
+                try (CrashingCluster _ = run.cluster) {
+                    run.run();
+                }
+                return run;
+            });
+        } finally {
+            System.setErr(log);
+        }
     }
 
     private ActorSystemBuilder application(ActorSystemBuilder builder) {
@@ -167,7 +178,7 @@ final class FailureRun {
     private void act(Domain domain) throws IOException {
         int choice = random.nextInt(100);
         if (!domain.isUp()) {
-            domain.resume(random.nextInt(cluster.domains().size()));
+            resume(domain, random.nextInt(cluster.domains().size()));
         } else if (choice < 18 && plan.restarts) {
             if (choice < 14) { // most crashes meet the effects of a call on their way
                 begin(domain.engine(), program.next());
@@ -198,6 +209,18 @@ final class FailureRun {
             domain.stop();
         } else {
             domain.crash(random.nextInt(3) / 2.0);
+            crashed.add(domain);
+        }
+    }
+
+    /** As in a cluster, the questions that have left for a crashed domain fail once the links know its next run. */
+    private void resume(Domain domain, int machine) throws IOException {
+        domain.resume(machine);
+        if (crashed.remove(domain)) {
+            cluster.domains()
+                    .stream()
+                    .filter(other -> other.isUp() && !other.equals(domain))
+                    .forEach(other -> other.engine().endpoint().interrupted(domain.engine().domain()));
         }
     }
 
@@ -210,7 +233,7 @@ final class FailureRun {
     private void resumeAll() throws IOException {
         for (Domain domain : cluster.domains()) {
             if (!domain.isUp()) {
-                domain.resume(0);
+                resume(domain, 0);
             }
         }
     }
@@ -232,7 +255,9 @@ final class FailureRun {
             }
             case BIRTH_WITH_MESSAGE -> system.send(new Named.Come(number, number, Script.OUTSIDE),
                     new Named.Greet(call.parts.getFirst().number, Script.OUTSIDE));
-            default -> ask(system, call);
+            default -> {
+                var _ = ask(system, call);
+            }
         }
     }
 
@@ -334,7 +359,9 @@ final class FailureRun {
                 .filter(call -> asked.stream()
                         .noneMatch(ask -> ask.call.equals(call) && ask.outcome.state() == Future.State.SUCCESS))
                 .toList();
-        open.forEach(call -> ask(system, call));
+        for (Call call : open) {
+            var _ = ask(system, call);
+        }
         cluster.runUntil(() -> false);
         return script.attempts.size() - before;
     }

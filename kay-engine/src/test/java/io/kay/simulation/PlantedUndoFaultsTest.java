@@ -27,10 +27,6 @@ class PlantedUndoFaultsTest {
     private static final Predicate<Plan> IN_MEMORY = plan -> !plan.stored() && !plan.keepsOrder();
     private static final Predicate<Plan> CRASHES = plan -> plan.restarts() && plan.commits() && !plan.keepsOrder();
 
-    static {
-        FailureRunsTest.silenceFailures();
-    }
-
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
 

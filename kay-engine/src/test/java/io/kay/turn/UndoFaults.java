@@ -68,7 +68,7 @@ public final class UndoFaults {
     public static void decline(SlotReservations reservations, long[] ids) throws ReflectiveOperationException {
         for (long id : ids) {
             long next = (long) hidden("unborn", long.class).invoke(reservations, id);
-            hidden("recycle", long[].class).invoke(reservations, new long[] {next});
+            hidden("recycle", long[].class).invoke(reservations, (Object) new long[] {next});
         }
     }
 

@@ -118,7 +118,8 @@ public final class FailedCalls {
             States states) {
         boolean retried = !(isRefusal(thrown, message.type()) || thrown instanceof RequestLimits.TableFull
                 || thrown instanceof SetAsideException);
-        if (letter == null || turn.type().keepsOrder()) {
+        // No pause holds essential messages back, so each would add a panic, and only so many of those are kept.
+        if (letter == null || (turn.type().keepsOrder() && !message.type().essential())) {
             PanickedException panic = panic(thrown, instance, message, states, PanicScope.INSTANCE);
             if (retried) {
                 held.held(panic.panic());

@@ -13,6 +13,7 @@ import io.kay.Question;
 import io.kay.Spawning;
 import io.kay.World;
 import io.kay.annotation.ActorType;
+import io.kay.annotation.Essential;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.OnAlarm;
@@ -45,6 +46,9 @@ abstract class Doer implements Actor<Doer> {
     record Begin(int step) implements Spawning<Doer> {}
 
     record Do(int step) implements Message<Doer> {}
+
+    @Essential
+    record Hurry(int step) implements Message<Doer> {}
 
     record Ask(int step) implements Question<Doer, List<String>> {}
 
@@ -83,6 +87,11 @@ abstract class Doer implements Actor<Doer> {
 
     @Receive
     void run(Do message, World world) {
+        call(message.step(), world);
+    }
+
+    @Receive
+    void hurry(Hurry message, World world) {
         call(message.step(), world);
     }
 

@@ -390,6 +390,20 @@ class FailedMessagesTest {
     }
 
     @Test
+    void moreEssentialMessagesThanPanicsAreKeptFailAtATypeThatKeepsTheOrderAndNoneIsLost() {
+        keepOrder(false);
+        stage.fails(1);
+        IntStream.range(0, 300).forEach(_ -> kay.send(doer, new Doer.Hurry(1)));
+        kay.run();
+
+        assertThat(kay.system().panics()).isEmpty();
+        notes(1, "handled");
+        kay.advance(Duration.ofSeconds(2));
+
+        assertThat(seen).hasSize(300);
+    }
+
+    @Test
     void aFailedQuestionDoesNotHoldAnInstanceThatKeepsTheOrder() {
         keepOrder(false);
         stage.fails(1);

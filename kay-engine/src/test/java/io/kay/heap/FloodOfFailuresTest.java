@@ -114,6 +114,7 @@ class FloodOfFailuresTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void questionsFailOneByOneAndPauseNothing() throws Exception {
         assertThat(run(Flood.QUESTIONS)).contains("The call is undone");
     }
@@ -124,6 +125,7 @@ class FloodOfFailuresTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void soIsABroadcastToAMillionInstances() throws Exception {
         assertThat(run(Flood.BROADCAST)).contains("The message is parked", "Faulty cannot park");
     }

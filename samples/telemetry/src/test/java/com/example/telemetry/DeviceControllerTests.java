@@ -24,7 +24,7 @@ import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 import io.kay.ActorSystem;
-import io.kay.parking.ParkedMessages;
+import io.kay.PanicScope;
 
 /** The paths of the application, as a client sees them. Each test has devices of its own. */
 @Timeout(300)
@@ -95,12 +95,12 @@ class DeviceControllerTests {
 
     /** The controller lets no serial number without a site pass, but other code might. */
     @Test
-    void aHandlerThatThrowsStopsNoOtherDevice(@Autowired ActorSystem system, @Autowired ParkedMessages parked) {
+    void aHandlerThatThrowsStopsNoOtherDevice(@Autowired ActorSystem system) {
         system.send(new Device.Install("NOSITE"), new Device.Reading(20));
 
-        await().atMost(Duration.ofMinutes(4)).until(() -> parked.count().join() == 1);
+        await().atMost(Duration.ofMinutes(4)).until(system::panics, panics -> !panics.isEmpty());
         post("OSLO-2", 20).json("{\"readings\": 1}");
-        assertThat(system.panics()).isEmpty();
+        assertThat(system.panics()).allMatch(panic -> panic.scope() == PanicScope.INSTANCE);
         client.get().uri("/actuator/health").exchangeSuccessfully();
     }
 

@@ -86,9 +86,9 @@ public final class KayEndpointAutoConfiguration {
     @Bean
     @ConditionalOnBean(KayEndpointWebExtension.class)
     PanicListener kayPanicHint(ObjectProvider<PathMappedEndpoints> endpoints, EndpointAccessResolver access,
-            ObjectProvider<ClusterOperations> cluster, ObjectProvider<Engine> system) {
+            ObjectProvider<ClusterOperations> cluster, ObjectProvider<Engine> systems) {
         return new PanicHint(endpoints::getIfAvailable, access, cluster.getIfAvailable(),
-                () -> system.getIfUnique() instanceof Engine engine && !engine.parkingLots().isEmpty());
+                () -> systems.stream().anyMatch(system -> !system.parkingLots().isEmpty()));
     }
 
     @Bean

@@ -9,7 +9,7 @@ enum Fault {
     /** Outputs do not wait for their commits. */
     OPEN_GATE("passes", "door.OutputGate", "guest.GatedInbox"),
     /** A commit counts once it is written. */
-    NO_FLUSH("forceData", "journal.CommitFile"),
+    NO_FLUSH("forceData", "commit.log.CommitFile"),
     /** The name of a snapshot may be lost. */
     NO_DIRECTORY_SYNC("syncDirectory", "file.SnapshotDirectory"),
     /** A partition does not note its changes, so its answers leave as if it had only read. */
@@ -25,6 +25,9 @@ enum Fault {
 
     /** Loads kay and these tests again, with the fault. */
     ClassLoader plant() {
-        return new FaultyClasses("io.kay.", method, callers);
+        ClassLoader faulty = new FaultyClasses("io.kay.", method, callers);
+        // The gate's own assertion would stop the run before the oracle, which is what is tested, could see anything.
+        faulty.setClassAssertionStatus("io.kay.door.OutputGate", this != OPEN_GATE);
+        return faulty;
     }
 }

@@ -37,6 +37,7 @@ import io.kay.KeyAddress;
 import io.kay.PanicScope;
 import io.kay.Question;
 import io.kay.SnapshotSettings;
+import io.kay.failure.FailurePolicy;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
 import io.kay.link.DomainIdentity;
@@ -89,7 +90,7 @@ final class FailedCalls {
             case "the message is too large" ->
                 with(t -> catchThrowable(() -> t.home.send(new Till.OpenPaid(OTHER), huge())));
             case "the journal has no room, or has failed before" -> journal(false);
-            case "commits fail at present" -> commitsFail();
+            case "commits fail at present" -> commitsFail(false);
             case "the system was stopped before the call" -> stopped(false);
             case "a panic had paused the recipient before the call" -> {
                 paused(t -> failure(t.home.ask(t.till, PAY)));
@@ -113,6 +114,11 @@ final class FailedCalls {
                 t.wire.forget(Till.Pay.class);
                 return failure(t.far.ask(t.key, PAY));
             });
+            case "the handler threw, and was undone" -> {
+                try (Engine system = Tills.builder(PanicScope.TYPE).failurePolicy(FailurePolicy.UNDO).start()) {
+                    note(failure(system.ask(new Till.Open(NAME), new Till.PayAndThrow(MARKER))), system);
+                }
+            }
             default -> throw new IllegalArgumentException(what);
         }
     }
@@ -122,7 +128,10 @@ final class FailedCalls {
             case "no answer came in time" ->
                 fromBoth(
                         (t, from) -> t.behindHandler(false, () -> failure(from.ask(t.key, PAY, Duration.ofMillis(1)))));
-            case "the message was sent, but the disk or another machine did not confirm it" -> {
+            case "a later message with the question's handle failed" ->
+                fromBoth((t, from) -> failure(from.ask(t.key, new Till.PayAndPassOn(OTHER))));
+            case "the message was sent, but its commit was not confirmed" -> commitsFail(true);
+            case "the message was sent, but the journal or another machine did not confirm it" -> {
                 journal(true);
                 unconfirmed((from, till) -> from.send(till, PAY));
                 unconfirmed((from, till) -> from.together(() -> {
@@ -277,7 +286,8 @@ final class FailedCalls {
         }
     }
 
-    private void commitsFail() {
+    /** The first message whose commit the disk fails to flush is sent. */
+    private void commitsFail(boolean first) {
         AtomicBoolean failing = new AtomicBoolean();
         Disk disk = new Disk() {
             @Override
@@ -292,8 +302,10 @@ final class FailedCalls {
         try (Engine system = builder.start()) {
             Id<Till> till = get(system.findOrSpawn(new Till.Open(NAME)));
             failing.set(true);
-            var _ = system.ask(till, new Till.Label("a"));
-            await().until(system.parts().commits::isRefusing);
+            if (!first) {
+                var _ = system.ask(till, new Till.Label("a"));
+                await().until(system.parts().commits::isRefusing);
+            }
             Throwable thrown = catchThrowable(() -> system.send(till, PAY));
             failing.set(false);
             await().until(() -> !system.parts().commits.isRefusing());

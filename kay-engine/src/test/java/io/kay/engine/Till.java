@@ -6,8 +6,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 import io.kay.Actor;
+import io.kay.Answer;
 import io.kay.Fate;
 import io.kay.Id;
+import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Question;
@@ -60,6 +62,12 @@ public abstract class Till implements Actor<Till> {
 
     /** A payment after which the handler throws. */
     public record PayAndThrow(String note) implements Question<Till, Long> {}
+
+    /** A payment that the till with this name is to confirm. */
+    public record PayAndPassOn(String name) implements Question<Till, Long> {}
+
+    /** Has the handle of such a payment. */
+    public record Confirm(Answer<Long> answer) implements Message<Till> {}
 
     /** Sets a short text. */
     public record Label(String text) implements Question<Till, Long> {}
@@ -138,6 +146,17 @@ public abstract class Till implements Actor<Till> {
     long payAndThrow(PayAndThrow question) {
         count();
         throw new IllegalStateException("On purpose");
+    }
+
+    @Receive
+    void payAndPassOn(PayAndPassOn question, Answer<Long> answer, World world) {
+        count();
+        world.send(new KeyAddress<>(Till.class, question.name()), new Confirm(answer));
+    }
+
+    @Receive
+    void confirm(Confirm confirm, World world) {
+        world.answer(confirm.answer(), payments());
     }
 
     @Receive

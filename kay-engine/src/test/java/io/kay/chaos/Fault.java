@@ -13,7 +13,7 @@ enum Fault {
     /** The name of a snapshot may be lost. */
     NO_DIRECTORY_SYNC("syncDirectory", "file.SnapshotDirectory"),
     /** A partition does not note its changes, so its answers leave as if it had only read. */
-    STALE_WATERMARK("change", "turn.CommitWatermark");
+    STALE_WATERMARK("change", "turn.CommitWatermark$Tracking");
 
     private final String method;
     private final List<String> callers;

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
@@ -200,7 +201,8 @@ final class PowerCutRun implements AutoCloseable {
         try {
             call.accept(engine);
         } catch (KayException e) {
-            covered.add(e.getClass()); // a call that fails promises nothing
+            // A call that fails promises nothing.
+            covered.add(e instanceof JournalException ? JournalException.class : e.getClass());
         }
     }
 

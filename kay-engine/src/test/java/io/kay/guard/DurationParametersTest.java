@@ -101,6 +101,11 @@ class DurationParametersTest {
         CALLS.put("io.kay.World.sendAtFixedRate",
                 time -> inHandler(world -> world.sendAtFixedRate(time, clerk, new Clerk.Count()).cancel()));
         CALLS.put("io.kay.engine.ActorSystemBuilder.inboxWait", time -> new ActorSystemBuilder().inboxWait(time));
+        CALLS.put("io.kay.engine.ActorSystemBuilder.commitInterval",
+                time -> new ActorSystemBuilder().commitInterval(time));
+        CALLS.put("io.kay.engine.ActorSystemBuilder.commitTimeout",
+                time -> new ActorSystemBuilder().commitTimeout(time));
+        CALLS.put("io.kay.engine.ActorSystemBuilder.stuck", time -> new ActorSystemBuilder().stuck(time));
         CALLS.put("io.kay.engine.ActorSystemBuilder.keepBeforeUpgrade",
                 time -> new ActorSystemBuilder().keepBeforeUpgrade(time));
         CALLS.put("io.kay.engine.ActorSystemBuilder.slowHandler",

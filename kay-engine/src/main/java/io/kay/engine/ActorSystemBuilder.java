@@ -372,7 +372,7 @@ public final class ActorSystemBuilder {
      * Halts the process when one handler call has run this long, as {@code kay.failures.stuck} does. The next start
      * parks the messages of that class to that instance. It needs {@linkplain #commits commits}. Off by default.
      *
-     * @param value at least one second; zero for never
+     * @param value one second to 365 days; zero for never
      * @return this builder
      */
     public ActorSystemBuilder stuck(Duration value) {

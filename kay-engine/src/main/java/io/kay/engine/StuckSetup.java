@@ -47,6 +47,7 @@ final class StuckSetup {
 
     private static final String SETTING = "kay.failures.stuck (builder: stuck) is ";
     private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofDays(365);
     /** A start records its calls after so many early deaths in a row. */
     private static final int DEATHS = 2;
 
@@ -62,9 +63,9 @@ final class StuckSetup {
     private final List<WatchedCalls> watched = new ArrayList<>();
 
     static Duration checked(Duration limit) {
-        if (!limit.isZero() && limit.compareTo(SHORTEST) < 0) {
-            throw new IllegalArgumentException(
-                    SETTING + limit + "; use at least one second, such as 30s, or 0 to switch it off");
+        if (!limit.isZero() && (limit.compareTo(SHORTEST) < 0 || limit.compareTo(LONGEST) > 0)) {
+            throw new IllegalArgumentException(SETTING + limit + ". It must be at least one second and at most 365d,"
+                    + " such as 30s, or 0 to switch it off");
         }
         return limit;
     }

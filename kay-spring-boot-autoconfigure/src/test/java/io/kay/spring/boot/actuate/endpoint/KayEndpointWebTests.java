@@ -343,7 +343,7 @@ class KayEndpointWebTests {
             var refused = panicked.post("/actuator/kay/panics/1", "{\"action\":\"roll-back-and-drop\"}");
 
             assertThat(refused.statusCode()).isEqualTo(400);
-            assertThat(refused.body()).contains("with a journal");
+            assertThat(refused.body()).contains("a journal has no record for that", "kay.commits.enabled=true");
             assertThat(panicked.system().isPanicked()).isTrue();
         }
     }

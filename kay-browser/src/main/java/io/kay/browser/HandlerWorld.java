@@ -306,4 +306,9 @@ final class HandlerWorld implements World {
     public void refuse(Answer<?> answer, String reason) {
         answer(Answer.none(), reason);
     }
+
+    @Override
+    public void refuse(Answer<?> answer, Object reason) {
+        answer(Answer.none(), reason);
+    }
 }

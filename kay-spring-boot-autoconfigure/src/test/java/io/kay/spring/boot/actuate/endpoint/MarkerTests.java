@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.city.RunningCity;
+import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.vault.Safe;
@@ -41,6 +42,8 @@ class MarkerTests {
             "timers/" + TEXT, "dead-letters", "types/Safe/instances", "types/Safe/instances/{id}",
             "types/Safe/slots/{slot}", "types/Safe/keys/" + TEXT, "types/Safe/statistics/weight",
             "types/Safe/partitions/0/queue", "types/Safe/find", "types/Safe/export.csv", "types/Safe/export.jsonl");
+    private static final List<String> PARKED =
+            List.of("parked", "parked/types/Safe", "parked/classes/Crack", "parked/{id}");
     private static final List<String> STREAMS = List.of("types/Safe/instances/{id}/events",
             "types/Safe/keys/" + TEXT + "/events", "types/Safe/column/-/events");
     private static final String WATCH = "types/Safe/instances/{id}/watch?events=2&seconds=60";
@@ -108,11 +111,34 @@ class MarkerTests {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void soItDoesInParkedMessages(boolean shown) throws Exception {
+        try (RunningCity city = new RunningCity("kay.packages=io.kay.vault", "kay.failures.policy=undo",
+                "management.endpoint.kay.show-values=" + (shown ? "always" : "never"))) {
+            EndpointClient kay = new EndpointClient(city);
+            Engine system = city.context().getBean(Engine.class);
+            system.send(build(city, TEXT, NUMBER), new Safe.Crack(TEXT));
+            // A message is not listed while it is retried.
+            String id = await().forever()
+                    .until(() -> system.parked().list(1).join(), found -> !found.isEmpty())
+                    .getFirst()
+                    .id();
+
+            for (String path : PARKED) {
+                String answer = await().forever()
+                        .until(() -> kay.answer(path.replace("{id}", id)),
+                                text -> text.startsWith("200") && text.contains(id));
+                assertThat(MARKER.matcher(answer).find()).as(path).isEqualTo(shown);
+            }
+        }
+    }
+
     /** Those of a cluster pass on the answers of the others, and a snapshot is an entry of the list of snapshots. */
     @Test
     void noRouteIsLeftOut() {
         List<String[]> paths = Stream
-                .of(WITH_VALUES, STREAMS, WITHOUT_VALUES, List.of(WATCH, "types/Safe/" + REVEALING.getFirst()))
+                .of(WITH_VALUES, PARKED, STREAMS, WITHOUT_VALUES, List.of(WATCH, "types/Safe/" + REVEALING.getFirst()))
                 .flatMap(List::stream)
                 .map(path -> path.replaceAll("\\?.*", "").split("/", -1))
                 .toList();

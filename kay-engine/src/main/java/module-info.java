@@ -49,6 +49,7 @@ module io.kay.engine {
     exports io.kay.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;
     exports io.kay.ingress to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.journal to io.kay.jdbc;
+    exports io.kay.migration to io.kay.spring.boot.autoconfigure;
     exports io.kay.parking.run to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.reply to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.store to io.kay.cluster, io.kay.test;

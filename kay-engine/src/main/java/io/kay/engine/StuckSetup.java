@@ -64,8 +64,8 @@ final class StuckSetup {
 
     static Duration checked(Duration limit) {
         if (!limit.isZero() && (limit.compareTo(SHORTEST) < 0 || limit.compareTo(LONGEST) > 0)) {
-            throw new IllegalArgumentException(SETTING + limit + ". It must be at least one second and at most 365d,"
-                    + " such as 30s, or 0 to switch it off");
+            throw new IllegalArgumentException(SETTING + limit + "; use 0 to switch it off, or a time such as 30s."
+                    + " It must be at least one second and at most 365d");
         }
         return limit;
     }

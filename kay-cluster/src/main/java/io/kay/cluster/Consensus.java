@@ -98,6 +98,16 @@ public interface Consensus extends AutoCloseable {
     /** {@return who is connected with this machine, itself included} */
     Set<Peer> reachable();
 
+    /**
+     * Stops waiting for a machine that seems to have ended, if it has also missed a heartbeat. May block.
+     *
+     * @param peer the machine
+     * @return whether it is unreachable from now on; false if it is heard, or if that is not known
+     */
+    default boolean expire(Peer peer) {
+        return false;
+    }
+
     /** {@return the leader, empty while a majority of the voters is not connected} */
     Optional<Leader> leader();
 

@@ -41,6 +41,8 @@ public final class JdbcConsensus implements Consensus {
     private static final long IDLE_MILLIS = 100;
     private static final long BURST_NANOS = 2_000_000_000;
     private static final int BEATS_PER_DETECTION = 8;
+    /** A heartbeat waits for the next poll, so it is missed only this long after it was due. */
+    private static final long BEAT_SLACK_MILLIS = 250;
 
     /** The token of a row that has the whole table instead of an entry. */
     private static final long SNAPSHOT = 0;
@@ -289,6 +291,23 @@ public final class JdbcConsensus implements Consensus {
     public Set<Peer> reachable() {
         View last = view;
         return last == null ? Set.of(self) : last.reachable;
+    }
+
+    /** Deletes its heartbeat, so that the next machine leads at once. If it lives, it writes another. */
+    @Override
+    public boolean expire(Peer peer) {
+        long missedMillis = detection.toMillis() / BEATS_PER_DETECTION + BEAT_SLACK_MILLIS;
+        try {
+            return leader().isPresent() && session.attempt(sql -> {
+                sql.update("delete from kay_machine where name = ? and incarnation = ?"
+                        + " and seen < now() - ? * interval '1 ms'", peer.name(), peer.incarnation(), missedMillis);
+                return !sql.exists("select from kay_machine where name = ? and incarnation = ?", peer.name(),
+                        peer.incarnation());
+            });
+        } catch (SQLException | IOException | SnapshotException e) {
+            LOG.debug("The heartbeat of {} cannot be read", peer.name(), e);
+            return false;
+        }
     }
 
     @Override

@@ -38,7 +38,7 @@ final class BankMain {
         this.pod = pod;
     }
 
-    /** Takes the pod's name, port and cache, and the database's URL, user, password and schema. */
+    /** Takes the pod's name, port and cache, the database's URL, user, password and schema, and the patience. */
     public static void main(String[] args) throws IOException {
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(args[3]);
@@ -49,7 +49,7 @@ final class BankMain {
         ClusterSettings settings = ClusterSettings
                 .of(args[0], List.of(args[0]), "127.0.0.1", Integer.parseInt(args[1]), new Discovery.Jdbc(database),
                         Path.of(""))
-                .times(LONG, DETECTION, Duration.ofSeconds(1));
+                .times(LONG, DETECTION, Duration.parse(args[7]));
         ClusteredSystem pod = ClusteredSystem.join(settings, builder().actorTypes(), List.of(), LONG,
                 new FixedDomains(DOMAINS, store, start -> new JdbcConsensus(store, settings, start), _ -> builder()));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -103,6 +103,7 @@ final class BankMain {
             }
             case "parked" -> system.parked().count().join();
             case "retry" -> system.parked().retry(message -> message.is(Account.Credit.class)).join();
+            case "machines" -> pod.table().machines().keySet();
             case "panics" -> system.panics();
             case "settled" -> pod.whyNotServing().isEmpty() && pod.table().machines().size() == PODS
                     && pod.table().isSpread() && pod.systems().size() == DOMAINS / PODS;

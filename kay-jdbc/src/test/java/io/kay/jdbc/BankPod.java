@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,12 +30,18 @@ final class BankPod implements AutoCloseable {
     private volatile boolean ended;
 
     BankPod(String name, boolean fixed, Path folder, PGSimpleDataSource database, String schema) throws IOException {
+        this(name, FreePorts.two(), fixed, Duration.ofSeconds(1), folder, database, schema);
+    }
+
+    BankPod(String name, int port, boolean fixed, Duration patience, Path folder, PGSimpleDataSource database,
+            String schema) throws IOException {
         log = folder.resolve(name + ".log");
         process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-ea",
                 "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-D" + Account.FIXED + "=" + fixed,
                 "-Dorg.slf4j.simpleLogger.showDateTime=true", "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
-                "-cp", System.getProperty("java.class.path"), BankMain.class.getName(), name, "" + FreePorts.two(),
-                folder.resolve(name).toString(), database.getUrl(), database.getUser(), database.getPassword(), schema)
+                "-cp", System.getProperty("java.class.path"), BankMain.class.getName(), name, "" + port,
+                folder.resolve(name).toString(), database.getUrl(), database.getUser(), database.getPassword(), schema,
+                patience.toString())
                 .redirectError(log.toFile())
                 .start();
         commands = new PrintWriter(process.getOutputStream(), true, UTF_8);
@@ -72,6 +79,10 @@ final class BankPod implements AutoCloseable {
     void stop() {
         process.toHandle().destroy();
         process.onExit().join();
+    }
+
+    void freeze() throws IOException {
+        new ProcessBuilder("sh", "-c", "kill -s STOP " + process.pid()).start().onExit().join();
     }
 
     /** Sends SIGKILL, and waits. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,8 +40,11 @@ class JdbcConsensusTest extends StoreFixture {
         final JdbcConsensus consensus;
 
         Machine(String name) {
-            consensus = closing(new JdbcConsensus(store,
-                    ClusterSettings.of(name, List.of(name), "127.0.0.1", 7800, new Discovery.Jdbc(database), temp), 1));
+            this(ClusterSettings.of(name, List.of(name), "127.0.0.1", 7800, new Discovery.Jdbc(database), temp));
+        }
+
+        Machine(ClusterSettings settings) {
+            consensus = closing(new JdbcConsensus(store, settings, 1));
             consensus.start(this);
         }
 
@@ -165,6 +169,24 @@ class JdbcConsensusTest extends StoreFixture {
                 assertThat(member.table().machine("a", start)).isPresent();
             }
         }
+    }
+
+    @Test
+    void onlyAMachineThatHasMissedAHeartbeatExpires() {
+        // A heartbeat is due each hour.
+        ClusterSettings settings =
+                ClusterSettings.of("a", List.of("a"), "127.0.0.1", 7800, new Discovery.Jdbc(database),
+                        temp).times(Duration.ofMinutes(1), Duration.ofHours(8), Duration.ofSeconds(1));
+        Machine a = new Machine(settings);
+        a.propose("enters").join();
+        sql("insert into kay_machine (name, incarnation, seen) values"
+                + " ('punctual', 1, now() - interval '50 min'), ('late', 1, now() - interval '70 min')");
+
+        assertThat(a.consensus.expire(new Consensus.Peer("punctual", 1))).isFalse();
+        assertThat(a.consensus.expire(new Consensus.Peer("late", 1))).isTrue();
+
+        a.propose("removes").join();
+        assertThat(a.consensus.reachable()).map(Consensus.Peer::name).containsExactlyInAnyOrder("a", "punctual");
     }
 
     @Test

@@ -30,6 +30,7 @@ import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterMember;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusterTable;
+import io.kay.cluster.Consensus;
 import io.kay.cluster.DomainListener;
 import io.kay.cluster.FixedDomains;
 import io.kay.cluster.PodEntry.Enter;
@@ -56,6 +57,7 @@ public final class PodHost implements Host {
     private final Duration drainTimeout;
     private final Links links;
     private final ClusterMember member;
+    private final DeadPods deadPods;
     private final StoreRuntime runtime;
     private final Pod pod;
     private final Semaphore news = new Semaphore(0);
@@ -85,9 +87,17 @@ public final class PodHost implements Host {
             endings.push(memory::close);
             links = MachineHost.links(settings, MachineHost.messages(types, guestTypes), incarnation, memory);
             endings.push(links::close);
-            member = new ClusterMember(settings, incarnation, domains.consensus().apply(incarnation));
+            Consensus consensus = domains.consensus().apply(incarnation);
+            member = new ClusterMember(settings, incarnation, consensus);
             endings.push(member::close);
-            member.enter(() -> entry = StoredLayout.entry(settings, incarnation, names, domains, member.table()));
+            deadPods = new DeadPods(settings, consensus, member);
+            endings.push(deadPods::close);
+            member.enter(() -> {
+                deadPods.examinePredecessor(member.table(), incarnation);
+                Enter next = StoredLayout.entry(settings, incarnation, names, domains, member.table());
+                entry = next;
+                return next;
+            });
             ClusterTable table = member.table();
             runtime = new StoreRuntime(domains, links, drainTimeout, news::release,
                     table.pods().frontOf(settings.machine(), incarnation).orElseThrow(), table);
@@ -189,6 +199,7 @@ public final class PodHost implements Host {
         runtime.follow(table);
         Set<String> linked =
                 links().stream().filter(LinkView::connected).map(LinkView::machine).collect(Collectors.toSet());
+        deadPods.follow(table, linked);
         if (!pod.step(table, linked, System.nanoTime())) {
             waiters.removeIf(one -> one.met.isDone() || (one.condition.test(table) && one.met.complete(true)));
             var _ = news.tryAcquire(IDLE_MILLIS, TimeUnit.MILLISECONDS);

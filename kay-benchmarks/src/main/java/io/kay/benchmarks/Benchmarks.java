@@ -40,6 +40,7 @@ import io.kay.benchmarks.stores.PostgresSizeTable;
 import io.kay.benchmarks.stores.PostgresSnapshotTable;
 import io.kay.benchmarks.stores.QueryTables;
 import io.kay.benchmarks.stores.StoreTable;
+import io.kay.benchmarks.stores.TakeoverTables;
 import io.kay.benchmarks.stores.TransferTable;
 import io.kay.benchmarks.texts.TextTable;
 import io.kay.benchmarks.timers.TimerTables;
@@ -68,6 +69,7 @@ public final class Benchmarks {
                 BroadcastTable.linked(), BrowserTable.table(), BrowserTable.asks(), CompileTable.table(),
                 ScaleTable.table(), DurableTable.table(), TimerTables.fired(), TimerTables.pending(),
                 PostgresAskerTable.table(), PostgresSnapshotTable.table(), PostgresSizeTable.table(),
+                TakeoverTables.afterFailure(), TakeoverTables.withoutFailure(),
                 CommitTables.askers(), CommitTables.interval(),
                 CommitTables.broadcast(), CommitTables.size(), TransferTable.table(),
                 QueryTables.queries(), QueryTables.asks(), TextTable.table(), UndoTable.table());

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
  * with an {@link io.kay.InspectionException} if a domain does not answer. The other domains have then done their part, and
  * the call can be repeated. Filters run on threads of the system, several at a time, and a result fails with what its
  * filter throws. A message is not parked while a retry of it is under way, so no method finds it then.
+ * A list fails with an {@code InspectionException} if its messages take more than 64 MiB.
  */
 public interface ParkedMessages {
 

@@ -15,10 +15,12 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.InspectionException;
 import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.parking.Purse.Balance;
 import io.kay.parking.Purse.Credit;
@@ -103,6 +105,28 @@ class ParkedMessagesTest {
             assertThat(kay.retryParked(message -> message.is(Credit.class))).isEqualTo(40);
             assertThat(only(kay).message()).contains(new Purse.Note("stays"));
             assertThat(kay.state(ANN).get("credits")).isEqualTo(cents);
+        }
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void aListThatWouldFillTheHeapFailsAndAShorterOneDoesNot() {
+        try (ActorTestKit kay = test.inOrder().allowFailures()) {
+            kay.findOrSpawn(new Open("ann"));
+            for (int i = 0; i < 70; i++) {
+                kay.send(ANN, new Purse.Note(i + " ".repeat(1_000_000)));
+            }
+            kay.run();
+            ParkedMessages parked = ((Engine) kay.system()).parked();
+
+            var all = parked.list(100);
+            var few = parked.list(3);
+            kay.run();
+
+            assertThat(all.exceptionNow()).isInstanceOf(InspectionException.class)
+                    .hasMessageContainingAll("100 parked messages", "64 MiB", "smaller limit");
+            assertThat(few.resultNow()).map(one -> ((Purse.Note) one.message().orElseThrow()).text().strip())
+                    .containsExactly("0", "1", "2");
         }
     }
 

@@ -2,8 +2,6 @@ package io.kay.parking.run;
 
 import java.io.DataInputStream;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,17 +89,11 @@ final class AllParkedMessages implements ParkedMessages {
         if (limit < 1 || limit > MAX_LIST) {
             throw new IllegalArgumentException("limit is " + limit + "; use 1 to " + MAX_LIST);
         }
-        return inAll(domain -> {
-            List<ParkedMessage> all = new ArrayList<>();
-            return new Walk(domain, which, limit, found -> {
-                all.addAll(found);
-                return CompletableFuture.completedFuture((long) found.size());
-            }).begin().thenApply(_ -> all);
-        }, lists -> lists.stream()
-                .flatMap(List::stream)
-                .sorted(Comparator.comparing(ParkedMessage::firstFailure))
-                .limit(limit)
-                .toList());
+        OldestMessages oldest = new OldestMessages(limit);
+        return inAll(domain -> new Walk(domain, which, limit, found -> {
+            oldest.addAll(found);
+            return CompletableFuture.completedFuture((long) found.size());
+        }).begin(), _ -> oldest.toList());
     }
 
     @Override

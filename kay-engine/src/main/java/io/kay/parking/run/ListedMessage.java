@@ -34,6 +34,11 @@ final class ListedMessage implements ParkedMessage {
         return entry.number();
     }
 
+    /** About what it takes on the heap. */
+    long bytes() {
+        return entry.evidence().length + entry.contents().stream().mapToLong(one -> one.payload().length).sum();
+    }
+
     @Override
     public String id() {
         return domain + "-" + entry.number();

@@ -107,10 +107,17 @@ public final class ClusteredSystem implements AutoCloseable {
      * Tells whether the application can use its {@link #system() system}. Never blocks.
      *
      * @return empty if it can, else the reason and the way out: the machine has not started, is drained, was removed or
-     *     leaves, its consensus has failed, its own domain has moved, or the system was stopped
+     *     leaves, its consensus has failed, its own domain has moved or cannot save, the system was stopped, or the
+     *     others may go on without it, as it is cut off from the database or the voters
      */
     public Optional<String> whyNotServing() {
         return host.whyNotServing();
+    }
+
+    /** {@return why this machine needs a restart to serve again; empty if it does not, or an operator has emptied it} */
+    @Internal
+    public Optional<String> whyEnded() {
+        return host.whyEnded();
     }
 
     /**

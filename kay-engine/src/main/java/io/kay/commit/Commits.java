@@ -2,10 +2,12 @@ package io.kay.commit;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ public final class Commits {
     private volatile @Nullable Throwable refusal;
     private volatile @Nullable RuntimeException end;
     private volatile @Nullable Thread committer;
+    private volatile Supplier<? extends Optional<? extends Throwable>> storeFailure = Optional::empty;
 
     /** Is called by one thread at a time. It must not block, throw or run code of users. */
     public interface Listener {
@@ -99,6 +102,16 @@ public final class Commits {
     /** Why commits fail at present; null if they do not. */
     public @Nullable Throwable refusal() {
         return refusal;
+    }
+
+    /** Names what tells without waiting why a store does not answer. */
+    public void explainDelaysBy(Supplier<? extends Optional<? extends Throwable>> failure) {
+        storeFailure = failure;
+    }
+
+    /** Why the store does not answer, for the error of a call that has waited. It is known before work is refused. */
+    public Optional<String> storeFailure() {
+        return storeFailure.get().map(Throwable::getMessage);
     }
 
     /**

@@ -3,7 +3,9 @@ package io.kay.door;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,7 @@ public final class OutputGate implements Commits.Listener {
     private volatile long withQuestions;
     private volatile boolean fencesReads;
     private volatile boolean replaying;
+    private volatile BooleanSupplier onOtherWorker = () -> false;
 
     /** Something that leaves. One of its methods is called, once; it must not block, throw or run code of users. */
     public interface Output {
@@ -156,10 +159,15 @@ public final class OutputGate implements Commits.Listener {
         return commits.refusal();
     }
 
+    /** Tells whether the caller is a worker of another system that sends through this one, and must not panic either. */
+    public void alsoAdmit(BooleanSupplier otherWorker) {
+        onOtherWorker = otherWorker;
+    }
+
     /** Refuses new work from outside while commits fail, and after the last one. A worker would panic instead. */
     public void requireWritable() {
         RuntimeException end = commits.end();
-        if ((end == null && !commits.isRefusing()) || workers.isCurrent()) {
+        if ((end == null && !commits.isRefusing()) || workers.isCurrent() || onOtherWorker.getAsBoolean()) {
             return;
         }
         if (end instanceof ActorSystemStoppedException) {
@@ -265,9 +273,14 @@ public final class OutputGate implements Commits.Listener {
 
     /** Why a commit is late, for error messages. */
     public String delay() {
-        return commits.isRefusing()
-                ? "commits cannot be written at present, see the log"
-                : "a slow handler or a slow disk delays the commit";
+        return storeFailure().map(failure -> "commits cannot be written: " + failure)
+                .orElse(commits.isRefusing() ? "commits cannot be written at present, see the log"
+                        : "a slow handler or a slow disk delays the commit");
+    }
+
+    /** As {@link Commits#storeFailure}. */
+    public Optional<String> storeFailure() {
+        return commits.storeFailure();
     }
 
     /** Takes out the outputs that wait no longer, for the caller to fail. */

@@ -31,11 +31,13 @@ import io.kay.message.Block;
  *     returns at once.
  * <li><b>A frame</b> leaves at once, and is confirmed at once. Its {@link TransientQuestions} are not sent again after a
  *     crash.
+ * <li><b>An input is refused</b> while this machine's store is away, as a domain would refuse it.
  * </ul>
  */
 public final class Relayed implements Durability {
 
     private final Peers peers;
+    private final OutputGate gate;
     private final Duration timeout;
     /** How many threads send a batch or wait for it. Raised before a link can see the first message of one. */
     private final AtomicInteger batches = new AtomicInteger();
@@ -43,16 +45,22 @@ public final class Relayed implements Durability {
     /**
      * The durability of one front.
      *
-     * @param timeout how long a sender waits for the commit of another domain
+     * @param gate holds nothing, but knows how long a sender waits, and whether the store is away
      */
-    public Relayed(Peers peers, Duration timeout) {
+    public Relayed(Peers peers, OutputGate gate) {
         this.peers = peers;
-        this.timeout = timeout;
+        this.gate = gate;
+        this.timeout = gate.timeout();
     }
 
     @Override
     public String crashCost() {
         return Committed.CRASH_COST;
+    }
+
+    @Override
+    public void requireWritable() {
+        gate.requireWritable();
     }
 
     @Override
@@ -73,9 +81,9 @@ public final class Relayed implements Durability {
         while (!Interrupts.setAside(() -> peers.await(peer, deadline - System.nanoTime()))) {
             if (deadline - System.nanoTime() <= 0) {
                 throw KayException.inDoubt(new CommitException("Domain " + peer.domain()
-                        + " has not confirmed a commit within "
-                        + timeout + " (kay.commits.timeout); the health of the cluster tells why. The call may"
-                        + " take effect or not; repeat it only with a request id"));
+                        + " has not confirmed a commit within " + timeout + " (kay.commits.timeout)"
+                        + gate.storeFailure().map(why -> ": " + why).orElse("; the health of the cluster tells why")
+                        + ". The call may take effect or not; repeat it only with a request id"));
             }
         }
     }

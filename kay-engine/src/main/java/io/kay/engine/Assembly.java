@@ -213,7 +213,7 @@ final class Assembly {
         JournalSettings journal = persistence == null ? null : persistence.journalSettings();
         Journaled journaled = journal == null ? null : new Journaled(journal, peers, workers, settings.inboxWait());
         if (front) {
-            durability = new Relayed(peers, outputGate.timeout());
+            durability = new Relayed(peers, outputGate);
         } else if (settings.commits()) {
             Durability committed = switch (settings.commit().sync()) {
                 case ALWAYS -> new Committed(outputGate, heldFrames, peers, workers, settings.inboxWait());

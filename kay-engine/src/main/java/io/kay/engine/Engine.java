@@ -474,6 +474,18 @@ public class Engine implements ActorSystem {
         return parts.lifeCycle.phase();
     }
 
+    /** {@return why it cannot answer although another system might; empty if it can} */
+    @Internal
+    public Optional<String> whyNotServing() {
+        return new Vitals(parts).whyNotServing();
+    }
+
+    /** {@return why it will never answer again; empty if it may} */
+    @Internal
+    public Optional<String> whyEnded() {
+        return new Vitals(parts).whyEnded();
+    }
+
     /** {@return the time at which it was started} */
     public Instant started() {
         return parts.lifeCycle.started();

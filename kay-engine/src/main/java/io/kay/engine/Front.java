@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.Spawning;
 import io.kay.api.Internal;
+import io.kay.commits.CommitException;
 import io.kay.door.Policy;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.message.Envelope;
@@ -67,6 +69,7 @@ public final class Front extends Engine {
         super(parts);
         timers = new FrontTimers(parts.timers, localTimers);
         parts.registry.fronts().expect();
+        parts.ingress.gate().alsoAdmit(() -> caller() != null);
         streams().expectGaps();
         guests().ifPresent(pages -> pages.succeed(Objects.requireNonNull(parts.settings.identity()).incarnation()));
     }
@@ -93,6 +96,40 @@ public final class Front extends Engine {
     public void joined(int domains) {
         List<Snapshot> found = local.stream().flatMap(domain -> domain.restored().stream()).toList();
         restored = found.isEmpty() && local.size() == domains ? null : sum(found);
+    }
+
+    /** Names what tells, without waiting, why this machine does not reach the store. Calls that time out say that. */
+    public void explainDelaysBy(Supplier<Optional<SnapshotException>> failure) {
+        parts().commits.explainDelaysBy(failure);
+    }
+
+    /**
+     * The store has been away for too long: new calls are refused, and open questions fail, of which a collect has no
+     * timeout. Call it again while that lasts, as a question may have been entering.
+     */
+    public void refuse(SnapshotException outage) {
+        parts().commits.refuse(outage);
+        KayException unknown = KayException.inDoubt(new CommitException("No answer, as commits cannot be written: "
+                + outage.getMessage() + ". The call may take effect or not; repeat it only with a request id", outage));
+        domains().forEach(domain -> parts().expiry.failDomain(domain, unknown));
+    }
+
+    /** The store answers. */
+    public void admitAgain() {
+        if (parts().commits.isRefusing()) {
+            parts().commits.admitAgain();
+        }
+    }
+
+    private List<Integer> domains() {
+        return endpoint().others().stream().filter(other -> !parts().registry.fronts().contains(other)).toList();
+    }
+
+    /** A domain of this machine that ends in any other way is replaced. */
+    @Override
+    public Optional<String> whyEnded() {
+        return super.whyEnded()
+                .or(() -> local.stream().flatMap(one -> new Vitals(one.parts()).deadWorkers().stream()).findFirst());
     }
 
     // Sending
@@ -160,6 +197,7 @@ public final class Front extends Engine {
             return caller.spawn(spawning);
         }
         parts().lifeCycle.requireBefore(Phase.STOPPING);
+        parts().durability.requireWritable();
         for (List<Engine> open = running(); !open.isEmpty(); open = running()) {
             Engine domain = inTurn(open);
             try {
@@ -190,7 +228,7 @@ public final class Front extends Engine {
     public <A> CompletableFuture<Id<A>> trySpawn(Spawning<A> spawning) {
         List<Integer> domains = running().stream().map(Engine::domain).toList();
         if (domains.isEmpty()) {
-            domains = endpoint().others().stream().filter(other -> !parts().registry.fronts().contains(other)).toList();
+            domains = domains();
         }
         return parts().asks.spawnIn(inTurn(domains), limits.checked(spawning), parts().settings.askTimeout());
     }

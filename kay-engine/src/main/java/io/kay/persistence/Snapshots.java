@@ -160,6 +160,12 @@ public final class Snapshots {
         return committer;
     }
 
+    /** {@return whether another system is known to have taken the directory or the claim} That is final. */
+    @Internal
+    public boolean isTakenOver() {
+        return directory.isLost();
+    }
+
     /** {@return what makes the commits, null if the system makes none} */
     @Internal
     public @Nullable Committer committer() {

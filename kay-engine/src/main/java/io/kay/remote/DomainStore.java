@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 import io.kay.SnapshotException;
+import io.kay.api.Internal;
 
 /**
  * Keeps the state of domains, and lets one owner at a time change each. It hands state out as a snapshot directory in a
@@ -41,4 +42,15 @@ public interface DomainStore {
      * @return for the builder of one system
      */
     ClaimedDomain claim(int domain, long granted);
+
+    /** {@return why the store failed at the last attempt, empty if it answered} Unlike the others, it does not block. */
+    default Optional<SnapshotException> failure() {
+        return Optional.empty();
+    }
+
+    /** {@return the same, once it has failed for so long that new calls are refused} */
+    @Internal
+    default Optional<SnapshotException> outage() {
+        return Optional.empty();
+    }
 }

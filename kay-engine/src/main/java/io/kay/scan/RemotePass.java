@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.InspectionException;
+import io.kay.commits.CommitException;
 import io.kay.guard.UserCode;
 import io.kay.link.DomainCallException;
 import io.kay.link.DomainCalls;
@@ -38,7 +39,8 @@ final class RemotePass {
         this.timeout = timeout;
         this.attempt = attempt;
         this.sink = sink;
-        this.result = host.result(type, timeout, () -> "Domain " + domain + " has not answered" + lastFailure);
+        this.result = host.result(type, timeout,
+                () -> host.ingress.gate().storeFailure().orElse("Domain " + domain + " has not answered" + lastFailure));
     }
 
     CompletableFuture<Partial> start() {
@@ -48,7 +50,13 @@ final class RemotePass {
     }
 
     private void call() {
-        if (host.registry.others().place(domain) == OtherDomains.UNKNOWN) {
+        // A domain whose own disk fails may still read the others. A front refuses only without the store of all.
+        Throwable refusal =
+                host.registry.fronts().contains(host.registry.domain()) ? host.ingress.gate().refusal() : null;
+        if (refusal != null) {
+            host.callbacks.fail(result, new CommitException("The query is refused, as commits cannot be written: "
+                    + refusal.getMessage() + ". The system keeps trying; repeat it later", refusal));
+        } else if (host.registry.others().place(domain) == OtherDomains.UNKNOWN) {
             host.callbacks.fail(result, new InspectionException("Domain " + domain + " is not part of this system, or"
                     + " has ended; query all domains, or one that runs"));
         } else if (!result.isDone()) {

@@ -66,8 +66,10 @@ public final class AskDiagnosis implements Diagnosis {
             if (OtherDomains.isGuest(Id.domain(to))) {
                 return new Id<>(to) + " lives in a page of a browser, which is busy or has lost its connection";
             }
-            return new Id<>(to) + " belongs to domain " + Id.domain(to) + ", whose machine is down, busy or cannot be"
-                    + " reached";
+            return lifeCycle.commits()
+                    .storeFailure()
+                    .orElseGet(() -> new Id<>(to) + " belongs to domain " + Id.domain(to)
+                            + ", whose machine is down, busy or cannot be reached");
         }
         if (Id.slot(to) == Id.ALL_SLOTS) {
             return of(registry.mailboxesOf(to));

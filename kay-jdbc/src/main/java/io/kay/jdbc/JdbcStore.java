@@ -91,8 +91,14 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     }
 
     /** {@return why the database failed at the last attempt, empty if it answered} It is asked at least once a second. */
+    @Override
     public Optional<SnapshotException> failure() {
         return writer.failure();
+    }
+
+    @Override
+    public Optional<SnapshotException> outage() {
+        return writer.outage();
     }
 
     @Override

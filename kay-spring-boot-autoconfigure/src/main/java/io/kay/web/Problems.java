@@ -1,7 +1,10 @@
 package io.kay.web;
 
+import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.TypeMismatchException;
@@ -43,6 +46,8 @@ import io.kay.query.InvalidQueryException;
 final class Problems {
 
     private static final String RETRY_AFTER_SECONDS = "1";
+    /** Causes may form a cycle. */
+    private static final int MAX_CAUSES = 16;
 
     private Problems() {}
 
@@ -92,6 +97,12 @@ final class Problems {
         return now;
     }
 
+    private static boolean isOfDatabase(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(SQLException.class::isInstance);
+    }
+
     private static ProblemDetail of(KayException thrown) {
         return switch (thrown) {
             case NoSuchInstanceException _ -> problem(HttpStatus.NOT_FOUND, "There is no such instance.");
@@ -119,7 +130,8 @@ final class Problems {
             case ActorSystemStoppedException _ ->
                 problem(HttpStatus.SERVICE_UNAVAILABLE, "The application is shutting down.");
             case SnapshotException _,JournalException _ ->
-                problem(HttpStatus.SERVICE_UNAVAILABLE, "The application cannot save its state at the moment.");
+                problem(HttpStatus.SERVICE_UNAVAILABLE, "The application cannot save its state at the moment."
+                        + (isOfDatabase(thrown) ? " Its database is unavailable." : ""));
             case SendInterruptedException _ -> problem(HttpStatus.SERVICE_UNAVAILABLE, "The request was interrupted.");
             case InspectionException _ ->
                 problem(HttpStatus.SERVICE_UNAVAILABLE, "Inspection is unavailable at the moment.");

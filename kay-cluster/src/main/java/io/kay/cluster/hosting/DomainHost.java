@@ -190,6 +190,11 @@ public final class DomainHost {
         return reported;
     }
 
+    /** Whether the application's system has stopped for another reason than a move or a drain. Any thread. */
+    public boolean isAbandoned() {
+        return !isolation.isEmpty() || (!departure.isEmpty() && abandoned && !draining);
+    }
+
     /** As {@link ClusteredSystem#whyNotServing}. */
     public Optional<String> whyNotServing() {
         DomainEngine engine = application;

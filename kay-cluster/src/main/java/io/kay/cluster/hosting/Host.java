@@ -15,6 +15,10 @@ public interface Host {
 
     Optional<String> whyNotServing();
 
+    default Optional<String> whyEnded() {
+        return system().whyEnded();
+    }
+
     void addDomainListener(DomainListener listener);
 
     ClusterMember member();

@@ -20,8 +20,10 @@ import java.util.stream.Stream;
 import io.kay.cluster.AgreedNumbers;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterException;
+import io.kay.cluster.ClusterMachine;
 import io.kay.cluster.ClusterMember;
 import io.kay.cluster.ClusterSettings;
+import io.kay.cluster.ClusterTable;
 import io.kay.cluster.DomainFactory;
 import io.kay.cluster.DomainListener;
 import io.kay.cluster.HostEntry;
@@ -34,6 +36,7 @@ import io.kay.engine.Engine;
 import io.kay.file.Disk;
 import io.kay.guard.Interrupts;
 import io.kay.inbox.BlockPool;
+import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.LinkView;
 import io.kay.message.MessageTypes;
 import io.kay.route.GuestType;
@@ -147,7 +150,30 @@ public final class MachineHost implements Host {
 
     @Override
     public Optional<String> whyNotServing() {
-        return driver.host().whyNotServing();
+        return driver.host().whyNotServing().or(system::whyNotServing)
+                .or(() -> member.leader().isPresent() ? Optional.empty()
+                        : whyCutOff(member.table(), member.voters(), links()));
+    }
+
+    /** Voters that it does not reach may be a majority, which removes it and goes on. Those that have left are none. */
+    static Optional<String> whyCutOff(ClusterTable table, List<String> voters, List<LinkView> links) {
+        List<String> unreached = links.stream()
+                .filter(link -> !link.connected())
+                .map(LinkView::machine)
+                .filter(voters::contains)
+                .filter(name -> Optional.ofNullable(table.machines().get(name))
+                        .filter(other -> other.state() != ClusterMachine.State.LEAVING)
+                        .isPresent())
+                .toList();
+        return 2 * unreached.size() <= voters.size() ? Optional.empty()
+                : Optional.of("This machine does not reach the voters " + String.join(", ", unreached)
+                        + ", which may go on without it. Check that they run, and the network");
+    }
+
+    /** After a move or a drain, a restart would give the machine a domain again, against the operator's order. */
+    @Override
+    public Optional<String> whyEnded() {
+        return system.whyEnded().filter(_ -> system.phase() != Phase.STOPPED || driver.host().isAbandoned());
     }
 
     @Override

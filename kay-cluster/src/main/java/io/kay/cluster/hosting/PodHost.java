@@ -60,6 +60,7 @@ public final class PodHost implements Host {
     private final DeadPods deadPods;
     private final StoreRuntime runtime;
     private final Pod pod;
+    private final DatabaseWatch database;
     private final Semaphore news = new Semaphore(0);
     private final Thread thread = Thread.ofPlatform().daemon().name("kay-cluster-domains").unstarted(this::run);
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
@@ -102,6 +103,7 @@ public final class PodHost implements Host {
             runtime = new StoreRuntime(domains, links, drainTimeout, news::release,
                     table.pods().frontOf(settings.machine(), incarnation).orElseThrow(), table);
             pod = new Pod(settings, Objects.requireNonNull(entry), runtime, member::propose);
+            database = new DatabaseWatch(settings.machine(), member, domains.store(), links, runtime.front());
             member.addListener(new News());
             thread.start();
             endings.push(this::leave);
@@ -200,6 +202,7 @@ public final class PodHost implements Host {
         Set<String> linked =
                 links().stream().filter(LinkView::connected).map(LinkView::machine).collect(Collectors.toSet());
         deadPods.follow(table, linked);
+        database.step(table, linked, System.nanoTime());
         if (!pod.step(table, linked, System.nanoTime())) {
             waiters.removeIf(one -> one.met.isDone() || (one.condition.test(table) && one.met.complete(true)));
             var _ = news.tryAcquire(IDLE_MILLIS, TimeUnit.MILLISECONDS);
@@ -224,6 +227,7 @@ public final class PodHost implements Host {
     @Override
     public Optional<String> whyNotServing() {
         return pod.whyNotServing(member.table())
+                .or(database::whyNotServing)
                 .or(() -> system().phase() == Phase.RUNNING ? Optional.empty()
                         : Optional.of("The actor system of " + settings.machine() + " has stopped. Start it again"));
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,7 @@ public final class Links implements AutoCloseable {
     private final Map<String, Link> links = new ConcurrentHashMap<>();
     /** Written and read by the threads of handshakes; if two write at once, a line too many is logged. */
     private volatile String lastRefusal = "";
+    private final AtomicLong strangers = new AtomicLong();
     /** Closed links whose threads may still run. Under the lock of this object. */
     private final List<Link> ending = new ArrayList<>();
     private boolean closed;
@@ -108,11 +110,31 @@ public final class Links implements AutoCloseable {
 
     private void expect(Hello hello) {
         Link link = links.get(hello.machine());
+        if (link == null) {
+            strangers.incrementAndGet();
+        }
         if (link == null || link.dials() || link.peer().incarnation() != hello.incarnation()) {
             throw new MalformedFrameException(
                     hello.machine() + ", incarnation " + hello.incarnation()
                             + ", does not belong to the cluster yet, or no longer");
         }
+    }
+
+    /** How often a machine of this cluster has been refused because the topology does not name it. */
+    public long strangers() {
+        return strangers.get();
+    }
+
+    /** Greets a machine once, without waiting, so that it counts this one among its {@link #strangers}. */
+    public void knock(Machine other) {
+        Thread.ofPlatform().daemon().name("kay-link-knock").start(() -> {
+            try (SocketChannel channel = SocketChannel.open()) {
+                InetSocketAddress address = new InetSocketAddress(other.address().getHostString(), other.address().getPort());
+                handshake.dial(channel, new Machine(other.name(), other.incarnation(), address)).connection().discard();
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("{} is gone, or has refused the greeting as expected", other.name(), e);
+            }
+        });
     }
 
     /**

@@ -136,6 +136,7 @@ public final class Committer {
         this.phase = found.needsReplay() ? Phase.REPLAYING : Phase.BUILT;
         if (claim != null) { // not on the store's thread, for which the holder of the lock may wait
             var _ = claim.lost().thenAcceptAsync(this::deposed, Thread::startVirtualThread);
+            commits.explainDelaysBy(claim::failure);
         }
     }
 

@@ -8,7 +8,10 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -80,6 +83,15 @@ public final class KayAutoConfiguration {
     @ConditionalOnMissingBean(name = "kayLifecycle")
     ActorSystemLifecycle kayLifecycle(Engine engine, Inspector inspector, KayProperties properties) {
         return new ActorSystemLifecycle(engine, inspector, properties.shutdown().drainTimeout());
+    }
+
+    @Bean
+    @ConditionalOnBean(Engine.class)
+    @ConditionalOnMissingBean
+    Probes kayProbes(Engine engine, ApplicationEventPublisher events,
+            ObjectProvider<ApplicationAvailability> availability) {
+        return new Probes(engine::whyNotServing, engine::whyEnded,
+                availability.getIfAvailable(ApplicationAvailabilityBean::new), events);
     }
 
     @Bean

@@ -64,9 +64,9 @@ public final class KayClusterAutoConfiguration {
         }
 
         @Bean
-        ClusterReadiness kayClusterReadiness(ClusteredSystem clustered, ApplicationEventPublisher events,
+        Probes kayProbes(ClusteredSystem clustered, ApplicationEventPublisher events,
                 ObjectProvider<ApplicationAvailability> availability) {
-            return new ClusterReadiness(clustered::whyNotServing,
+            return new Probes(clustered::whyNotServing, clustered::whyEnded,
                     availability.getIfAvailable(ApplicationAvailabilityBean::new), events);
         }
     }

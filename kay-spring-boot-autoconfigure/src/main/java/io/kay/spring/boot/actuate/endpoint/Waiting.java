@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.InspectionException;
+import io.kay.JournalException;
 import io.kay.NoSuchInstanceException;
 import io.kay.guard.Durations;
 
@@ -48,6 +49,7 @@ record Waiting(Duration timeout) {
                 case IllegalArgumentException wrong -> new IllegalArgumentException(wrong.getMessage(), wrong);
                 case NoSuchInstanceException _ -> KayEndpointException.dead();
                 case InspectionException busy -> KayEndpointException.unavailable(String.valueOf(busy.getMessage()));
+                case JournalException away -> KayEndpointException.unavailable(String.valueOf(away.getMessage()));
                 case ActorSystemStoppedException _ -> KayEndpointException.unavailable("The actor system is stopped");
                 case null, default -> new IllegalStateException(e.getCause());
             };

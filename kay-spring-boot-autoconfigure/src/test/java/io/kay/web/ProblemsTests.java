@@ -2,6 +2,7 @@ package io.kay.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.SQLException;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -34,6 +35,15 @@ class ProblemsTests {
         assertThat(inDoubt.getProperties()).containsEntry("mayTakeEffect", true);
         assertThat(inDoubt.getStatus()).isNotEqualTo(429);
         assertThat(Problems.headers(inDoubt).isEmpty()).isTrue();
+    }
+
+    @Test
+    void aDatabaseThatIsAwayIsNamedButNotItsAddress() {
+        ProblemDetail away = Problems.of(new JournalException("", new SQLException("db:5432 refuses")));
+
+        assertThat(Objects.requireNonNull(away).getDetail()).contains("database").doesNotContain("5432");
+        assertThat(Objects.requireNonNull(Problems.of(new JournalException(""))).getDetail())
+                .doesNotContain("database");
     }
 
     @Test

@@ -90,7 +90,7 @@ final class ClusterFindings {
     void domains(ClusterTable table, MovePauses pauses) {
         List<Integer> unavailable = new ArrayList<>();
         for (ClusterDomain domain : table.domains().values()) {
-            if (pauses.isBrief(domain)) {
+            if (pauses.isBrief(domain, table)) {
                 continue;
             }
             table.whyNotRunning(domain.number()).or(() -> starting(domain, table)).ifPresent(reason -> {

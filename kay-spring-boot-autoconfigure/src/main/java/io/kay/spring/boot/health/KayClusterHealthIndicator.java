@@ -25,8 +25,8 @@ import io.kay.guard.Durations;
  * <li>It is down while no majority of the voters is connected, after the cluster has removed this machine, and while a
  * domain that it has taken over is panicked or cannot save its state.</li>
  * <li>It is out of service while the machine joins or leaves, and while its own domain does not run on it.</li>
- * <li>It is {@link #DEGRADED} while any domain does not run, a link of this machine is not connected, or its Raft log
- * cannot be written.</li>
+ * <li>It is {@link #DEGRADED} while any domain does not run, the link to a machine that is up is not connected, or this
+ * machine's Raft log cannot be written.</li>
  * </ul>
  * With PostgreSQL, the database takes the place of the voters, and all domains that the pod runs are judged here.
  */
@@ -40,6 +40,7 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
     private final StatusAggregator aggregator;
     private final PanicScope smallestScope;
     private final MovePauses pauses = new MovePauses(System::nanoTime);
+    private final ExpectedLinks expected = new ExpectedLinks(System::nanoTime);
 
     /**
      * Creates an indicator for Spring's default order of statuses, so it is down instead of degraded.
@@ -80,6 +81,7 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
                 oldestSnapshot == null ? null : Durations.requirePositive("oldestSnapshot", oldestSnapshot);
         this.aggregator = aggregator;
         clustered.cluster().addListener(pauses);
+        clustered.cluster().addListener(expected);
     }
 
     @Override
@@ -106,7 +108,7 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
         }
         if (state.isPresent()) { // a removed machine's table is out of date
             findings.domains(table, pauses);
-            findings.links(clustered.links());
+            findings.links(expected.among(clustered.links(), table));
             findings.voters(cluster.voters(), table);
         }
         builder.withDetail("machine", clustered.machine())

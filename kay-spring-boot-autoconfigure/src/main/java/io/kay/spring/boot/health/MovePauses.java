@@ -37,10 +37,12 @@ final class MovePauses implements Cluster.Listener {
         }
     }
 
-    /** Whether a machine resumes the domain, which was saved a moment ago. */
-    boolean isBrief(ClusterDomain domain) {
+    /** Whether the domain was saved a moment ago, and may soon resume. A pod lets one wait only if nobody took it. */
+    boolean isBrief(ClusterDomain domain, ClusterTable table) {
         long now = nanoClock.getAsLong();
-        return domain.state() == ClusterDomain.State.RESTORING // the listener may not have heard of it yet
+        boolean orderly = domain.state() == ClusterDomain.State.RESTORING
+                || (domain.state() == ClusterDomain.State.SAVED && !table.hasFronts());
+        return orderly // the listener may not have heard of it yet
                 && now - stopped.computeIfAbsent(domain.number(), _ -> now) < GRACE.toNanos();
     }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +103,35 @@ class ClusterFindingsTests {
         now += MovePauses.GRACE.toNanos();
         findings.domains(resuming, pauses);
         is(DEGRADED, "a is resuming domain 1");
+    }
+
+    @Test
+    void anOrderlyStopLeavesTheLeaderTimeToPlaceTheDomain() {
+        findings.domains(withoutB(true), pauses);
+        assertThat(health(StatusAggregator.getDefault()).getStatus()).isEqualTo(Status.UP);
+
+        now += MovePauses.GRACE.toNanos();
+        findings.domains(withoutB(true), pauses);
+        is(DEGRADED, "No machine runs domain 1");
+    }
+
+    @Test
+    void noLinkIsExpectedToAMachineThatComesOrGoes() {
+        ExpectedLinks expected = new ExpectedLinks(() -> now);
+        List<LinkView> dead = List.of(new LinkView("b", false, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        ClusterTable table = afterACrashOfB();
+        List<Integer> counts = new ArrayList<>();
+        for (ClusterEntry entry : List.of(
+                new ClusterEntry.Join("b", 2, "127.0.0.1", 7400, List.of("a"), AgreedNumbers.NONE, 1, 1),
+                new ClusterEntry.Up("b", 2), new ClusterEntry.Leave("b", 2), new ClusterEntry.Remove("b", 2, true))) {
+            table = table.apply(entry).table();
+            expected.changed(table);
+            assertThat(expected.among(dead, table)).isEmpty();
+            now += ExpectedLinks.GRACE.toNanos();
+            counts.add(expected.among(dead, table).size());
+        }
+
+        assertThat(counts).containsExactly(0, 1, 0, 0);
     }
 
     @Test

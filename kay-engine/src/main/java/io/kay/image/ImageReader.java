@@ -148,7 +148,7 @@ public final class ImageReader {
         }
         replies();
         new TimersReader(partitions.timers(), snapshot, commits, messages, gone).read();
-        report.forEach(line -> LOG.info("Snapshot {}: {}", manifest.name(), line));
+        report.forEach(line -> LOG.info("Snapshot {} of domain {}: {}", manifest.name(), manifest.domain(), line));
     }
 
     /** Reports all layouts without a conversion in one exception, so that the user need not retry for each. */

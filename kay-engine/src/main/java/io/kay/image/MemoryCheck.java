@@ -63,7 +63,7 @@ public final class MemoryCheck {
         if (exceedsShare) {
             report.add("instances take " + size(instances) + ", more than three quarters of the memory limit of "
                     + size(limit) + ": they cannot grow, and messages have less room. " + advice(instances));
-            LOG.warn("Snapshot {}: {}", manifest.name(), report.getLast());
+            LOG.warn("Snapshot {} of domain {}: {}", manifest.name(), manifest.domain(), report.getLast());
         }
         return List.copyOf(report);
     }

@@ -202,7 +202,7 @@ public final class StoredRequests {
     }
 
     private void warn(String line) {
-        LOG.warn("Snapshot {}: {}", manifest.name(), line);
+        LOG.warn("Snapshot {} of domain {}: {}", manifest.name(), manifest.domain(), line);
         report.add(line);
     }
 }

@@ -61,6 +61,7 @@ public final class SnapshotJob implements ChunkSink {
     private final long number;
     private final Instant time;
     private final String name;
+    private final int domain;
     /** Filled by owners, drained by the job's thread. */
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
     /** Each completes when its chunk is no longer read. */
@@ -103,6 +104,7 @@ public final class SnapshotJob implements ChunkSink {
         this.writer = writer;
         this.number = number;
         this.name = name;
+        this.domain = sections.registry().domain();
         this.time = time;
         this.atCut = atCut;
         this.patience = patience;
@@ -276,7 +278,7 @@ public final class SnapshotJob implements ChunkSink {
         if (now - told >= TELL_NANOS) {
             told = now;
             int all = image().parts().size();
-            LOG.info("Snapshot {}: {} of {} chunks written", name, all - missing.size(), all);
+            LOG.info("Snapshot {} of domain {}: {} of {} chunks written", name, domain, all - missing.size(), all);
         }
     }
 

@@ -154,7 +154,7 @@ public final class Snapshots {
     /** Makes the cut of each snapshot a commit. Call once, while the system is built. */
     @Internal
     public Committer withCommits(List<CommitPart> parts, Persistence found) {
-        committer = new Committer(lifeCycle.commits(), parts, cut, time, found, sections.position(),
+        committer = new Committer(domain(), lifeCycle.commits(), parts, cut, time, found, sections.position(),
                 sections.registry()::storeBytes, this::forCommits);
         asCommits = new SnapshotCommits.Of(committer);
         return committer;
@@ -249,7 +249,7 @@ public final class Snapshots {
             return Optional.of(Persistence.describe(SnapshotReader.open(directory, path)));
         } catch (SnapshotException e) {
             if (Files.exists(path)) { // else it was old and has just been removed
-                LOG.warn("A snapshot is not listed because it cannot be read", e);
+                LOG.warn("A snapshot of domain {} is not listed because it cannot be read", domain(), e);
             }
             return Optional.empty();
         }
@@ -335,7 +335,7 @@ public final class Snapshots {
     private void verify(SnapshotReader newest) {
         try {
             newest.verify(Set.of());
-            LOG.info("Snapshot {}, which the system was restored from, is intact", newest.manifest().name());
+            LOG.info("Snapshot {}, which domain {} was restored from, is intact", newest.manifest().name(), domain());
         } catch (RuntimeException damaged) {
             panics
                     .panic(partitions.all().getFirst().mailbox(),
@@ -448,9 +448,9 @@ public final class Snapshots {
             last = taken;
             failure = null;
             underWay = false;
-            LOG.info("Snapshot {}: {} instances, {} messages, {} bytes, of which {} were written, in {}; no handler ran"
-                    + " for {}", taken.name(), taken.instances(), taken.messages(), taken.bytes(), taken.written(),
-                    taken.duration(), taken.pause());
+            LOG.info("Snapshot {} of domain {}: {} instances, {} messages, {} bytes, of which {} were written, in {};"
+                    + " no handler ran for {}", taken.name(), domain(), taken.instances(), taken.messages(),
+                    taken.bytes(), taken.written(), taken.duration(), taken.pause());
             callbacks.complete(request.result, taken);
             request.outcome.complete(true);
         } catch (Throwable thrown) { // whatever it is, a caller waits for it, and the system keeps running
@@ -463,10 +463,15 @@ public final class Snapshots {
             underWay = false;
             LOG.atLevel(repeated ? Level.DEBUG : Level.ERROR)
                     .setCause(reason)
-                    .log("No snapshot was taken; {}", consequence(isLast));
+                    .log("No snapshot was taken of domain {}; {}", domain(), consequence(isLast));
             callbacks.fail(request.result, reason);
             request.outcome.complete(false);
         }
+    }
+
+    /** A machine may run many, whose snapshots have the same names. */
+    private int domain() {
+        return sections.registry().domain();
     }
 
     private Snapshot takeNow(Request request, boolean isLast) {
@@ -530,8 +535,8 @@ public final class Snapshots {
         if (directory.isLost()) {
             return "this system no longer owns its state";
         }
-        return isLast ? "the system stops, and resumes from the previous one and its journal, if it has one"
-                : "the system keeps running";
+        return isLast ? "it stops, and resumes from the previous one, and its journal or commits if any"
+                : "it keeps running";
     }
 
     private static boolean succeeds(Request request) {
@@ -543,7 +548,7 @@ public final class Snapshots {
         try {
             directory.requireOwn();
         } catch (SnapshotException e) {
-            LOG.error("Before the last snapshot: {}", e.getMessage());
+            LOG.error("Before the last snapshot of domain {}: {}", domain(), e.getMessage());
         }
     }
 

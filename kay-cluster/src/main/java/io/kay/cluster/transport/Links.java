@@ -102,7 +102,9 @@ public final class Links implements AutoCloseable {
 
     /** Logs each reason once in a row, as a machine that is refused tries again and again. */
     private void refused(String reason) {
-        if (!reason.equals(lastRefusal)) {
+        if (domains.topology().machines().isEmpty()) { // the others hear of a join first, and try again
+            LOG.debug("Refused a connection before this machine knew the cluster: {}", reason);
+        } else if (!reason.equals(lastRefusal)) {
             lastRefusal = reason;
             LOG.info("Refused the connection of another machine: {}", reason);
         }
@@ -129,7 +131,8 @@ public final class Links implements AutoCloseable {
     public void knock(Machine other) {
         Thread.ofPlatform().daemon().name("kay-link-knock").start(() -> {
             try (SocketChannel channel = SocketChannel.open()) {
-                InetSocketAddress address = new InetSocketAddress(other.address().getHostString(), other.address().getPort());
+                InetSocketAddress address =
+                        new InetSocketAddress(other.address().getHostString(), other.address().getPort());
                 handshake.dial(channel, new Machine(other.name(), other.incarnation(), address)).connection().discard();
             } catch (IOException | RuntimeException e) {
                 LOG.debug("{} is gone, or has refused the greeting as expected", other.name(), e);

@@ -64,6 +64,7 @@ public final class Committer {
     private static final int MAX_BYTES =
             (int) Math.min(CommitLog.MAX_COMMIT_BYTES, Runtime.getRuntime().maxMemory() / 8);
 
+    private final int domain;
     private final Commits commits;
     private final List<CommitPart> parts;
     private final Cut cut;
@@ -118,8 +119,9 @@ public final class Committer {
         CompletableFuture<Optional<Throwable>> take(boolean beforeStart);
     }
 
-    public Committer(Commits commits, List<CommitPart> parts, Cut cut, TimeSource time, Persistence found,
+    public Committer(int domain, Commits commits, List<CommitPart> parts, Cut cut, TimeSource time, Persistence found,
             LogPosition position, LongSupplier stateBytes, Fallback snapshots) {
+        this.domain = domain;
         this.commits = commits;
         this.parts = parts;
         this.cut = cut;
@@ -267,7 +269,7 @@ public final class Committer {
             pauseNanos.addAndGet(cut.pause().toNanos());
         } catch (RuntimeException | Error e) {
             if (!(state instanceof Stalled)) {
-                LOG.error("Nothing is acknowledged until the workers can be stopped for a commit", e);
+                LOG.error("Domain {} acknowledges nothing until its workers can be stopped for a commit", domain, e);
             }
             if (state instanceof Appending || state instanceof Stalled) { // else the changes were gathered before
                 enter(new Stalled(e));
@@ -358,7 +360,7 @@ public final class Committer {
         }
         if (commits.isRefusing() && !(state instanceof AwaitingSnapshot)) { // else a later commit has failed
             commits.admitAgain();
-            LOG.info("Commits are written again");
+            LOG.info("Commits of domain {} are written again", domain);
         }
         commits.becameDurable(flushed);
     }
@@ -393,7 +395,8 @@ public final class Committer {
         leaveToSnapshot();
         KayException reason = WriteFailures.explain(directory, cause);
         if (!commits.isRefusing() && (claim == null || !directory.isLost())) {
-            LOG.error("A commit failed. Messages from outside are refused until a snapshot takes its place", reason);
+            LOG.error("A commit of domain {} failed. Messages from outside are refused until a snapshot takes its place",
+                    domain, reason);
         }
         failures.incrementAndGet();
         commits.refuse(reason);

@@ -13,6 +13,7 @@ import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView;
 import io.kay.persistence.Snapshots;
+import io.kay.route.Fronts;
 
 /**
  * Starts the workers before the web server accepts requests, and drains the inboxes after it has stopped. A stopped
@@ -53,6 +54,7 @@ final class ActorSystemLifecycle implements SmartLifecycle {
         SystemView system = inspector.system();
         logger.info(system.name() + ": " + counted(system.types().size(), "actor type") + ", "
                 + counted(system.workers().size(), "worker") + ", started" + engine.restored()
+                        .filter(_ -> !isFront()) // each of its domains tells that for itself
                         .map(snapshot -> ", resumed from snapshot " + snapshot.name() + " with "
                                 + counted(snapshot.instances(), "instance"))
                         .orElse(""));
@@ -82,8 +84,12 @@ final class ActorSystemLifecycle implements SmartLifecycle {
                     ? "the system was panicked"
                     : "kay.shutdown.drain-timeout is " + drainTimeout.toMillis() + " ms"));
         } else if (unsaved.isEmpty()) {
-            logger.info(stopped + "all messages handled");
+            logger.info(stopped + (isFront() ? "its domains stop or move next" : "all messages handled"));
         }
+    }
+
+    private boolean isFront() {
+        return Fronts.isReserved(engine.domain()) && engine.snapshots().isEmpty();
     }
 
     private static Optional<String> unsaved(Snapshots snapshots) {

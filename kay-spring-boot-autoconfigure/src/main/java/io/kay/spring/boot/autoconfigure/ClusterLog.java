@@ -70,7 +70,9 @@ final class ClusterLog implements Cluster.Listener {
         now.domains().forEach((number, domain) -> {
             ClusterDomain same = before.domains().get(number);
             if (same == null || same.state() != domain.state() || same.epoch() != domain.epoch()) {
-                changes.add("domain " + number + describe(domain));
+                boolean stays = same != null && same.state() == ClusterDomain.State.MOVING
+                        && domain.state() == ClusterDomain.State.RUNNING && same.owner().equals(domain.owner());
+                changes.add("domain " + number + (stays ? " stays on " + domain.owner() : describe(domain)));
             }
         });
         changes.addAll(orders(before, now));

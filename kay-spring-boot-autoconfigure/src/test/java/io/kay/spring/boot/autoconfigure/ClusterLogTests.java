@@ -42,6 +42,8 @@ class ClusterLogTests {
         assertThat(ClusterLog.changes(one, two)).containsExactly("city-1 joins the cluster", "domain 1 runs on city-1");
         assertThat(ClusterLog.changes(two, up)).containsExactly("city-1 is up");
         assertThat(ClusterLog.changes(up, moving)).containsExactly("domain 0 moves from city-0 to city-1");
+        assertThat(ClusterLog.changes(moving, moving.apply(new ClusterEntry.Abort(0, 1)).table()))
+                .containsExactly("domain 0 stays on city-0");
         assertThat(ClusterLog.changes(moving, removed)).containsExactly("city-0 no longer belongs to the cluster",
                 "domain 0 waits for a machine; it resumes from its last snapshot, and its journal or commits if any");
         assertThat(ClusterLog.changes(removed, removed)).isEmpty();

@@ -40,7 +40,9 @@ final class RemotePass {
         this.attempt = attempt;
         this.sink = sink;
         this.result = host.result(type, timeout,
-                () -> host.ingress.gate().storeFailure().orElse("Domain " + domain + " has not answered" + lastFailure));
+                () -> host.ingress.gate()
+                        .storeFailure()
+                        .orElse("Domain " + domain + " has not answered" + lastFailure));
     }
 
     CompletableFuture<Partial> start() {

@@ -171,7 +171,8 @@ class DatabaseProbesTests {
                 .retrieve()
                 .toBodilessEntity()).hasMessageContainingAll("503", UNPLUGGED);
         a.assertProbesHaveNeverFailed();
-        assertThat(log.getOut()).containsPattern("Snapshot \\S+ of domain \\d: ").doesNotContain("resumed from snapshot");
+        assertThat(log.getOut()).containsPattern("Snapshot \\S+ of domain \\d: ")
+                .doesNotContain("resumed from snapshot");
 
         ofB.plugIn();
         a.awaitLiveButNotReady();
@@ -206,7 +207,8 @@ class DatabaseProbesTests {
         List<ThrowingCallable> calls = List.of(() -> front.send(id, mark), () -> front.send(all, mark),
                 () -> front.send(open, mark), () -> front.sendAll(List.of(id), to -> to, _ -> mark),
                 () -> front.together(() -> front.send(id, mark)), () -> front.ask(id, add).join(),
-                () -> front.ask(open, add).join(), () -> front.spawn(new Slip.Write()), () -> front.trySpawn(open).join(),
+                () -> front.ask(open, add).join(), () -> front.spawn(new Slip.Write()),
+                () -> front.trySpawn(open).join(),
                 () -> front.findOrSpawn(open).join(), () -> front.find(front.actors(Tally.class).key(1)).join(),
                 () -> front.collect(all, add, Collectors.counting()).join(),
                 () -> front.askNext(all, add, AnswerPage.START, 1).join(),

@@ -32,7 +32,8 @@ class DirectoryProbesTests {
     @TempDir private Path root;
 
     private Application committing() {
-        return new Application(List.of(), "kay.commits.enabled=true", "kay.snapshot.directory=" + root.resolve("state"));
+        return new Application(List.of(), "kay.commits.enabled=true",
+                "kay.snapshot.directory=" + root.resolve("state"));
     }
 
     @Test

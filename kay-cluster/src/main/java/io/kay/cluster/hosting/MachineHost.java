@@ -150,7 +150,9 @@ public final class MachineHost implements Host {
 
     @Override
     public Optional<String> whyNotServing() {
-        return driver.host().whyNotServing().or(system::whyNotServing)
+        return driver.host()
+                .whyNotServing()
+                .or(system::whyNotServing)
                 .or(() -> member.leader().isPresent() ? Optional.empty()
                         : whyCutOff(member.table(), member.voters(), links()));
     }

@@ -395,7 +395,8 @@ public final class Committer {
         leaveToSnapshot();
         KayException reason = WriteFailures.explain(directory, cause);
         if (!commits.isRefusing() && (claim == null || !directory.isLost())) {
-            LOG.error("A commit of domain {} failed. Messages from outside are refused until a snapshot takes its place",
+            LOG.error(
+                    "A commit of domain {} failed. Messages from outside are refused until a snapshot takes its place",
                     domain, reason);
         }
         failures.incrementAndGet();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 import io.kay.api.Internal;
+import io.kay.cluster.hosting.DeferredPodHost;
 import io.kay.cluster.hosting.Host;
 import io.kay.cluster.hosting.MachineHost;
 import io.kay.cluster.hosting.PodHost;
@@ -94,6 +95,40 @@ public final class ClusteredSystem implements AutoCloseable {
     }
 
     /**
+     * As {@link #join(ClusterSettings, Collection, Collection, Duration, FixedDomains)}, but the machine joins only at
+     * {@link #start}, or at the first call that needs the cluster. Until then the others do not know of it.
+     *
+     * @param settings its voters, discovery, directory, failover and snapshots are not used
+     * @param types those of the builders
+     * @param guestTypes the types whose instances live in pages
+     * @param drainTimeout how long a machine that leaves waits for others to take its domains
+     * @param domains their number, store and builders
+     * @return this machine
+     */
+    @Internal
+    public static ClusteredSystem joinLater(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
+            Collection<GuestType> guestTypes, Duration drainTimeout, FixedDomains domains) {
+        return new ClusteredSystem(settings.machine(), new DeferredPodHost(settings.machine(), domains,
+                () -> new PodHost(settings, types, guestTypes, drainTimeout, domains)));
+    }
+
+    /**
+     * Runs an action once this machine has joined, without making it join.
+     *
+     * @param action runs at once if it has, else on the thread that joins
+     */
+    @Internal
+    public void whenJoined(Runnable action) {
+        host.whenJoined(action);
+    }
+
+    /** {@return whether the cluster has {@link FixedDomains}} */
+    @Internal
+    public boolean isPod() {
+        return !(host instanceof MachineHost);
+    }
+
+    /**
      * Starts the system and lets the others reach it. Does nothing if it was started before. If it fails, this machine
      * has left the cluster, as by {@link #close}.
      *
@@ -146,7 +181,7 @@ public final class ClusteredSystem implements AutoCloseable {
 
     /** {@return the machines and domains} */
     public Cluster cluster() {
-        return host.member();
+        return host.cluster();
     }
 
     /** {@return the links to the other machines} */

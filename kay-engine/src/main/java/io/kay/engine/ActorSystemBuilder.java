@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,9 @@ public final class ActorSystemBuilder {
     private int domain;
     private @Nullable DomainIdentity identity;
     private @Nullable List<GuestType> guestTypes;
-    private int workers = Math.min(MAX_PARTITIONS, Runtime.getRuntime().availableProcessors());
+    private final int cores = Math.min(MAX_PARTITIONS, Runtime.getRuntime().availableProcessors());
+    private int defaultWorkers = cores;
+    private int workers;
     private int partitions;
     private int turnMessages = 2048;
     private int blockBytes = 16 * 1024;
@@ -200,13 +203,27 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * Number of worker threads, 1 to 64; by default one for each core.
+     * Number of worker threads, 1 to 64; by default one for each core. With {@code kay.cluster.domains} it is the number
+     * for each domain, and by default the domains of a pod divide its cores among them.
      *
      * @param value the new value
      * @return this
      */
     public ActorSystemBuilder workers(int value) {
         workers = Settings.checked("workers", value, 1, MAX_PARTITIONS);
+        return this;
+    }
+
+    /**
+     * The number of workers unless {@link #workers} is set. The partitions still follow the cores: they are stored, and
+     * the next owner of the domain may have more workers.
+     *
+     * @param value 1 or more, of which at most 64 count
+     * @return this
+     */
+    @Internal
+    public ActorSystemBuilder defaultWorkers(int value) {
+        defaultWorkers = Math.clamp(value, 1, MAX_PARTITIONS);
         return this;
     }
 
@@ -393,8 +410,9 @@ public final class ActorSystemBuilder {
 
     /**
      * Keeps the state of a single system in a remote store. Needs {@linkplain #commits commits}. {@link #build} checks
-     * that it can read the state, and then takes it from any system that still runs. Settings for
-     * {@linkplain #snapshots snapshots} are optional; their directory and number to keep are ignored.
+     * that it can read the state, and then takes it from any system that still runs; {@link #buildUnclaimed} leaves
+     * that for later. Settings for {@linkplain #snapshots snapshots} are optional; their directory and number to keep
+     * are ignored.
      *
      * @param value such as a {@code JdbcStore}; close it after the system. Null, the default, for the directory
      * @return this
@@ -633,6 +651,36 @@ public final class ActorSystemBuilder {
         return Interrupts.setAside(() -> buildWhole(false));
     }
 
+    /**
+     * As {@link #build}, but with a {@linkplain #store store} it only checks that it can read the state. The system
+     * claims the state when it is started, or at the first call that needs it, such as a send. That call then throws if
+     * the claim fails. If the system is closed before, a running owner is not disturbed.
+     *
+     * @return the system, whose workers do not run yet
+     * @throws io.kay.SnapshotException if the snapshot cannot be restored
+     */
+    public Engine buildUnclaimed() {
+        return store == null || claimed != null ? build() : previewOf(store);
+    }
+
+    private DeferredEngine previewOf(DomainStore from) {
+        requireUsableDomain();
+        requireUsableCommits();
+        Settings settings = settings(false);
+        Map<ActorTypeDefinition<?>, Dependencies> fixed = new LinkedHashMap<>(types);
+        RemoteStart remote = new RemoteStart(execution, fixed, snapshots);
+        Engine preview = Interrupts.setAside(() -> new Engine(remote.read(settings(true), from.prefetch(domain))));
+        return new DeferredEngine(preview, fixed,
+                () -> new Engine(remote.resume(settings, from.claim(settings.domain(), 0))));
+    }
+
+    /** Builds what stands for a front until {@code joining} has given the real one. Use the builder no further. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public Engine buildDeferredFront(Supplier<Engine> joining) {
+        return new DeferredEngine(buildFront(), new LinkedHashMap<>(types), joining);
+    }
+
     /** Builds the front of a machine whose domains have these settings. Use the builder no further. */
     @Internal
     @SuppressWarnings("doclint:missing")
@@ -678,7 +726,9 @@ public final class ActorSystemBuilder {
     }
 
     private Settings settings(boolean dryRun) {
-        int spread = partitions > 0 ? partitions : Integer.highestOneBit(2 * workers - 1);
+        int spread =
+                partitions > 0 ? partitions : Integer.highestOneBit(2 * (this.workers > 0 ? this.workers : cores) - 1);
+        int workers = this.workers > 0 ? this.workers : defaultWorkers;
         return new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
@@ -765,12 +815,12 @@ public final class ActorSystemBuilder {
      * @return the running system
      */
     public Engine start() {
-        Engine engine = build();
+        Engine engine = buildUnclaimed();
         boolean started = false;
         try {
             engine.start();
             started = true;
-            return engine;
+            return engine instanceof DeferredEngine deferred ? deferred.claimed() : engine;
         } finally {
             if (!started) {
                 engine.stop(Duration.ZERO); // no one else can stop it, and it holds memory and a directory

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collector;
@@ -461,6 +462,16 @@ public class Engine implements ActorSystem {
     /** {@return its right to the state in a store; empty if it has a directory, or no state} */
     public Optional<ClaimedDomain> claim() {
         return parts.stored.claim();
+    }
+
+    /**
+     * Lets a component that keeps parts of the system take them anew, as a late claim replaces them. Claims nothing.
+     *
+     * @param action gets the system that has the state: at once, or when it has claimed
+     */
+    @Internal
+    public void whenClaimed(Consumer<Engine> action) {
+        action.accept(this);
     }
 
     /** {@return where pages of browsers join this system; empty if it was built without guests} */

@@ -22,9 +22,14 @@ final class TypedActors<A> implements Actors<A>, QuerySource.Provider {
     private final ActorSystem system;
     private final Supplier<List<Assembly>> shown;
     private final RegisteredType<A> registered;
-    private final Queries queries;
+    private final Supplier<QuerySource> queries;
 
     TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered, Queries queries) {
+        this(system, shown, registered, () -> queries.of(registered));
+    }
+
+    TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered,
+            Supplier<QuerySource> queries) {
         this.system = system;
         this.shown = shown;
         this.registered = registered;
@@ -33,7 +38,7 @@ final class TypedActors<A> implements Actors<A>, QuerySource.Provider {
 
     @Override
     public QuerySource querySource() {
-        return queries.of(registered);
+        return queries.get();
     }
 
     @Override
@@ -97,7 +102,7 @@ final class TypedActors<A> implements Actors<A>, QuerySource.Provider {
 
     @Override
     public CompletableFuture<Optional<Instance<A>>> inspect(Id<A> id) {
-        if (Id.type(id.bits()) != registered.number()) {
+        if (Id.type(id.bits()) != Id.type(all().bits())) {
             return CompletableFuture.failedFuture(new IllegalArgumentException(id + " is not an id of " + name()));
         }
         return shown.get()

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,11 @@ public final class Inspector {
     /** Maximum number of empty pages to skip, so that a result is rarely empty. */
     private static final int MAX_EMPTY_STEPS = 16;
 
-    private final Inspection inspection;
+    /** For descriptions and counters. Before a late claim it is that of the preview. */
+    private final Supplier<Inspection> shown;
+    /** For all that reads instances or messages. */
+    private final Supplier<Inspection> claimed;
+    private final boolean deferred;
 
     /**
      * Inspects a system, which need not run; see {@code Engine.inspector()}.
@@ -44,7 +49,22 @@ public final class Inspector {
      */
     @Internal
     public Inspector(Inspection inspection) {
-        this.inspection = inspection;
+        this.shown = () -> inspection;
+        this.claimed = shown;
+        this.deferred = false;
+    }
+
+    /**
+     * Inspects a system that claims its state late.
+     *
+     * @param shown reads the system as it is, without a claim
+     * @param claimed reads the system after its claim, which it makes if need be
+     */
+    @Internal
+    public Inspector(Supplier<Inspection> shown, Supplier<Inspection> claimed) {
+        this.shown = shown;
+        this.claimed = claimed;
+        this.deferred = true;
     }
 
     /**
@@ -55,43 +75,49 @@ public final class Inspector {
      */
     @Deprecated
     public Inspector(Inspectable engine) {
-        this(engine.inspector().inspection);
+        this(engine.inspector().inspection());
+    }
+
+    /** {@return whether the system claims late, so that it has commits even if {@link #commits} is still empty} */
+    @Internal
+    public boolean isDeferred() {
+        return deferred;
     }
 
     /** {@return the number of timers that are set} */
     public long timerCount() {
-        return inspection.timers().count(false);
+        return shown.get().timers().count(false);
     }
 
     /** {@return the memory that timers take outside the heap, in bytes} */
     public long timerBytes() {
-        return inspection.timers().bytes();
+        return shown.get().timers().bytes();
     }
 
     /** {@return the views of rates, flow, handlers, dead letters and due times} */
     public Sampler sampler() {
-        return inspection.sampler();
+        return inspection().sampler();
     }
 
     /** What it reads. */
     Inspection inspection() {
-        return inspection;
+        return claimed.get();
     }
 
     /** {@return the whole system} */
     public SystemView system() {
-        LifeCycle system = inspection.lifeCycle();
-        return new SystemView(system.system(), state(), system.started(), inspection.allocatedBytes(),
-                inspection.deadToNobody(), types(), workers(), panics());
+        LifeCycle system = shown.get().lifeCycle();
+        return new SystemView(system.system(), state(), system.started(), shown.get().allocatedBytes(),
+                shown.get().deadToNobody(), types(), workers(), panics());
     }
 
     /** {@return the unresolved panics, oldest first} */
     public List<Panic> panics() {
-        return inspection.panics();
+        return shown.get().panics();
     }
 
     private SystemView.State state() {
-        return switch (inspection.lifeCycle().phase()) {
+        return switch (shown.get().lifeCycle().phase()) {
             case NEW, STARTING -> SystemView.State.NEW;
             case RUNNING -> !panics().isEmpty() ? SystemView.State.PANICKED : SystemView.State.RUNNING;
             case STOPPING -> SystemView.State.STOPPING;
@@ -101,15 +127,16 @@ public final class Inspector {
 
     /** {@return what the system keeps on disk, empty if nothing} */
     public Optional<PersistenceView> persistence() {
-        return inspection.snapshots()
+        return shown.get()
+                .snapshots()
                 .map(snapshots -> new PersistenceView(snapshots.settings().directory(), snapshots.last(),
                         snapshots.failure(), snapshots.isUnderWay(), snapshots.taken(), snapshots.failures(),
-                        inspection.journal()));
+                        shown.get().journal()));
     }
 
     /** {@return the figures of the commits, empty if the system makes none} */
     public Optional<CommitsView> commits() {
-        return inspection.commits();
+        return shown.get().commits();
     }
 
     /**
@@ -118,12 +145,12 @@ public final class Inspector {
      * @throws io.kay.SnapshotException if the directory cannot be read
      */
     public List<Snapshot> snapshots() {
-        return inspection.snapshots().map(Snapshots::all).orElse(List.of());
+        return shown.get().snapshots().map(Snapshots::all).orElse(List.of());
     }
 
     /** {@return all actor types by name} */
     public List<TypeView> types() {
-        return inspection.types().stream().map(this::view).toList();
+        return shown.get().types().stream().map(this::view).toList();
     }
 
     /**
@@ -137,12 +164,12 @@ public final class Inspector {
     }
 
     private Optional<ActorTypeDefinition<?>> definition(String name) {
-        return inspection.types().stream().filter(type -> type.name().equals(name)).findFirst();
+        return shown.get().types().stream().filter(type -> type.name().equals(name)).findFirst();
     }
 
     private TypeView view(ActorTypeDefinition<?> type) {
         KeyDefinition key = type.key();
-        List<PartitionView> partitions = inspection.partitions(type);
+        List<PartitionView> partitions = shown.get().partitions(type);
         Counters sum = partitions.stream().map(PartitionView::counters).reduce(Counters.NONE, Counters::plus);
         return new TypeView(type.name(), type.type().getName(), type.traits().stream().map(Class::getName).toList(),
                 type.handled().stream().map(codec -> codec.type().getName()).toList(),
@@ -156,7 +183,7 @@ public final class Inspector {
      * @return the calls
      */
     public List<SlowCall> slowCalls() {
-        return inspection.slowCalls();
+        return shown.get().slowCalls();
     }
 
     /**
@@ -166,7 +193,7 @@ public final class Inspector {
      * @param type name of the actor type
      */
     public long slowCalls(String type) {
-        return definition(type).map(inspection::slowCalls).orElse(0L);
+        return definition(type).map(shown.get()::slowCalls).orElse(0L);
     }
 
     /**
@@ -176,12 +203,12 @@ public final class Inspector {
      * @param type name of the actor type
      */
     public long failures(String type) {
-        return definition(type).map(inspection::failures).orElse(0L);
+        return definition(type).map(shown.get()::failures).orElse(0L);
     }
 
     /** {@return the workers} */
     public List<WorkerView> workers() {
-        return inspection.workers();
+        return shown.get().workers();
     }
 
     /**
@@ -202,7 +229,7 @@ public final class Inspector {
 
     ActorTypeDefinition<?> named(String type) {
         return definition(type).orElseThrow(() -> new IllegalArgumentException("No actor type is named " + type
-                + Spelling.hint(type, inspection.types().stream().map(ActorTypeDefinition::name).toList())));
+                + Spelling.hint(type, shown.get().types().stream().map(ActorTypeDefinition::name).toList())));
     }
 
     private static void requireRange(String what, int value, int max) {
@@ -212,7 +239,7 @@ public final class Inspector {
     }
 
     private CompletableFuture<InstancePage> page(ActorTypeDefinition<?> type, long cursor, int limit, int steps) {
-        return inspection.instances(type, cursor, limit).thenCompose(page -> {
+        return inspection().instances(type, cursor, limit).thenCompose(page -> {
             if (page.answers().isEmpty() && page.next() != AnswerPage.END && steps < MAX_EMPTY_STEPS) {
                 return page(type, page.next(), limit, steps + 1);
             }
@@ -246,7 +273,7 @@ public final class Inspector {
      * @return the instance, empty if it is not alive
      */
     public CompletableFuture<Optional<Instance<?>>> instance(Id<?> id) {
-        return inspection.instance(id).thenApply(found -> found.<Instance<?>>map(instance -> instance));
+        return inspection().instance(id).thenApply(found -> found.<Instance<?>>map(instance -> instance));
     }
 
     /**
@@ -266,7 +293,7 @@ public final class Inspector {
         ActorTypeDefinition<?> definition = named(type);
         requireRange("buckets", buckets, MAX_BUCKETS);
         FieldSummary summary = new FieldSummary(type, NumericField.of(definition, field), buckets);
-        return inspection.scan(definition, summary::read, requireTime(within));
+        return inspection().scan(definition, summary::read, requireTime(within));
     }
 
     /**
@@ -286,8 +313,8 @@ public final class Inspector {
         ActorTypeDefinition<?> definition = named(type);
         requireRange("limit", limit, MAX_PAGE);
         NumericField ranked = NumericField.of(definition, field);
-        int partitions = inspection.partitions(definition).size();
-        return inspection.scan(definition, scan -> new TopInstances(scan, ranked, limit, order, partitions).read(),
+        int partitions = inspection().partitions(definition).size();
+        return inspection().scan(definition, scan -> new TopInstances(scan, ranked, limit, order, partitions).read(),
                 requireTime(within));
     }
 
@@ -305,7 +332,7 @@ public final class Inspector {
         if (messages < 0 || messages > MAX_DECODED) {
             throw new IllegalArgumentException("messages is " + messages + "; use 0 to " + MAX_DECODED);
         }
-        return inspection.queue(definition, partition,
+        return inspection().queue(definition, partition,
                 queued -> new PartitionQueues(type, partition, QueueWalk.of(queued, false, messages),
                         QueueWalk.of(queued, true, messages)));
     }
@@ -327,7 +354,7 @@ public final class Inspector {
         if (messages < 1) {
             throw new IllegalArgumentException("messages is " + messages + "; use 1 or more");
         }
-        CompletableFuture<Watch> begun = inspection.watch(id, requireTime(time), messages, signal);
+        CompletableFuture<Watch> begun = inspection().watch(id, requireTime(time), messages, signal);
         CompletableFuture<InstanceWatch> watch = begun.thenApply(InstanceWatch::new);
         var _ = watch.exceptionally(failure -> {
             begun.cancel(false);
@@ -340,12 +367,12 @@ public final class Inspector {
     /** Inspectors of the same system are equal. */
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Inspector that && inspection.equals(that.inspection);
+        return other instanceof Inspector that && shown.get().equals(that.shown.get());
     }
 
     @Override
     public int hashCode() {
-        return inspection.hashCode();
+        return shown.get().lifeCycle().system().hashCode(); // the claim must not change it
     }
 
     private static Duration requireTime(Duration within) {

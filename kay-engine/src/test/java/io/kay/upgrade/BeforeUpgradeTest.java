@@ -105,6 +105,27 @@ class BeforeUpgradeTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aVersionThatIsBuiltButNeverStartedDropsNothingAndLeavesNoStaleCopy(Way way) throws IOException {
+        List<Id<Old>> ids = new ArrayList<>(store(way));
+        builder(Renamed.class, way).build().close();
+
+        Engine old = depot.start(builder(Old.class, way));
+        assertThat(ids).extracting(id -> balance(old, id)).containsExactly(500L, 300L);
+        ids.add(old.findOrSpawn(new Old.Open("cy", 100)).join());
+        if (way == Way.SNAPSHOTS) {
+            old.snapshot().join();
+        }
+        depot.stop(old);
+        depot.advance(Duration.ofMinutes(1));
+        depot.stop(depot.start(builder(Renamed.class, way)));
+        goBack(copies().getLast());
+
+        Engine back = depot.start(builder(Old.class, way));
+        assertThat(ids).extracting(id -> balance(back, id)).containsExactly(500L, 300L, 100L);
+    }
+
     @Test
     void anIdleSystemDeletesTheCopyAfterSevenDaysAlsoAcrossARestart() throws IOException {
         store(Way.COMMITS);

@@ -31,14 +31,10 @@ public final class Gateway implements AutoCloseable {
     private static final long CLOSING_SECONDS = 5;
     static final long MINUTE_NANOS = 60_000_000_000L;
 
-    private final GuestHost host;
     private final PageAccess access;
     private final GatewaySettings settings;
-    private final PageTypes types;
-    private final PageKeys keys;
     private final int messageBytes;
     private final SessionWatch sessions;
-    private final byte[] hello;
     private final long start = new SecureRandom().nextLong();
     private final Secrets<BrowserPage> tokens = new Secrets<>();
     /** Counts pages, also those whose connections are broken. */
@@ -57,16 +53,27 @@ public final class Gateway implements AutoCloseable {
     private final Set<BrowserPage> pages = ConcurrentHashMap.newKeySet();
     /** Set by {@link #close}. Volatile, so that no page connects afterwards. */
     private volatile boolean closed;
+    /** Volatile: replaced when a system claims its state late, which is before any page connects. */
+    private volatile Served served;
+
+    /** All that depends on the numbers of types. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Served(GuestHost host, PageTypes types, PageKeys keys, byte[] hello) {
+
+        static Served by(GuestHost host, @Nullable Engine system, GatewaySettings settings, int messageBytes) {
+            PageTypes types = new PageTypes(host);
+            PageKeys keys = new PageKeys(system, types.reachable());
+            return new Served(host, types, keys,
+                    Hello.common(types, keys, BrowserSchema.of(host.registry().messages()), settings, messageBytes));
+        }
+    }
 
     /** Without a {@code system}, pages may address by id only. */
     public Gateway(GuestHost host, PageAccess access, GatewaySettings settings, @Nullable Engine system) {
-        this.host = host;
         this.access = access;
         this.settings = settings;
-        this.types = new PageTypes(host);
-        this.keys = new PageKeys(system, types.reachable());
         this.messageBytes = system == null ? WireRecord.FRAME_BYTES : system.maxMessageBytes();
-        this.hello = Hello.common(types, keys, BrowserSchema.of(host.registry().messages()), settings, messageBytes);
+        this.served = Served.by(host, system, settings, messageBytes);
         this.counts = new PageCounts(settings.pages());
         this.newCounts = new PageCounts(settings.pages());
         this.arrivals = new Quota<>(settings.newPagesPerMinute(), MINUTE_NANOS, System.nanoTime());
@@ -74,6 +81,15 @@ public final class Gateway implements AutoCloseable {
         this.memory = new QueueMemory(settings.memoryBytes(), this::closeTheSlowest);
         this.sessions = new SessionWatch(pages, settings.sessionCheck());
         sessions.start();
+        if (system != null) {
+            system.whenClaimed(this::follow);
+        }
+    }
+
+    private void follow(Engine system) {
+        system.guests()
+                .filter(host -> !host.equals(served.host))
+                .ifPresent(host -> served = Served.by(host, system, settings, messageBytes));
     }
 
     /**
@@ -128,7 +144,7 @@ public final class Gateway implements AutoCloseable {
         if (!arrivals.enter(owner, System.nanoTime()) || !counts.enter(owner, most(connection))) {
             throw new ClosingException(CloseCode.FULL);
         }
-        Guest guest = host.admit(hosted);
+        Guest guest = served.host.admit(hosted);
         if (guest == null) {
             counts.leave(owner);
             throw new ClosingException(CloseCode.FULL);
@@ -193,7 +209,7 @@ public final class Gateway implements AutoCloseable {
     // What connections use
 
     GuestHost host() {
-        return host;
+        return served.host;
     }
 
     PageAccess access() {
@@ -205,7 +221,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     PageTypes types() {
-        return types;
+        return served.types;
     }
 
     /** The most bytes of a message as a page writes it. */
@@ -214,7 +230,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     PageKeys keys() {
-        return keys;
+        return served.keys;
     }
 
     /** The secrets with which pages come back. */
@@ -224,7 +240,7 @@ public final class Gateway implements AutoCloseable {
 
     /** What the hello says to all pages alike. */
     byte[] hello() {
-        return hello;
+        return served.hello;
     }
 
     /** A random number of this start of the server. */
@@ -274,7 +290,7 @@ public final class Gateway implements AutoCloseable {
 
     /** {@return what pages may send, by actor type and message} */
     public List<Permission> permissions() {
-        return types.permissions();
+        return served.types.permissions();
     }
 
     /** One page at one moment. */

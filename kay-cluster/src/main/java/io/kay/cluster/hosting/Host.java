@@ -3,6 +3,7 @@ package io.kay.cluster.hosting;
 import java.util.List;
 import java.util.Optional;
 
+import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterMember;
 import io.kay.cluster.DomainListener;
 import io.kay.engine.Engine;
@@ -22,6 +23,14 @@ public interface Host {
     void addDomainListener(DomainListener listener);
 
     ClusterMember member();
+
+    default Cluster cluster() {
+        return member();
+    }
+
+    default void whenJoined(Runnable action) {
+        action.run();
+    }
 
     Engine system();
 

@@ -29,7 +29,8 @@ final class ActorSystemLifecycle implements SmartLifecycle {
 
     private static final Log logger = LogFactory.getLog(ActorSystemLifecycle.class);
 
-    private final Engine engine;
+    /** Volatile: a late claim, on any thread, replaces it with the system that it has built. */
+    private volatile Engine engine;
     private final Inspector inspector;
     private final Duration drainTimeout;
     private volatile boolean running;
@@ -38,6 +39,7 @@ final class ActorSystemLifecycle implements SmartLifecycle {
         this.engine = engine;
         this.inspector = inspector;
         this.drainTimeout = drainTimeout;
+        engine.whenClaimed(claimed -> this.engine = claimed);
     }
 
     @Override

@@ -81,13 +81,9 @@ final class ClusterJoining {
             throw new ClusterStartException("A cluster with kay.store.type=jdbc needs a fixed number of domains.",
                     "Set kay.cluster.domains to the most machines that will ever share the work, such as 8.");
         }
-        try {
-            return ClusteredSystem.join(settings, factory.builder(null).actorTypes(), factory.inBrowser(),
-                    properties.shutdown().drainTimeout(),
-                    new FixedDomains(count, store, InDatabase.consensus(store, settings), this::builderOnStore));
-        } catch (ClusterException e) {
-            throw explainedForPod(e);
-        }
+        return ClusteredSystem.joinLater(settings, factory.builder(null).actorTypes(), factory.inBrowser(),
+                properties.shutdown().drainTimeout(),
+                new FixedDomains(count, store, InDatabase.consensus(store, settings), this::builderOnStore));
     }
 
     /** Apart, as kay-jdbc is optional. */

@@ -35,7 +35,7 @@ final class ClusterLifecycle implements SmartLifecycle, ApplicationListener<Appl
         try {
             clustered.start();
         } catch (ClusterException e) {
-            throw clustered.table().hasFronts() ? ClusterJoining.explainedForPod(e) : ClusterJoining.explained(e);
+            throw clustered.isPod() ? ClusterJoining.explainedForPod(e) : ClusterJoining.explained(e);
         }
         running = true;
     }

@@ -61,7 +61,7 @@ public final class KayAutoConfiguration {
         if (properties.snapshot().dryRun()) {
             throw new DryRunException(builder.dryRun());
         }
-        return builder.build();
+        return builder.buildUnclaimed();
     }
 
     @Bean

@@ -34,6 +34,11 @@ public final class KayStoreAutoConfiguration {
                 + " io.kay:kay-jdbc and org.springframework.boot:spring-boot-starter-jdbc");
     }
 
+    @Bean
+    PortCheck kayPortCheck(ConfigurableListableBeanFactory beans, Environment environment) {
+        return new PortCheck(beans, environment);
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({JdbcStore.class, DelegatingDataSource.class, DependsOnDatabaseInitialization.class})
     @ConditionalOnMissingBean(DomainStore.class)

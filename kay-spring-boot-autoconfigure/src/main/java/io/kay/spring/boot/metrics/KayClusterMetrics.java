@@ -42,6 +42,10 @@ public final class KayClusterMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
+        clustered.whenJoined(() -> register(registry)); // reading a gauge would make a pod join
+    }
+
+    private void register(MeterRegistry registry) {
         Gauge.builder("kay.cluster.machines", clustered, all -> all.cluster().machines().size())
                 .description("Machines that belong to the cluster")
                 .register(registry);

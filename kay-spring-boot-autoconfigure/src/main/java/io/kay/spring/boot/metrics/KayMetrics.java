@@ -46,7 +46,7 @@ public final class KayMetrics implements MeterBinder {
      * @param stored whether systems that are added later have commits and snapshots, even if this one has none
      */
     public KayMetrics(Inspector inspector, boolean stored) {
-        this.stored = stored;
+        this.stored = stored || inspector.isDeferred();
         this.inspector = inspector;
         systems.add(inspector);
     }

@@ -38,10 +38,12 @@ final class DomainViews {
     void serve(Function<ViewRequest, OperationResponseBody> server,
             Function<ChangeRequest, OperationResponseBody> changer) {
         if (ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", DomainViews.class.getClassLoader())) {
-            RemoteViews views = new RemoteViews(clustered.system().endpoint().calls(), server);
-            offer(RemoteViews.VIEWS, (_, request) -> views.serve(request));
-            offer(RemoteViews.CHANGES, (_, request) -> RemoteViews.change(request, changer));
-            remote = views;
+            clustered.whenJoined(() -> {
+                RemoteViews views = new RemoteViews(clustered.system().endpoint().calls(), server);
+                offer(RemoteViews.VIEWS, (_, request) -> views.serve(request));
+                offer(RemoteViews.CHANGES, (_, request) -> RemoteViews.change(request, changer));
+                remote = views;
+            });
         }
     }
 
@@ -55,7 +57,7 @@ final class DomainViews {
                         .serve(service, request -> CompletableFuture.completedFuture(server.apply(system, request)));
             }
         };
-        serving.started(clustered.system()); // no listener hears of a front
+        clustered.whenJoined(() -> serving.started(clustered.system())); // no listener hears of a front
         clustered.addDomainListener(serving);
     }
 

@@ -26,7 +26,7 @@ final class ParkedOperations {
     /** A change may go through 100,000 messages of each type. */
     static final Duration CHANGE_TIME = Duration.ofSeconds(30);
 
-    private final @Nullable ParkedMessages parked;
+    private final ActorSystem system;
     private final StateSanitizer sanitizer;
     private final Waiting waiting;
 
@@ -45,10 +45,15 @@ final class ParkedOperations {
     record Changed(long messages, String action) implements OperationResponseBody {}
 
     ParkedOperations(ActorSystem system, StateSanitizer sanitizer, Waiting waiting) {
-        List<ParkingLot> lots = system instanceof Engine engine ? engine.parkingLots() : List.of();
-        this.parked = lots.isEmpty() ? null : lots.getFirst().messages();
+        this.system = system;
         this.sanitizer = sanitizer;
         this.waiting = waiting;
+    }
+
+    /** Null if nothing can be parked. Not kept, as a late claim replaces it. */
+    private @Nullable ParkedMessages parked() {
+        List<ParkingLot> lots = system instanceof Engine engine ? engine.parkingLots() : List.of();
+        return lots.isEmpty() ? null : lots.getFirst().messages();
     }
 
     /** Refuses any action but retry and drop. */
@@ -61,6 +66,7 @@ final class ParkedOperations {
 
     Page page(Target.AllParked which, @Nullable Integer limit, boolean showValues) {
         int most = NumberParameter.LIMIT.orDefault(limit, KayEndpoint.DEFAULT_LIMIT);
+        ParkedMessages parked = parked();
         if (parked == null) {
             return new Page(0, List.of());
         }
@@ -92,6 +98,7 @@ final class ParkedOperations {
      * @param exception only those whose cause is of this class, null for all
      */
     Changed change(Target.AllParked which, String action, @Nullable String type, @Nullable String exception) {
+        ParkedMessages parked = parked();
         if (parked == null) {
             return new Changed(0, action);
         }
@@ -113,6 +120,7 @@ final class ParkedOperations {
     }
 
     private ParkedMessages require(String id) {
+        ParkedMessages parked = parked();
         if (parked == null || Target.Parked.domain(id) == null) {
             throw notParked();
         }

@@ -45,6 +45,7 @@ final class StoreRuntime implements PodRuntime {
     private final Front front;
     private final Neighbours frontsNeighbours;
     private final RunningSystems running = new RunningSystems();
+    private final WorkerShares workers = new WorkerShares(Runtime.getRuntime().availableProcessors());
 
     /** Those that the table has confirmed, until they have stopped. */
     private final List<Hosted> owned = new ArrayList<>();
@@ -117,6 +118,7 @@ final class StoreRuntime implements PodRuntime {
     public CompletableFuture<Claimed> claim(ClusterDomain domain, ClusterTable table) {
         return beside(domain.number(), () -> {
             ActorSystemBuilder builder = builder(domain.number(), domain.incarnation(), table);
+            builder.defaultWorkers(workers.take(domain, table));
             ClaimedDomain claim = domains.store().claim(domain.number(), table.version());
             return new Hosted(builder.claimed(claim).build(), claim, StoredLayout.label(domain, table));
         });

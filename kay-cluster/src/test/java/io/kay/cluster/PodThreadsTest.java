@@ -1,0 +1,93 @@
+package io.kay.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.Actor;
+import io.kay.annotation.ActorType;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+/** Counts the threads of pods in a process that sees 64 CPUs. */
+@FromTier(Tier.CI)
+class PodThreadsTest {
+
+    private static final int DOMAINS = 8;
+
+    @Test
+    void theDomainsOfAPodDivideItsCores(@TempDir Path directory) throws IOException, InterruptedException {
+        Path output = directory.resolve("output");
+        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:ActiveProcessorCount=64", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m", "-cp",
+                System.getProperty("java.class.path"), Counting.class.getName(), directory.toString(),
+                Integer.toString(FreePorts.two()), Integer.toString(FreePorts.two()))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+
+        // A front has one worker. The second pod has set kay.workers.
+        assertThat(Files.readAllLines(output)).contains("first: 65 workers", "second: 13 workers", "partitions: 64");
+    }
+
+    static final class Counting {
+
+        private Counting() {}
+
+        public static void main(String[] arguments) {
+            MemoryStore store = new MemoryStore(Path.of(arguments[0]));
+            LocalConsensus.Group group = new LocalConsensus.Group(false);
+            try {
+                ClusteredSystem first = start("first", Integer.parseInt(arguments[1]), 0, store, group);
+                Pods.awaitSpread(first);
+                print("first");
+                System.out.println("partitions: "
+                        + first.systems().getFirst().inspector().type("Desk").orElseThrow().partitions().size());
+                Pods.awaitSpread(first, start("second", Integer.parseInt(arguments[2]), 3, store, group));
+                print("second");
+            } catch (RuntimeException | AssertionError e) {
+                e.printStackTrace(System.out);
+            }
+            Runtime.getRuntime().halt(0);
+        }
+
+        private static ClusteredSystem start(String name, int port, int workers, MemoryStore store,
+                LocalConsensus.Group group) {
+            ClusteredSystem pod = ClusteredSystem.joinLater(Pods.settings(name, port),
+                    builder(name, workers).actorTypes(), List.of(), Pods.TIMEOUT, new FixedDomains(DOMAINS,
+                            store, start -> new LocalConsensus(group, name, start), _ -> builder(name, workers)));
+            pod.start();
+            return pod;
+        }
+
+        private static ActorSystemBuilder builder(String name, int workers) {
+            ActorSystemBuilder builder = new ActorSystemBuilder().name(name).actorType(Desk.class).commits(true);
+            return workers == 0 ? builder : builder.workers(workers);
+        }
+
+        private static void print(String pod) {
+            System.out.println(pod + ": " + Thread.getAllStackTraces()
+                    .keySet()
+                    .stream()
+                    .filter(thread -> thread.getName().startsWith(pod + "-worker-"))
+                    .count() + " workers");
+        }
+    }
+
+    @ActorType
+    abstract static class Desk implements Actor<Desk> {}
+}

@@ -307,6 +307,16 @@ final class DeferredEngine extends Engine {
     }
 
     @Override
+    public Optional<String> whyNotServing() {
+        return current().whyNotServing();
+    }
+
+    @Override
+    public Optional<String> whyEnded() {
+        return current().whyEnded();
+    }
+
+    @Override
     public Instant started() {
         return current().started();
     }

@@ -1,4 +1,4 @@
-# Three shops without volumes, on one database. README.md says how to start them.
+# Three shops that keep nothing on their disks, on one database. README.md says how to start them.
 services:
 
   shop:
@@ -10,7 +10,8 @@ services:
     stop_grace_period: 90s # to hand over its domains
     mem_limit: 1g
     read_only: true
-    tmpfs: /tmp:mode=1777
+    volumes:
+      - /tmp # for the cache: a disk of its own for each shop, as a tmpfs would count as its memory
     environment:
       SPRING_PROFILES_ACTIVE: pods
       SPRING_DATASOURCE_URL: jdbc:postgresql://database/shop

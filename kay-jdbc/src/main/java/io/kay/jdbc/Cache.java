@@ -73,9 +73,21 @@ final class Cache implements AutoCloseable {
                 (configured == null ? Path.of(System.getProperty("java.io.tmpdir")) : configured).toAbsolutePath();
         try {
             root = lockFolder(parent);
+            warnIfInMemory(parent);
         } catch (IOException e) {
             throw new SnapshotException("The cache in " + parent + " cannot be used: " + FileProblems.of(e)
                     + ". Set kay.store.cache to a writable directory, such as an emptyDir", e);
+        }
+    }
+
+    private static void warnIfInMemory(Path parent) {
+        try {
+            if (Files.getFileStore(parent).type().equals("tmpfs")) {
+                LOG.warn("The cache in {} lies on a tmpfs. Its files take memory that kay.memory-limit does not count, so"
+                        + " the process may be killed. Set kay.store.cache to a directory on a disk", parent);
+            }
+        } catch (IOException e) {
+            LOG.debug("The file system of {} is unknown", parent, e);
         }
     }
 

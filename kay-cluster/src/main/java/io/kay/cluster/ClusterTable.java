@@ -189,6 +189,9 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
      */
     public Optional<String> whyNotRunning(int number) {
         ClusterDomain domain = domains.get(number);
+        if (domain != null && waitsForRoom(domain)) {
+            return Optional.of(new WaitingDomains(this).explain(domain));
+        }
         String obstacle = facts.of(number).obstacle();
         if (!obstacle.isEmpty()) {
             return Optional.of(obstacle);
@@ -334,6 +337,44 @@ public record ClusterTable(long version, List<String> voters, SortedMap<String, 
     public boolean isSpread() {
         return living().stream().allMatch(one -> one.state() == ClusterDomain.State.RUNNING && canTake(one.owner()))
                 && new PodPlacement(this, _ -> true).changes().isEmpty();
+    }
+
+    /** As {@link #isSpread}, but domains may wait for room. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public boolean isSettled() {
+        return living().stream()
+                .allMatch(one -> waitsForRoom(one)
+                        || (one.state() == ClusterDomain.State.RUNNING && canTake(one.owner())))
+                && new PodPlacement(this, _ -> true).changes().isEmpty();
+    }
+
+    /** Whether a fixed domain runs nowhere, because it fits the memory of no pod. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public boolean waitsForRoom(ClusterDomain domain) {
+        return new WaitingDomains(this).contains(domain);
+    }
+
+    /** How many more pods the domains need that wait for room; without those that are too large for any. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public int missingPods() {
+        return new WaitingDomains(this).missingPods();
+    }
+
+    /** A move that takes one of these domains off a pod, the earlier the better; empty if no other pod may take any. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public Optional<ClusterEntry> relief(List<ClusterDomain> ofOnePod) {
+        return new PodPlacement(this, _ -> true).relief(ofOnePod);
+    }
+
+    /** The one pod that gives domains away to make room for a waiting one. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public Optional<String> roomMaker() {
+        return new PodPlacement(this, _ -> true).roomMaker();
     }
 
     /** The refusal of another number of fixed domains. */

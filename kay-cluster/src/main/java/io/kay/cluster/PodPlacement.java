@@ -13,7 +13,10 @@ import io.kay.cluster.ClusterEntry.Move;
 import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.table.DomainFacts.Knowledge;
 
-/** Spreads {@link FixedDomains} over the pods, until their shares differ by at most one. */
+/**
+ * Spreads {@link FixedDomains} over the pods, until their shares differ by at most one. It knows no sizes: a pod declines
+ * what does not fit its memory, and is not asked for that domain again before it says so.
+ */
 final class PodPlacement {
 
     private final ClusterTable table;
@@ -54,6 +57,26 @@ final class PodPlacement {
                 .max(Comparator.comparingLong(this::deadLinks).thenComparingInt(pod -> -load(pod.name())));
     }
 
+    /** One move at a time, as with all others. */
+    Optional<ClusterEntry> relief(List<ClusterDomain> ofOnePod) {
+        return isMoving() ? Optional.empty()
+                : ofOnePod.stream()
+                        .flatMap(domain -> idlest(domain).map(pod -> move(domain, pod)).stream())
+                        .findFirst();
+    }
+
+    /** Of the pods that can give a domain away, the one with fewest. It stays that one while it does. */
+    Optional<String> roomMaker() {
+        return pods.stream()
+                .filter(pod -> table.canTake(pod.name()) && relief(domainsOf(pod).toList()).isPresent())
+                .map(ClusterMachine::name)
+                .min(Comparator.comparingInt(this::load));
+    }
+
+    private boolean isMoving() {
+        return table.living().stream().anyMatch(domain -> !domain.target().isEmpty());
+    }
+
     private long deadLinks(ClusterMachine pod) {
         return pods.stream()
                 .filter(other -> table.isActive(pod) && table.isActive(other))
@@ -73,7 +96,7 @@ final class PodPlacement {
     private Optional<String> idlest(ClusterDomain domain) {
         return pods.stream()
                 .map(ClusterMachine::name)
-                .filter(pod -> table.isFit(pod, domain))
+                .filter(pod -> table.isFit(pod, domain) && !(domain.isRunning() && domain.owner().equals(pod)))
                 .min(Comparator.comparingInt(this::load));
     }
 
@@ -99,7 +122,7 @@ final class PodPlacement {
     }
 
     private Optional<ClusterEntry> fromBusiest() {
-        if (table.living().stream().anyMatch(domain -> !domain.target().isEmpty())) {
+        if (isMoving()) {
             return Optional.empty();
         }
         return pods.stream()

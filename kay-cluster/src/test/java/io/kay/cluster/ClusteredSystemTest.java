@@ -180,6 +180,10 @@ class ClusteredSystemTest {
 
         assertThat(stays.ask(meter, new Meter.Read()).join()).isEqualTo(8);
         assertThat(machines.get(0).systems().size() + machines.get(1).systems().size()).isEqualTo(3);
+        assertThat(machines.subList(0, 2)).allSatisfy(machine -> assertThat(machine.system().machineMemoryBytes())
+                .as("one budget for all domains and the links")
+                .isGreaterThan(
+                        machine.systems().stream().mapToLong(one -> one.inspector().system().allocatedBytes()).sum()));
 
         machines.set(2, join(2, storage));
         machines.get(2).start();

@@ -100,6 +100,22 @@ final class MemoryStore implements DomainStore {
     }
 
     @Override
+    public Size size(int domain) {
+        synchronized (domains) {
+            Stored stored = domains.getOrDefault(domain, new Stored());
+            return new Size(stored.files.values().stream().mapToLong(file -> file.length).sum(),
+                    stored.log.stream().skip(stored.position).mapToLong(commit -> commit.length).sum());
+        }
+    }
+
+    /** As if a version had saved the labels that wrote no comments into them. */
+    void removeCommentsFromLabels() {
+        synchronized (domains) {
+            domains.values().forEach(stored -> stored.label = stored.label.replaceAll("(?m)^#.*\\R", ""));
+        }
+    }
+
+    @Override
     public Path prefetch(int domain) {
         synchronized (domains) {
             try {

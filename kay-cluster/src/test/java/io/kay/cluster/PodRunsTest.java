@@ -1,7 +1,9 @@
 package io.kay.cluster;
 
+import static io.kay.cluster.SimulatedPods.MEGABYTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -40,6 +42,122 @@ class PodRunsTest {
 
             run.awaitSpread(run.running.stream().filter(pod -> !pod.leaving).toList());
         });
+    }
+
+    @Test
+    void afterAnyFaultsTheMissingPodsLetAllDomainsRunAndThenNothingMoves() {
+        Seeds.of(PodRunsTest.class, 3, 10, 1_000).forEach(seed -> {
+            SimulatedPods run = new SimulatedPods(seed);
+            Random random = new Random(~seed);
+            Arrays.setAll(run.sizes, _ -> (1 + random.nextInt(random.nextInt(4) == 0 ? 130 : 40)) * MEGABYTE);
+            run.longLogs = random.nextBoolean();
+            for (int event = 0; event < 12; event++) {
+                disturb(run, random);
+                run.pass(random.nextBoolean() ? random.nextInt(3) : random.nextInt(20));
+            }
+            run.cutLinks.clear();
+            run.running.forEach(Member::heal);
+
+            do {
+                run.start();
+                assertThat(run.running).hasSizeLessThan(25);
+                run.awaitSettled(run.running.stream().filter(pod -> !pod.leaving).toList());
+            } while (run.running.getLast().table().missingPods() > 0);
+            run.pass(60); // a pod that had failed offers itself again
+            run.awaitSettled(run.running);
+
+            assertThat(run.runningDomains()).isEqualTo(SimulatedPods.DOMAINS);
+            run.running.getFirst().leave();
+            if (run.running.size() > 1) {
+                run.awaitSettled(List.copyOf(run.running.subList(1, run.running.size())));
+                assertNothingChanges(run);
+            }
+        });
+    }
+
+    private static void assertNothingChanges(SimulatedPods run) {
+        long version = run.running.getFirst().table().version();
+        run.pass(60);
+        assertThat(run.running.getFirst().table().version()).isEqualTo(version);
+    }
+
+    private void sizes(int... megabytes) {
+        Arrays.setAll(pods.sizes, domain -> megabytes[domain] * MEGABYTE);
+    }
+
+    private Member startAndSettle() {
+        Member pod = pods.start();
+        pods.awaitSettled(pods.running);
+        return pod;
+    }
+
+    @Test
+    void aClusterLargerThanOnePodStartsRollsAndStops() {
+        sizes(30, 30, 30, 30, 30, 30, 30, 30);
+        for (int missing = 2; missing >= 0; missing--) {
+            assertThat(startAndSettle().table().missingPods()).isEqualTo(missing);
+            assertNothingChanges(pods);
+        }
+        for (int i = 0; i < 3; i++) {
+            startAndSettle();
+            pods.running.getFirst().leave();
+            pods.awaitSettled(List.copyOf(pods.running.subList(1, 4)));
+            assertThat(pods.runningDomains()).isEqualTo(SimulatedPods.DOMAINS);
+        }
+
+        for (int left = 2; left > 0; left--) {
+            pods.running.getFirst().leave();
+            pods.awaitSettled(List.copyOf(pods.running.subList(1, left + 1)));
+            assertThat(pods.runningDomains()).isEqualTo(3 * left);
+        }
+        assertThat(pods.disruptions).isZero();
+    }
+
+    @Test
+    void aPodThatGrowsFullGivesDomainsAwayAndDoesNotGetThemBack() {
+        sizes(10, 10, 10, 10, 10, 10, 10, 10);
+        Member full = spreadOver(2).getFirst();
+        int growing = full.table()
+                .living()
+                .stream()
+                .filter(one -> one.owner().equals(full.name))
+                .findFirst()
+                .orElseThrow()
+                .number();
+
+        pods.sizes[growing] = 95 * MEGABYTE;
+        pods.awaitSettled(pods.running);
+
+        assertThat(full.share()).isEqualTo(2);
+        assertNothingChanges(pods);
+    }
+
+    @Test
+    void smallDomainsMakeRoomForALargeOne() {
+        sizes(100, 10, 10, 10, 10, 10, 10, 10);
+        startAndSettle();
+        startAndSettle();
+        startAndSettle();
+        String owner = pods.running.getFirst().table().domains().get(0).owner();
+
+        pods.running.stream().filter(pod -> pod.name.equals(owner)).findAny().orElseThrow().leave();
+        pods.awaitSettled(pods.running.stream().filter(pod -> !pod.leaving).toList());
+
+        assertThat(pods.running).extracting(Member::share).containsExactlyInAnyOrder(1L, 7L);
+        assertNothingChanges(pods);
+    }
+
+    @Test
+    void aDomainLargerThanAnyPodWaitsAndAsksForNoFurtherPod() {
+        sizes(200, 10, 10, 10, 10, 10, 10, 10);
+        startAndSettle();
+        ClusterTable table = startAndSettle().table();
+
+        assertThat(pods.runningDomains()).isEqualTo(7);
+        assertThat(table.missingPods()).isZero();
+        assertThat(table.whyNotRunning(0).orElseThrow()).contains("Domain 0 is too large for a pod", "of its 160 MB",
+                "Raise kay.memory-limit");
+        assertNothingChanges(pods);
     }
 
     private static void disturb(SimulatedPods run, Random random) {

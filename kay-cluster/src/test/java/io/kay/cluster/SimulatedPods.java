@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import io.kay.cluster.PodEntry.Enter;
 import io.kay.cluster.hosting.Pod;
 import io.kay.cluster.hosting.PodRuntime;
+import io.kay.remote.DomainStore;
 
 /**
  * Pods on one thread. {@link Pod}, {@link Membership} and the table are real. The store, the systems and the links are
@@ -28,6 +29,16 @@ import io.kay.cluster.hosting.PodRuntime;
 final class SimulatedPods {
 
     static final int DOMAINS = 8;
+    static final long MEGABYTE = 1 << 20;
+
+    /** The memory limit of each pod. */
+    static final long LIMIT = 160 * MEGABYTE;
+
+    /** What each domain takes in memory. */
+    final long[] sizes = new long[DOMAINS];
+
+    /** Whether half of each domain lies in a log that is far longer, so that only a dry run tells its size. */
+    boolean longLogs;
 
     final List<Member> running = new ArrayList<>();
 
@@ -77,6 +88,23 @@ final class SimulatedPods {
         }
     }
 
+    /** Lets time pass until these pods serve and nothing moves, though domains may wait for room. */
+    void awaitSettled(List<Member> pods) {
+        for (int seconds = 0, calm = 0; calm < 10; seconds++) {
+            assertThat(seconds).as(() -> pods.getFirst().table().toString()).isLessThan(1_500);
+            long version = pods.getFirst().table().version();
+            pass(1);
+            boolean settled = pods.stream()
+                    .allMatch(pod -> pod.serves() && pod.table().isSettled() && pod.table().version() == version
+                            && pod.table().machines().size() == pods.size());
+            calm = settled ? calm + 1 : 0;
+        }
+    }
+
+    long runningDomains() {
+        return running.stream().mapToLong(Member::share).sum();
+    }
+
     private boolean isSpread(List<Member> pods) {
         return pods.stream().mapToLong(Member::share).sum() == DOMAINS && pods.stream()
                 .allMatch(pod -> pod.serves() && pod.table().isSpread() && pod.share() >= DOMAINS / pods.size()
@@ -94,6 +122,7 @@ final class SimulatedPods {
         private final LocalConsensus consensus;
         private final Membership membership;
         private final List<Runnable> work = new ArrayList<>();
+        private final List<Domain> loaded = new ArrayList<>();
         private boolean connected = true;
         private boolean frozen;
 
@@ -195,8 +224,24 @@ final class SimulatedPods {
         }
 
         @Override
-        public CompletableFuture<?> check(ClusterDomain domain, ClusterTable table) {
-            return later(() -> reads, () -> true);
+        public long memoryLimit() {
+            return LIMIT;
+        }
+
+        @Override
+        public long memoryHeld() {
+            return loaded.stream().mapToLong(Domain::memoryHeld).sum();
+        }
+
+        @Override
+        public CompletableFuture<DomainStore.Size> size(int domain) {
+            return later(() -> true, () -> longLogs ? new DomainStore.Size(sizes[domain] / 2, 3 * sizes[domain])
+                    : new DomainStore.Size(sizes[domain], 0));
+        }
+
+        @Override
+        public CompletableFuture<Long> check(ClusterDomain domain, ClusterTable table) {
+            return later(() -> reads, () -> sizes[domain.number()]);
         }
 
         @Override
@@ -207,6 +252,10 @@ final class SimulatedPods {
                 disruptions += owners[number] != null && owners[number].runs ? 1 : 0;
                 granted[number] = table.version();
                 owners[number] = new Domain(owned, owners[number] == null ? 0 : owners[number].unsaved);
+                assertThat(loaded.isEmpty() || sizes[number] == 0 || memoryHeld() + sizes[number] <= LIMIT / 4 * 3)
+                        .as("a further domain leaves room to grow")
+                        .isTrue();
+                loaded.add(owners[number]);
                 return owners[number];
             });
         }
@@ -227,6 +276,11 @@ final class SimulatedPods {
 
             Member process() {
                 return Member.this;
+            }
+
+            @Override
+            public long memoryHeld() {
+                return sizes[owned.number()];
             }
 
             @Override
@@ -262,6 +316,7 @@ final class SimulatedPods {
                     disruptions += runs && !saved ? 1 : 0;
                     unsaved = saved ? 0 : unsaved;
                     runs = false;
+                    loaded.remove(this);
                     return saved;
                 });
             }

@@ -119,7 +119,9 @@ public final class Backpressure {
 
     private String diagnosis(int lane) {
         return registry.leaves(lane)
-                ? "Its machine is down, cannot be reached, or handles messages more slowly than they are sent"
+                ? registry.fronts()
+                        .whyWaiting(registry.domainOf(lane))
+                        .orElse("Its machine is down, cannot be reached, or handles messages more slowly than they are sent")
                 : diagnoses.apply(registry.mailbox(lane));
     }
 }

@@ -14,16 +14,22 @@ import io.kay.route.Registry;
  */
 public final class InboxRoom {
 
+    private static final long MIN_ARRIVALS = 2 << 20;
+
     final Registry registry;
     private final long limit;
     private final long half;
     private final long share;
+    /** What may wait for the handlers of this domain before other domains must wait. */
+    private final long arrivals;
 
-    public InboxRoom(Registry registry, long limit, long total) {
+    /** The room of one system, which is one of so many domains that may fill the memory of a machine. */
+    public InboxRoom(Registry registry, long limit, long total, int domains) {
         this.registry = registry;
         this.limit = limit;
         this.half = total / 2;
         this.share = Math.min(limit, half / Math.max(1, registry.lanes())); // a system may have no actor type
+        this.arrivals = Math.max(MIN_ARRIVALS, half / domains);
     }
 
     /** Whether a lane has room for a message. Essential messages always have: they inspect and repair a full system. */
@@ -47,7 +53,17 @@ public final class InboxRoom {
 
     /** Whether there is room for more messages of other domains, which do not wait for a single inbox. */
     public boolean isLeft() {
-        return all() < half;
+        long all = all();
+        return all < half && (all < arrivals || staying() < arrivals);
+    }
+
+    /** Without what waits to leave: two domains that have much for each other must go on taking it. */
+    private long staying() {
+        long bytes = 0;
+        for (int lane = 0; lane < registry.lanes(); lane++) {
+            bytes += registry.leaves(lane) ? 0 : registry.inbox(lane).bytes();
+        }
+        return bytes;
     }
 
     private long all() {

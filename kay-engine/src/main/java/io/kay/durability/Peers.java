@@ -1,6 +1,7 @@
 package io.kay.durability;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,11 @@ public final class Peers {
     /** Those that the sender of an entry waits for. A worker waits for none, as it holds up its partitions. */
     Set<Receipt.Peer> of(Entry entry) {
         return streams == null || workers.isCurrent() ? Set.of() : entry.peers();
+    }
+
+    /** Why one confirms nothing, if it waits for a machine with room. */
+    Optional<String> whyWaiting(Receipt.Peer peer) {
+        return registry.fronts().whyWaiting(peer.domain());
     }
 
     /** Waits until one has confirmed all that was sent to it so far. Returns false if it has not within the time. */

@@ -82,7 +82,10 @@ public final class Relayed implements Durability {
             if (deadline - System.nanoTime() <= 0) {
                 throw KayException.inDoubt(new CommitException("Domain " + peer.domain()
                         + " has not confirmed a commit within " + timeout + " (kay.commits.timeout)"
-                        + gate.storeFailure().map(why -> ": " + why).orElse("; the health of the cluster tells why")
+                        + gate.storeFailure()
+                                .or(() -> peers.whyWaiting(peer))
+                                .map(why -> ": " + why)
+                                .orElse("; the health of the cluster tells why")
                         + ". The call may take effect or not; repeat it only with a request id"));
             }
         }

@@ -82,6 +82,7 @@ import io.kay.scan.Queries;
 import io.kay.scan.QueryHost;
 import io.kay.snapshot.SnapshotReader;
 import io.kay.store.ChunkStorage;
+import io.kay.store.MemoryBudget;
 import io.kay.timer.Timers;
 import io.kay.turn.CommitWatermarks;
 import io.kay.turn.PanicResolver;
@@ -180,8 +181,12 @@ final class Assembly {
         lifeCycle = new LifeCycle(name, commits);
         execution.begin(lifeCycle);
         dependencies = Map.copyOf(types);
+        MemoryBudget.Share share = MemoryBudget.building().orElse(null);
+        if (share != null) {
+            share.configure(settings.memoryLimit(), MemoryLimit::ofProcess);
+        }
         storage = new ChunkStorage(settings.chunkBytes(), settings.allocations(),
-                () -> MemoryLimit.of(settings.memoryLimit()));
+                () -> MemoryLimit.of(settings.memoryLimit()), share);
         blocks = new BlockPool(storage, settings.blockBytes());
         registry = new Registry(settings.domain(),
                 settings.identity() == null
@@ -201,7 +206,8 @@ final class Assembly {
                 sampling, settings.tracing(), new KeptRefusals());
         panics = new Panics(registry, execution, settings.panicListeners());
         Diagnosis.Source diagnoses = this::diagnosis;
-        InboxRoom room = new InboxRoom(registry, settings.inboxLimit(), settings.inboxTotal());
+        InboxRoom room = new InboxRoom(registry, settings.inboxLimit(), settings.inboxTotal(),
+                share == null ? 1 : share.domains());
         Backpressure backpressure = new Backpressure(room, lifeCycle, execution, workers, settings.inboxWait(),
                 full -> diagnosis().of(full));
         DomainIdentity identity = settings.identity();

@@ -153,6 +153,18 @@ public class Engine implements ActorSystem {
         return parts.durability.crashCost();
     }
 
+    /** {@return the bytes outside the heap that it may take, with the other domains and the links of its machine} */
+    @Internal
+    public long machineMemoryLimit() {
+        return parts.storage.machineLimit();
+    }
+
+    /** {@return the bytes that these have taken} */
+    @Internal
+    public long machineMemoryBytes() {
+        return parts.storage.machineBytes();
+    }
+
     /** Returns when a {@link #start} under way has started everything; immediately if there is none. */
     private synchronized void awaitStarted() {
         LOG.debug("{} has started everything", name());

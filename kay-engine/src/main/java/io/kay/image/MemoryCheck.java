@@ -48,8 +48,10 @@ public final class MemoryCheck {
             if (storage.refusedTotal() == 0) { // the heap or the operating system, which no limit mends
                 throw e;
             }
+            requireBudget(storedBytes(), e);
             throw refusal(Math.max(storage.refusedTotal(), storedBytes()), e);
         }
+        requireBudget(storage.allocatedBytes(), null);
         long limit = storage.limit();
         long instances = partitions.all()
                 .stream()
@@ -66,6 +68,12 @@ public final class MemoryCheck {
             LOG.warn("Snapshot {} of domain {}: {}", manifest.name(), manifest.domain(), report.getLast());
         }
         return List.copyOf(report);
+    }
+
+    private void requireBudget(long needed, @Nullable OutOfMemoryError cause) {
+        storage.whyNotInBudget(needed).ifPresent(reason -> {
+            throw new SnapshotException("Snapshot " + manifest.name() + " does not fit in memory: " + reason, cause);
+        });
     }
 
     /**

@@ -33,6 +33,7 @@ import io.kay.message.Block;
 import io.kay.message.MessageTypes;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.PendingAsks;
+import io.kay.route.Fronts;
 import io.kay.route.Mailbox;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
@@ -96,6 +97,11 @@ public final class LocalEndpoint implements DomainEndpoint {
     /** What the domain remembers of messages that are forwarded by key. */
     public Forwarding forwarding() {
         return forwarding;
+    }
+
+    /** What this system knows of a cluster with fixed domains. */
+    public Fronts fronts() {
+        return registry.fronts();
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.kay.store.ChunkStorage;
 final class CopyMemory {
 
     private static final long HEAP_BYTES = 8 << 20;
+    /** Nothing signals that another domain of the machine has released a copy. */
+    private static final long POLL_NANOS = 10_000_000;
 
     private final ChunkStorage storage;
     private final long patienceNanos;
@@ -53,17 +55,18 @@ final class CopyMemory {
             long left = patienceNanos;
             while (true) {
                 try {
-                    MemorySegment copy = storage.allocate(bytes);
+                    MemorySegment copy = storage.allocateCopy(bytes);
                     copies++;
                     return copy;
                 } catch (OutOfMemoryError e) {
                     if (heapLeft > 0) {
                         return onHeap(bytes);
                     }
-                    if (copies == 0 || left <= 0 || !wanted.getAsBoolean()) {
+                    if ((copies == 0 && !storage.sharesWithCopies()) || left <= 0 || !wanted.getAsBoolean()) {
                         throw e;
                     }
-                    left = released.awaitNanos(left);
+                    long pause = storage.sharesWithCopies() ? Math.min(left, POLL_NANOS) : left;
+                    left -= pause - released.awaitNanos(pause);
                 }
             }
         } catch (InterruptedException e) {
@@ -84,7 +87,7 @@ final class CopyMemory {
     /** Takes back the memory of a copy. */
     void release(MemorySegment copy) {
         if (copy.isNative()) {
-            storage.release(copy);
+            storage.releaseCopy(copy);
         }
         lock.lock();
         try {

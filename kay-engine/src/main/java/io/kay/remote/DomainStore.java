@@ -27,6 +27,25 @@ public interface DomainStore {
     Optional<String> label(int domain);
 
     /**
+     * What is stored of a domain, in bytes.
+     *
+     * @param snapshot the files of its newest snapshot, which a system maps into its memory
+     * @param log the commits after that
+     */
+    @Internal
+    record Size(long snapshot, long log) {}
+
+    /**
+     * {@return how much a download of a domain would bring} By default a long log, so that a dry run must tell.
+     *
+     * @param domain its number
+     */
+    @Internal
+    default Size size(int domain) {
+        return new Size(0, Integer.MAX_VALUE);
+    }
+
+    /**
      * Downloads the present state without disturbing its owner. A later claim fetches only what has changed.
      *
      * @param domain its number

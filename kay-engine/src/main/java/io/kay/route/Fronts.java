@@ -1,6 +1,10 @@
 package io.kay.route;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.kay.Id;
 
 /**
  * What a domain knows of fronts: domains without instances, keys or timers, through which applications and pages reach
@@ -16,6 +20,7 @@ public final class Fronts {
     // Volatile: set by the cluster, read by any sender.
     private volatile boolean expected;
     private volatile List<Integer> local = List.of();
+    private volatile Map<Integer, String> waiting = Map.of();
 
     Fronts(int own) {
         this.own = own;
@@ -44,5 +49,21 @@ public final class Fronts {
     /** Names the domains of a front's machine. */
     public void local(List<Integer> domains) {
         local = List.copyOf(domains);
+    }
+
+    /** Names the domains for which no machine has room, each with the reason and the way out. */
+    public void waiting(Map<Integer, String> reasons) {
+        waiting = Map.copyOf(reasons);
+    }
+
+    /** Why a domain runs nowhere, if it waits for room. */
+    public Optional<String> whyWaiting(int domain) {
+        return Optional.ofNullable(waiting.get(domain));
+    }
+
+    /** The same for the domain of an address in another domain, or for any that a question to all must wait for. */
+    public Optional<String> whyNoAnswer(long to) {
+        return whyWaiting(Id.domain(to))
+                .or(() -> waiting.values().stream().filter(_ -> Id.slot(to) == Id.ALL_SLOTS).sorted().findFirst());
     }
 }

@@ -42,6 +42,7 @@ final class RemotePass {
         this.result = host.result(type, timeout,
                 () -> host.ingress.gate()
                         .storeFailure()
+                        .or(() -> host.registry.fronts().whyWaiting(domain))
                         .orElse("Domain " + domain + " has not answered" + lastFailure));
     }
 

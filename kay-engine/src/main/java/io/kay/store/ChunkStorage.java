@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.channels.FileChannel;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -11,6 +12,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The off-heap memory of one system. Released chunks are reused for the same size. Of the large ones only a reserve is
@@ -39,12 +42,18 @@ public final class ChunkStorage implements AutoCloseable {
     private static final long COPIES = 16;
     /** Instances leave 1/4 of the limit to messages and copies. A system full of instances can so still save them. */
     private static final int SPARE_PART = 4;
+    /** A restored system, and the copies of several, leave at least 1/8 of a budget to messages. */
+    private static final int LAST_PART = 8;
+    private static final String SPARED = ", and instances leave a quarter to messages and snapshots";
+    private static final String ADVICE =
+            ". Give the machine or container more memory, reduce the heap (-Xmx), or set kay.memory-limit";
 
     private static final BlankFile BLANK = new BlankFile();
 
     private final int chunkBytes;
     private final LongConsumer asked;
     private final LongSupplier limit;
+    private final MemoryBudget.@Nullable Share share;
     private final Arena small = Arena.ofShared();
     /** Memory that small chunks are cut from. Guarded by this object, as is the amount already cut off. */
     private MemorySegment uncut = MemorySegment.NULL;
@@ -53,6 +62,8 @@ public final class ChunkStorage implements AutoCloseable {
     private final AtomicLong allocatedBytes = new AtomicLong();
     /** Bytes of free large chunks. Only a limit, so two threads at once may exceed it. */
     private final AtomicLong reservedBytes = new AtomicLong();
+    /** Bytes of the copies for a snapshot. */
+    private final AtomicLong copyBytes = new AtomicLong();
     /** Volatile: written by the thread that takes snapshots, read when a chunk is released. */
     private volatile long reserve = RESERVE_BYTES;
     /** Volatile: written by the thread that is refused, read by any thread. */
@@ -84,9 +95,43 @@ public final class ChunkStorage implements AutoCloseable {
      *     snapshot are mapped all the same; whoever restores it checks their sum
      */
     public ChunkStorage(int chunkBytes, LongConsumer asked, LongSupplier limit) {
+        this(chunkBytes, asked, limit, null);
+    }
+
+    /** As {@link #ChunkStorage(int, LongConsumer, LongSupplier)}, within a budget until it is closed. */
+    public ChunkStorage(int chunkBytes, LongConsumer asked, LongSupplier limit, MemoryBudget.@Nullable Share share) {
         this.chunkBytes = chunkBytes;
         this.asked = asked;
         this.limit = limit;
+        this.share = share;
+        if (share != null) {
+            share.open(account());
+        }
+    }
+
+    MemoryBudget.Account account() {
+        return new MemoryBudget.Account() {
+
+            @Override
+            public long allocatedBytes() {
+                return allocatedBytes.get();
+            }
+
+            @Override
+            public long copyBytes() {
+                return copyBytes.get();
+            }
+
+            @Override
+            public long heldBytes() {
+                return Math.max(0, allocatedBytes.get() - reservedBytes.get() - copyBytes.get());
+            }
+
+            @Override
+            public void trim() {
+                shrinkReserve(0);
+            }
+        };
     }
 
     /** Maximum size of a full chunk, in bytes. */
@@ -97,6 +142,40 @@ public final class ChunkStorage implements AutoCloseable {
     /** The bytes that it may take now. */
     public long limit() {
         return limit.getAsLong();
+    }
+
+    /** The bytes that it may take together with the other systems and the links of its machine. */
+    public long machineLimit() {
+        return share == null ? limit() : share.budget().limit();
+    }
+
+    /** The bytes that these have taken. */
+    public long machineBytes() {
+        return share == null ? allocatedBytes() : share.budget().allocatedBytes();
+    }
+
+    /** Whether it shares a budget in which so many more bytes would leave instances less than 1/32 to grow. */
+    public boolean isBudgetNearlyFull(long bytes) {
+        return share != null && share.heldWithOthers() + bytes > machineLimit() / 32 * 23;
+    }
+
+    /**
+     * Why what it has restored, or has tried to, does not fit beside the other systems of its machine.
+     *
+     * @param needed what that is known to take at least
+     */
+    public Optional<String> whyNotInBudget(long needed) {
+        if (share == null) {
+            return Optional.empty();
+        }
+        long all = machineLimit();
+        long others = share.heldWithOthers() - share.heldBytes();
+        if (share.refusedBytes() == 0 && share.heldWithOthers() <= all - all / LAST_PART) {
+            return Optional.empty();
+        }
+        share.refuse(Math.max(needed, share.refusedBytes()));
+        return Optional.of("it takes " + share.refusedBytes() + " bytes or more, and the other domains and the links"
+                + " of this machine have " + others + " of its limit of " + all + ADVICE);
     }
 
     /** The limit under which instances may take a number of bytes. */
@@ -117,6 +196,9 @@ public final class ChunkStorage implements AutoCloseable {
     @SuppressWarnings("MustBeClosedChecker") // closed when the chunk is released
     public MemorySegment map(FileChannel file, long bytes) throws IOException {
         asked.accept(bytes);
+        if (share != null && share.heldWithOthers() + bytes > machineLimit() - machineLimit() / LAST_PART) {
+            throw refuse(share, bytes, ""); // at once, as the other systems would find no room meanwhile
+        }
         Arena own = Arena.ofShared();
         try {
             MemorySegment chunk = file.map(FileChannel.MapMode.PRIVATE, 0, bytes, own);
@@ -136,6 +218,30 @@ public final class ChunkStorage implements AutoCloseable {
      */
     public MemorySegment allocate(long bytes) {
         return allocate(bytes, false);
+    }
+
+    /** Like {@link #allocate(long)}, for a copy of a snapshot. Give it back by {@link #releaseCopy}. */
+    public MemorySegment allocateCopy(long bytes) {
+        if (share != null && sharesWithCopies()) {
+            long all = machineLimit();
+            if (share.heldWithOthers() + share.budget().copyBytes() + bytes > all - all / LAST_PART) {
+                throw refuse(share, bytes, "");
+            }
+        }
+        MemorySegment copy = allocate(bytes);
+        copyBytes.addAndGet(bytes);
+        return copy;
+    }
+
+    /** Releases a copy. */
+    public void releaseCopy(MemorySegment copy) {
+        release(copy);
+        copyBytes.addAndGet(-copy.byteSize());
+    }
+
+    /** Whether the memory of its budget has copies, of any system. They come free when they are written. */
+    public boolean sharesWithCopies() {
+        return share != null && share.budget().copyBytes() > 0;
     }
 
     /** Like {@link #allocate(long)}, for instances and timers: leaves room for messages and copies. */
@@ -184,6 +290,15 @@ public final class ChunkStorage implements AutoCloseable {
 
     /** Refuses what exceeds the limit. Two threads at once may exceed it by a chunk. */
     private void requireRoom(long bytes, boolean sparing) {
+        if (share == null || share.hasOwnLimit()) {
+            requireOwnRoom(bytes, sparing);
+        }
+        if (share != null) {
+            requireSharedRoom(share, bytes, sparing);
+        }
+    }
+
+    private void requireOwnRoom(long bytes, boolean sparing) {
         long all = limit();
         long usable = sparing ? all - all / SPARE_PART : all;
         if (allocatedBytes.get() + bytes > usable) {
@@ -191,13 +306,33 @@ public final class ChunkStorage implements AutoCloseable {
             long taken = allocatedBytes.get();
             if (taken + bytes > usable) {
                 refusedTotal = taken + bytes;
-                throw new OutOfMemoryError("No room for " + bytes + " more bytes outside the heap: " + taken + " of "
-                        + all + " are taken" + (sparing ? ", and instances leave a quarter to messages and snapshots"
-                                : "")
-                        + ". Give the machine or container more memory, reduce the heap (-Xmx), or set"
-                        + " kay.memory-limit");
+                throw noRoom(bytes, taken, all, sparing ? SPARED : "");
             }
         }
+    }
+
+    /** The snapshot or the dry run of another domain must not fail a birth, so instances ignore what these take. */
+    private void requireSharedRoom(MemoryBudget.Share own, long bytes, boolean sparing) {
+        MemoryBudget budget = own.budget();
+        long all = budget.limit();
+        if (budget.allocatedBytes() + bytes > all - all / LAST_PART) {
+            budget.trim();
+        }
+        if (budget.allocatedBytes() + bytes > all
+                || (sparing && own.heldWithOthers() + bytes > all - all / SPARE_PART)) {
+            throw refuse(own, bytes, sparing ? SPARED : "");
+        }
+    }
+
+    private OutOfMemoryError refuse(MemoryBudget.Share own, long bytes, String detail) {
+        own.refuse(own.heldBytes() + bytes);
+        refusedTotal = allocatedBytes.get() + bytes;
+        return noRoom(bytes, machineBytes(), machineLimit(), " by all domains of this machine" + detail);
+    }
+
+    private static OutOfMemoryError noRoom(long bytes, long taken, long all, String detail) {
+        return new OutOfMemoryError("No room for " + bytes + " more bytes outside the heap: " + taken + " of " + all
+                + " are taken" + detail + ADVICE);
     }
 
     /** Releases a chunk. The caller must not touch it afterwards. */
@@ -253,6 +388,9 @@ public final class ChunkStorage implements AutoCloseable {
     /** Returns all memory. A thread that still touches it gets an {@link IllegalStateException}. */
     @Override
     public void close() {
+        if (share != null) {
+            share.close();
+        }
         small.close();
         large.values().forEach(Arena::close);
         large.clear();

@@ -62,6 +62,10 @@ public final class AskDiagnosis implements Diagnosis {
 
     @Override
     public String of(long to) {
+        String waiting = registry.fronts().whyWaiting(Id.domain(to)).orElse(null);
+        if (waiting != null) {
+            return waiting;
+        }
         if (!registry.isHere(to) && registry.isReachable(to)) {
             if (OtherDomains.isGuest(Id.domain(to))) {
                 return new Id<>(to) + " lives in a page of a browser, which is busy or has lost its connection";

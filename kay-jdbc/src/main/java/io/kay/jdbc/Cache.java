@@ -83,8 +83,10 @@ final class Cache implements AutoCloseable {
     private static void warnIfInMemory(Path parent) {
         try {
             if (Files.getFileStore(parent).type().equals("tmpfs")) {
-                LOG.warn("The cache in {} lies on a tmpfs. Its files take memory that kay.memory-limit does not count, so"
-                        + " the process may be killed. Set kay.store.cache to a directory on a disk", parent);
+                LOG.warn(
+                        "The cache in {} lies on a tmpfs. Its files take memory that kay.memory-limit does not count, so"
+                                + " the process may be killed. Set kay.store.cache to a directory on a disk",
+                        parent);
             }
         } catch (IOException e) {
             LOG.debug("The file system of {} is unknown", parent, e);

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.JournalException;
 import io.kay.SnapshotException;
+import io.kay.api.Internal;
 import io.kay.directory.DomainFiles;
 import io.kay.directory.StateLocation;
 import io.kay.guard.Interrupts;
@@ -111,6 +112,12 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         return claims.call("The label of domain " + domain + " cannot be read",
                 sql -> Download.smallFile(sql, domain, DomainFiles.LABEL))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    @Internal
+    public Size size(int domain) {
+        return claims.call("The size of domain " + domain + " cannot be read", sql -> StoredSize.of(sql, domain));
     }
 
     @Override

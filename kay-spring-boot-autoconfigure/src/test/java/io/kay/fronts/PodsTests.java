@@ -115,11 +115,15 @@ class PodsTests {
     @Test
     void threePodsShareTheDomainsAndLeaveThemToTheNext(@TempDir Path export, @TempDir Path raft) {
         String noWeb = "spring.main.web-application-type=none";
-        ActorSystem first = start();
+        ActorSystem first = start("kay.memory-limit=256MB");
         List.of(first, start(noWeb), start(noWeb)).forEach(pod -> pod.send(pod.all(Till.class), new Till.Sell()));
 
         assertSales(first, 4);
         assertThat(pods).allSatisfy(pod -> assertThat(pod.getBean(ClusteredSystem.class).systems()).hasSize(1));
+        MeterRegistry meters = pods.getFirst().getBean(MeterRegistry.class);
+        assertThat(meters.get("kay.memory.limit").gauge().value()).isEqualTo(256 << 20);
+        assertThat(meters.get("kay.memory.used").gauge().value()).isBetween(1.0, 64e6);
+        assertThat(meters.get("kay.cluster.pods.missing").gauge().value()).isZero();
         assertPanicsAreShownAndResolved(first);
         stopAll();
 

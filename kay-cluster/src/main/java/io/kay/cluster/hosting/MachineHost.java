@@ -42,6 +42,7 @@ import io.kay.message.MessageTypes;
 import io.kay.route.GuestType;
 import io.kay.route.KeySchema;
 import io.kay.store.ChunkStorage;
+import io.kay.store.MemoryBudget;
 
 /** Puts together the links, the membership and the domains of one machine, and ends them. Any thread. */
 public final class MachineHost implements Host {
@@ -86,14 +87,23 @@ public final class MachineHost implements Host {
             ClusterDomain home =
                     member.join(() -> importing.flatMap(first -> first.step(member.table())).orElseGet(arrival));
             rehearsal.join();
+            DomainFactory budgeted = withinBudget(factory, memory);
             driver = new HostDriver(settings, incarnation, member, consensus.network(), home,
-                    wake -> new EngineRuntime(settings, member, directories, links, factory, drainTimeout, wake));
+                    wake -> new EngineRuntime(settings, member, directories, links, budgeted, drainTimeout, wake));
             endings.push(driver::stop);
             system = driver.awaitHome();
         } catch (RuntimeException | Error e) {
             endAfter(e);
             throw e;
         }
+    }
+
+    /** A limit that is set was chosen for the machine's own domain, and a failover must still fit. */
+    private static DomainFactory withinBudget(DomainFactory factory, ChunkStorage buffers) {
+        MemoryBudget budget = new MemoryBudget(1);
+        budget.count(buffers);
+        budget.countSettingPerDomain();
+        return (identity, state) -> budget.share().build(() -> factory.build(identity, state));
     }
 
     /** Those of the systems: their tags travel. */

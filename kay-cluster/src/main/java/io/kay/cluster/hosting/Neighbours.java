@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.table.FrontLease;
 import io.kay.engine.Engine;
@@ -53,6 +54,13 @@ final class Neighbours {
         }
         present.forEach(this::meet);
         endpoint.shareKeys(table.keyShares());
+        Map<Integer, String> waiting = new HashMap<>();
+        for (ClusterDomain domain : table.living()) {
+            if (table.waitsForRoom(domain)) {
+                waiting.put(domain.number(), table.whyNotRunning(domain.number()).orElseThrow());
+            }
+        }
+        endpoint.fronts().waiting(waiting);
     }
 
     /** Call it after the links have the table: until then, further questions may leave for a failed owner. */

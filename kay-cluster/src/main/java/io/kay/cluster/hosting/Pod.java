@@ -41,6 +41,7 @@ public final class Pod {
     private final Enter entry;
     private final String name;
     private final PodRuntime runtime;
+    private final PodMemory memory;
     private final PendingEntries entries;
     private final Map<Integer, PodDomain> domains = new TreeMap<>();
 
@@ -63,6 +64,7 @@ public final class Pod {
         this.entry = entry;
         this.name = entry.machine();
         this.runtime = runtime;
+        this.memory = new PodMemory(name, runtime);
         this.entries = new PendingEntries(propose);
     }
 
@@ -97,12 +99,14 @@ public final class Pod {
         ClusterMachine self = self(table).orElse(null);
         boolean changed = false;
         for (ClusterDomain domain : table.living()) {
-            changed |= domains.computeIfAbsent(domain.number(), number -> new PodDomain(number, name, runtime, entries))
-                    .step(new Step(table, domain, self == null ? Goal.ISOLATE : goal(domain, table), now));
+            changed |=
+                    domains.computeIfAbsent(domain.number(), key -> new PodDomain(key, name, runtime, memory, entries))
+                            .step(new Step(table, domain, self == null ? Goal.ISOLATE : goal(domain, table), now));
         }
         if (self != null) {
             watchLinks(self, table, linked, now);
             announce(self, table, now);
+            memory.relief(table).ifPresent(move -> entries.want(move, now));
         } else if (!leaving && isolation.isEmpty()) {
             unlinked.clear();
             entries.want(entry.returning(), now);
@@ -153,7 +157,10 @@ public final class Pod {
     }
 
     private boolean isRetryDue(ClusterMachine self, ClusterTable table, long now) {
-        if (self.unfit().isEmpty()) {
+        if (memory.hasRoomAgain(self, table, now)) {
+            return true;
+        }
+        if (memory.explainsAll(self.unfit())) {
             backoff = retrying ? Math.min(2 * backoff, MAX_BACKOFF) : failure().isEmpty() ? SECOND : backoff;
             fitAt = now;
         }

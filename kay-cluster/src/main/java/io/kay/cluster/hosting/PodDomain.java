@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterEntry.Restored;
+import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterMachine;
 import io.kay.cluster.HostEntry.CallOff;
 import io.kay.cluster.HostEntry.Ready;
@@ -18,15 +19,18 @@ import io.kay.cluster.hosting.LocalDomain.Goal;
 import io.kay.cluster.hosting.LocalDomain.Step;
 import io.kay.cluster.hosting.PodRuntime.Claimed;
 import io.kay.cluster.hosting.PodRuntime.Ending;
+import io.kay.cluster.hosting.PodRuntime.NoRoomException;
+import io.kay.cluster.table.Shortage;
 import io.kay.cluster.table.StateMark;
+import io.kay.remote.DomainStore;
 
 /**
  * What one pod does about one domain. The store's fence keeps the state safe whatever the order of events; the order
  * below only spares callers an error. One thread at a time; the caller gives the time.
  *
  * <pre>
- * a move:  target  check, Ready                            claim, Restored, start
- *          owner                 snapshot, stop, Released
+ * a move:  target  size, check, Ready                            claim, Restored, start
+ *          owner                       snapshot, stop, Released
  * </pre>
  */
 final class PodDomain {
@@ -37,7 +41,10 @@ final class PodDomain {
 
     private record Absent() implements State {}
 
-    private record Checking(ClusterDomain offered, CompletableFuture<?> readable) implements State {}
+    /** Learns the stored size, and waits while other domains that this pod takes leave open whether it fits. */
+    private record Sizing(ClusterDomain offered, CompletableFuture<DomainStore.Size> size) implements State {}
+
+    private record Checking(ClusterDomain offered, CompletableFuture<Long> readable) implements State {}
 
     private record Claiming(ClusterDomain owned, CompletableFuture<Claimed> built) implements State {}
 
@@ -55,6 +62,7 @@ final class PodDomain {
     private final int number;
     private final String pod;
     private final PodRuntime runtime;
+    private final PodMemory memory;
     private final PendingEntries entries;
     private State state = new Absent();
 
@@ -62,10 +70,11 @@ final class PodDomain {
     private @Nullable CallOff refusal;
     private @Nullable Throwable failure;
 
-    PodDomain(int number, String pod, PodRuntime runtime, PendingEntries entries) {
+    PodDomain(int number, String pod, PodRuntime runtime, PodMemory memory, PendingEntries entries) {
         this.number = number;
         this.pod = pod;
         this.runtime = runtime;
+        this.memory = memory;
         this.entries = entries;
     }
 
@@ -75,7 +84,9 @@ final class PodDomain {
     }
 
     boolean isStarting() {
-        return state instanceof Claiming || state instanceof Built || state instanceof Starting;
+        return (state instanceof Sizing sizing && !sizing.offered.isRunning())
+                || (state instanceof Checking checking && !checking.offered.isRunning()) || state instanceof Claiming
+                || state instanceof Built || state instanceof Starting;
     }
 
     /** Whether nothing of it is left here but, perhaps, a report to the table. */
@@ -88,6 +99,7 @@ final class PodDomain {
         State before = state;
         state = switch (state) {
             case Absent _ -> absent(step);
+            case Sizing sizing -> sizing(step, sizing);
             case Checking checking -> checking(step, checking);
             case Claiming claiming -> claiming(step, claiming);
             case Built built -> built(step, built);
@@ -97,6 +109,12 @@ final class PodDomain {
             case Preparing preparing -> stopIfDue(step, preparing.built).orElseGet(() -> preparing(step, preparing));
             case Stopping stopping -> stopping(step, stopping);
         };
+        if (!(state instanceof Checking || state instanceof Claiming)) {
+            memory.unreserve(number);
+        }
+        if (state instanceof Absent) {
+            memory.remove(number);
+        }
         return !state.equals(before);
     }
 
@@ -116,21 +134,51 @@ final class PodDomain {
             entries.want(refusal, step.now());
             return state;
         }
-        ClusterDomain owned = domain.runBy(pod);
-        return domain.isRunning() ? new Checking(domain, runtime.check(domain, step.table()))
-                : new Claiming(owned, runtime.claim(owned, step.table()));
+        return new Sizing(domain, runtime.size(number));
+    }
+
+    private State sizing(Step step, Sizing sizing) {
+        ClusterDomain domain = step.domain();
+        if (!isTarget(step) || !domain.equals(sizing.offered)) {
+            return new Absent();
+        }
+        if (!sizing.size.isDone()) {
+            return state;
+        }
+        if (sizing.size.isCompletedExceptionally()) {
+            decline(step, sizing.size.exceptionNow());
+            return new Absent();
+        }
+        return switch (memory.admit(step, sizing.size.resultNow())) {
+            case WAIT -> state;
+            case DECLINE -> declineForRoom(step, sizing.size.resultNow().snapshot(), false);
+            case MEASURE -> new Checking(domain, runtime.check(domain, step.table()));
+            case TAKE -> domain.isRunning() ? new Checking(domain, runtime.check(domain, step.table())) : claim(step);
+        };
+    }
+
+    private State claim(Step step) {
+        ClusterDomain owned = step.domain().runBy(pod);
+        return new Claiming(owned, runtime.claim(owned, step.table()));
     }
 
     private State checking(Step step, Checking checking) {
         if (!checking.readable.isDone()) {
             return state;
         }
-        if (!isTarget(step) || !step.domain().equals(checking.offered)) {
+        ClusterDomain domain = step.domain();
+        boolean released = domain.isRestoring() && domain.epoch() == checking.offered.epoch();
+        if (!isTarget(step) || !(released || domain.equals(checking.offered))) {
             return new Absent();
         }
         if (checking.readable.isCompletedExceptionally()) {
-            decline(step, checking.readable.exceptionNow());
-            return new Absent();
+            return fail(step, checking.readable.exceptionNow());
+        }
+        if (!memory.confirm(step, checking.readable.resultNow())) {
+            return declineForRoom(step, checking.readable.resultNow(), false);
+        }
+        if (released) {
+            return claim(step);
         }
         if (!step.table().isTargetReady(number)) {
             entries.want(new Ready(number, step.domain().epoch(), pod), step.now());
@@ -143,12 +191,11 @@ final class PodDomain {
             return state;
         }
         if (!claiming.built.isCompletedExceptionally()) {
+            memory.add(number, claiming.built.resultNow());
             return new Built(claiming.owned, claiming.built.resultNow());
         }
-        if (isTarget(step)) { // else a later claim has refused this one
-            decline(step, claiming.built.exceptionNow());
-        }
-        return new Absent();
+        // Unless this pod is still the target, a later claim has refused this one.
+        return isTarget(step) ? fail(step, claiming.built.exceptionNow()) : new Absent();
     }
 
     private State built(Step step, Built built) {
@@ -211,7 +258,29 @@ final class PodDomain {
         return new Stopping(built.owned.epoch(), built.system.stop(ending));
     }
 
+    private State fail(Step step, Throwable cause) {
+        if (cause instanceof NoRoomException noRoom) {
+            return declineForRoom(step, noRoom.bytes, true);
+        }
+        decline(step, cause);
+        return new Absent();
+    }
+
+    /** No failure, unless this pod could never stand in for the owner: then an update must stop here. */
+    private State declineForRoom(Step step, long bytes, boolean refused) {
+        Shortage shortage = memory.decline(step, bytes, refused);
+        if (shortage.isTooLarge() && step.domain().isRunning()) {
+            decline(step, new ClusterException("Its state does not fit in memory: " + shortage.figures() + ". "
+                    + shortage.adviceOnLimit()));
+        } else {
+            failure = null;
+            refusal = new CallOff(number, step.domain().epoch(), pod, shortage.reason(pod, number));
+        }
+        return new Absent();
+    }
+
     private void decline(Step step, Throwable cause) {
+        memory.forgetDecline(number);
         String reason = pod + " cannot take domain " + number + ": " + LocalDomain.describe(cause);
         if (failure == null || !LocalDomain.describe(failure).equals(LocalDomain.describe(cause))) {
             LOG.error("{}", reason, cause);

@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.cluster.AgreedNumbers;
 import io.kay.cluster.Cluster;
-import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterMember;
 import io.kay.cluster.ClusterSettings;
@@ -100,7 +99,7 @@ public final class PodHost implements Host {
                 return next;
             });
             ClusterTable table = member.table();
-            runtime = new StoreRuntime(domains, links, drainTimeout, news::release,
+            runtime = new StoreRuntime(domains, links, memory, drainTimeout, news::release,
                     table.pods().frontOf(settings.machine(), incarnation).orElseThrow(), table);
             pod = new Pod(settings, Objects.requireNonNull(entry), runtime, member::propose);
             database = new DatabaseWatch(settings.machine(), member, domains.store(), links, runtime.front());
@@ -128,7 +127,8 @@ public final class PodHost implements Host {
     private void awaitDomains() {
         boolean reached;
         do {
-            reached = awaitStart(table -> pod.isLinked() && table.living().stream().allMatch(ClusterDomain::isRunning));
+            reached = awaitStart(table -> pod.isLinked()
+                    && table.living().stream().allMatch(one -> one.isRunning() || table.waitsForRoom(one)));
         } while (!reached && member.domains().stream().anyMatch(one -> one.target().equals(settings.machine())));
         if (!reached) {
             throw notServing();
@@ -145,7 +145,7 @@ public final class PodHost implements Host {
         try {
             runtime.front().start(); // on the application's thread, whose locks the constructors of actors may need
             pod.start();
-            if (!awaitStart(table -> pod.whyNotServing(table).isEmpty() && table.isSpread() && !pod.isStarting())) {
+            if (!awaitStart(table -> pod.whyNotServing(table).isEmpty() && table.isSettled() && !pod.isStarting())) {
                 LOG.info("{} goes on with its start, although domains still start or move", settings.machine());
             }
         } catch (RuntimeException | Error e) {

@@ -4,18 +4,37 @@ import java.util.concurrent.CompletableFuture;
 
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterTable;
+import io.kay.remote.DomainStore;
 
 /** The store and the systems of a pod, real or simulated. No method blocks. One thread at a time. */
 public interface PodRuntime {
 
-    /** Downloads a domain beside its owner. Fails if this build cannot read it. */
-    CompletableFuture<?> check(ClusterDomain domain, ClusterTable table);
+    /** The bytes outside the heap that this pod may take. */
+    long memoryLimit();
 
-    /** Fences all earlier owners of a domain, and builds its system for the given epoch and incarnation. */
+    /** The bytes that its domains, front and links hold. */
+    long memoryHeld();
+
+    /** Asks the store how much it has of a domain. */
+    CompletableFuture<DomainStore.Size> size(int domain);
+
+    /**
+     * Downloads a domain beside its owner, and completes with the bytes that it takes in memory. Fails if this build
+     * cannot read it, or with a {@link NoRoomException}.
+     */
+    CompletableFuture<Long> check(ClusterDomain domain, ClusterTable table);
+
+    /**
+     * Fences all earlier owners of a domain, and builds its system for the given epoch and incarnation. May fail with a
+     * {@link NoRoomException}.
+     */
     CompletableFuture<Claimed> claim(ClusterDomain owned, ClusterTable table);
 
     /** The system of a claimed domain. */
     interface Claimed {
+
+        /** Its part of {@link PodRuntime#memoryHeld}. */
+        long memoryHeld();
 
         /** Lets it accept and commit messages. May be repeated. */
         void connect(ClusterTable table);
@@ -31,6 +50,20 @@ public interface PodRuntime {
 
         /** Stops it, and completes with whether its last snapshot is in the store. Never fails. */
         CompletableFuture<Boolean> stop(Ending ending);
+    }
+
+    /** A domain has run into the memory limit of the pod while it was read. */
+    final class NoRoomException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        /** What the domain takes at least. */
+        final long bytes;
+
+        public NoRoomException(long bytes, Throwable cause) {
+            super(cause);
+            this.bytes = bytes;
+        }
     }
 
     /** Why a system stops. */

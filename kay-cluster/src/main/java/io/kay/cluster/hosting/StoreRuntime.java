@@ -27,6 +27,9 @@ import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.DomainIdentity;
 import io.kay.persistence.Snapshots;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.DomainStore;
+import io.kay.store.ChunkStorage;
+import io.kay.store.MemoryBudget;
 
 /** The real front and domains of a pod. One thread at a time; what takes long has a thread of its own. */
 final class StoreRuntime implements PodRuntime {
@@ -42,6 +45,8 @@ final class StoreRuntime implements PodRuntime {
     private final Links links;
     private final Duration drainTimeout;
     private final Runnable wake;
+    private final MemoryBudget budget;
+    private final InheritedLimit inherited;
     private final Front front;
     private final Neighbours frontsNeighbours;
     private final RunningSystems running = new RunningSystems();
@@ -53,13 +58,21 @@ final class StoreRuntime implements PodRuntime {
     /** Volatile: written by the steps, read by threads that stop a domain. */
     private volatile ClusterTable followed = ClusterTable.EMPTY;
 
-    StoreRuntime(FixedDomains domains, Links links, Duration drainTimeout, Runnable wake, FrontLease lease,
-            ClusterTable table) {
+    StoreRuntime(FixedDomains domains, Links links, ChunkStorage buffers, Duration drainTimeout, Runnable wake,
+            FrontLease lease, ClusterTable table) {
         this.domains = domains;
         this.links = links;
         this.drainTimeout = drainTimeout;
         this.wake = wake;
-        front = builder(lease.number(), lease.incarnation(), table).buildFront();
+        budget = new MemoryBudget(domains.count());
+        budget.count(buffers);
+        front = budget.share().build(builder(lease.number(), lease.incarnation(), table)::buildFront);
+        try {
+            inherited = InheritedLimit.apply(domains, budget);
+        } catch (RuntimeException e) {
+            front.close();
+            throw e;
+        }
         frontsNeighbours = new Neighbours(front);
         front.endpoint().onStop(() -> {
             await(() -> !front.endpoint().hasOpenQuestions() && front.streams().isDrained(table.domains().keySet()),
@@ -109,8 +122,27 @@ final class StoreRuntime implements PodRuntime {
     }
 
     @Override
-    public CompletableFuture<?> check(ClusterDomain domain, ClusterTable table) {
-        return beside(domain.number(), () -> builder(domain.number(), domain.incarnation(), table).dryRun());
+    public long memoryLimit() {
+        return budget.limit();
+    }
+
+    @Override
+    public long memoryHeld() {
+        return budget.heldBytes();
+    }
+
+    @Override
+    public CompletableFuture<DomainStore.Size> size(int domain) {
+        return beside(domain, () -> domains.store().size(domain));
+    }
+
+    @Override
+    public CompletableFuture<Long> check(ClusterDomain domain, ClusterTable table) {
+        return beside(domain.number(), () -> {
+            MemoryBudget.Share trial = budget.trial();
+            var _ = within(trial, builder(domain.number(), domain.incarnation(), table)::dryRun);
+            return trial.heldBytes();
+        });
     }
 
     /** A later owner has seen a later table, so a pod that froze before this claim cannot depose it. */
@@ -120,8 +152,21 @@ final class StoreRuntime implements PodRuntime {
             ActorSystemBuilder builder = builder(domain.number(), domain.incarnation(), table);
             builder.defaultWorkers(workers.take(domain, table));
             ClaimedDomain claim = domains.store().claim(domain.number(), table.version());
-            return new Hosted(builder.claimed(claim).build(), claim, StoredLayout.label(domain, table));
+            MemoryBudget.Share share = budget.share();
+            return new Hosted(within(share, builder.claimed(claim)::build), share, claim,
+                    inherited.addTo(StoredLayout.label(domain, table)));
         });
+    }
+
+    private static <T> T within(MemoryBudget.Share share, Supplier<T> builder) {
+        try {
+            return share.build(builder);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            if (share.refusedBytes() > 0) {
+                throw new NoRoomException(share.refusedBytes(), e);
+            }
+            throw e;
+        }
     }
 
     private <T> CompletableFuture<T> beside(int domain, Supplier<T> work) {
@@ -144,6 +189,7 @@ final class StoreRuntime implements PodRuntime {
     private final class Hosted implements Claimed {
 
         private final Engine system;
+        private final MemoryBudget.Share share;
         private final Snapshots snapshots;
         private final ClaimedDomain claim;
         private final String label;
@@ -155,8 +201,9 @@ final class StoreRuntime implements PodRuntime {
         /** Volatile: set before the stop begins, read by the thread of that stop. */
         private volatile boolean orderly;
 
-        Hosted(Engine system, ClaimedDomain claim, String label) {
+        Hosted(Engine system, MemoryBudget.Share share, ClaimedDomain claim, String label) {
             this.system = system;
+            this.share = share;
             this.snapshots = system.snapshots().orElseThrow();
             this.claim = claim;
             this.label = label;
@@ -172,6 +219,11 @@ final class StoreRuntime implements PodRuntime {
                 owned.add(this);
                 front.add(system);
             }
+        }
+
+        @Override
+        public long memoryHeld() {
+            return share.heldBytes();
         }
 
         @Override

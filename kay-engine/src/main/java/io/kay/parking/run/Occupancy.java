@@ -36,7 +36,8 @@ final class Occupancy {
      */
     @Nullable
     String take(RegisteredType<?> type, int size, boolean again) {
-        if (!again && (bytes.get() + size > memory / 4 || storage.allocatedBytes() + size > memory / 8 * 5)) {
+        if (!again && (bytes.get() + size > memory / 4 || storage.allocatedBytes() + size > memory / 8 * 5
+                || storage.isBudgetNearlyFull(size))) {
             return "memory is short";
         }
         if (add(type, size) > (again ? 2 * LIMIT : LIMIT)) {

@@ -99,6 +99,9 @@ final class ClusterFindings {
             });
         }
         list("unavailableDomains", unavailable);
+        if (table.missingPods() > 0) {
+            details.put("missingPods", table.missingPods());
+        }
     }
 
     /** The table gives a machine its domain when it joins, before it has read the state. */

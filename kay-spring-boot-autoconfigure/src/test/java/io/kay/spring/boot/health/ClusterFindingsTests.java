@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,8 @@ import io.kay.cluster.AgreedNumbers;
 import io.kay.cluster.ClusterEntry;
 import io.kay.cluster.ClusterMachine;
 import io.kay.cluster.ClusterTable;
+import io.kay.cluster.HostEntry;
+import io.kay.cluster.PodEntry;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.link.LinkView;
@@ -68,6 +71,22 @@ class ClusterFindingsTests {
         findings.database(Optional.empty(), "Connection refused");
 
         assertThat(is(Status.DOWN, "database", "Connection refused").toString()).doesNotContain("voters");
+    }
+
+    @Test
+    void aDomainThatFitsNoPodAsksForOneMore() {
+        ClusterTable table = ClusterTable.EMPTY;
+        for (ClusterEntry entry : List.of(
+                new PodEntry.Enter("a", 1, "127.0.0.1", 7400, AgreedNumbers.NONE,
+                        new TreeMap<>(Map.of(0, 1)), 1, false),
+                new ClusterEntry.Restore(0, 0, "a"), new HostEntry.CallOff(0, 0, "a",
+                        "a has no room for domain 0: it needs 30 MB, and the pod holds 60 MB of its 100 MB"))) {
+            table = table.apply(entry).table();
+        }
+        findings.domains(table, pauses);
+
+        assertThat(is(DEGRADED, "Domain 0 waits for a pod with room", "Start 1 more pod")).containsEntry("missingPods",
+                1);
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -83,6 +84,23 @@ public final class KayMetricsAutoConfiguration {
         @ConditionalOnMissingBean
         KayClusterMetrics kayClusterMetrics(ClusteredSystem clustered) {
             return new KayClusterMetrics(clustered);
+        }
+
+        @Bean
+        MeterBinder kayMemoryMetrics(ClusteredSystem clustered) {
+            return registry -> {
+                Gauge.builder("kay.memory.limit", clustered, all -> all.system().machineMemoryLimit())
+                        .description("Off-heap memory that all domains and links of this machine may take")
+                        .baseUnit(BaseUnits.BYTES)
+                        .register(registry);
+                Gauge.builder("kay.memory.used", clustered, all -> all.system().machineMemoryBytes())
+                        .description("Off-heap memory that all domains and links of this machine have taken")
+                        .baseUnit(BaseUnits.BYTES)
+                        .register(registry);
+                Gauge.builder("kay.cluster.pods.missing", clustered, all -> all.table().missingPods())
+                        .description("Further pods that the domains need which fit nowhere")
+                        .register(registry);
+            };
         }
 
         @Bean

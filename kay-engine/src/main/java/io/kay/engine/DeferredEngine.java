@@ -287,6 +287,16 @@ final class DeferredEngine extends Engine {
     }
 
     @Override
+    public long machineMemoryLimit() {
+        return current().machineMemoryLimit();
+    }
+
+    @Override
+    public long machineMemoryBytes() {
+        return current().machineMemoryBytes();
+    }
+
+    @Override
     public int maxMessageBytes() {
         return current().maxMessageBytes();
     }

@@ -88,7 +88,7 @@ public final class KayMetricsAutoConfiguration {
 
         @Bean
         MeterBinder kayMemoryMetrics(ClusteredSystem clustered) {
-            return registry -> {
+            return registry -> clustered.whenJoined(() -> { // reading the table would make a pod join
                 Gauge.builder("kay.memory.limit", clustered, all -> all.system().machineMemoryLimit())
                         .description("Off-heap memory that all domains and links of this machine may take")
                         .baseUnit(BaseUnits.BYTES)
@@ -100,7 +100,7 @@ public final class KayMetricsAutoConfiguration {
                 Gauge.builder("kay.cluster.pods.missing", clustered, all -> all.table().missingPods())
                         .description("Further pods that the domains need which fit nowhere")
                         .register(registry);
-            };
+            });
         }
 
         @Bean

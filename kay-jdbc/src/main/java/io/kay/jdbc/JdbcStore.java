@@ -36,18 +36,18 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
 
-    private final DataSource source;
     private final JdbcStoreSettings settings;
     private final Cache cache;
+    private final Sessions sessions;
     private final Session claims;
     private final Session transfers;
     private final LogWriter writer;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private JdbcStore(DataSource source, JdbcStoreSettings settings) {
-        this.source = source;
         this.settings = settings;
         this.cache = new Cache(settings.cache());
+        this.sessions = new Sessions(source, settings);
         this.claims = session("claims");
         try {
             claims.call("kay's tables cannot be opened", sql -> {
@@ -55,7 +55,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
                 return true;
             });
         } catch (RuntimeException | Error e) {
-            claims.close();
+            sessions.close();
             cache.close();
             throw e;
         }
@@ -67,7 +67,8 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     /**
      * Checks the database, and creates the tables if they are missing and that is wanted. Disturbs no running system.
      *
-     * @param source gives connections to the primary
+     * @param source gives connections to the primary. A pool that logs in on a thread of its own, as Hikari does, needs
+     *     the driver's {@code loginTimeout}: kay cannot end a login that hangs there
      * @param settings where and for whom state is kept
      * @return the store; close it after its systems
      * @throws SnapshotException if the database cannot be reached or would lose commits, a right is missing, or the
@@ -79,7 +80,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
 
     /** A further connection, which the caller closes. */
     Session session(String purpose) {
-        return new Session(source, settings, purpose);
+        return sessions.open(purpose);
     }
 
     boolean missesCommits() {
@@ -182,7 +183,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     @Override
     public void close() {
         if (!closed.getAndSet(true)) { // a full fence; it pairs only with itself
-            try (cache; claims; transfers) {
+            try (cache; sessions) {
                 writer.close();
             }
         }

@@ -50,7 +50,7 @@ public final class KayStoreAutoConfiguration {
         StoreConnections kayStoreConnections(KayProperties properties, ConfigurableListableBeanFactory beans) {
             String name = StoreConnections.beanName(properties.store().jdbc().dataSource(), beans);
             beans.registerDependentBean(name, CONNECTIONS); // so that it outlives the last snapshot
-            return StoreConnections.of(beans.getBean(name, DataSource.class));
+            return StoreConnections.of(beans.getBean(name, DataSource.class), properties.store().jdbc().timeout());
         }
 
         @Bean

@@ -1,0 +1,182 @@
+package io.kay.stocks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
+import org.testcontainers.postgresql.PostgreSQLContainer;
+
+import io.kay.ActorSystem;
+import io.kay.Id;
+import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Relay;
+import io.kay.fixtures.Relay.Fault;
+import io.kay.fixtures.Tier;
+import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
+
+/** A pod with a Hikari pool, behind a network that falls silent. */
+@FromTier(Tier.CI)
+@Testcontainers(disabledWithoutDocker = true)
+@ExtendWith(OutputCaptureExtension.class)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class SilentDatabaseTests {
+
+    @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
+
+    static {
+        DATABASE.setPortBindings(List.of("127.0.0.1::5432"));
+    }
+
+    private final String schema = "test_" + UUID.randomUUID().toString().replace("-", "");
+    private final ApplicationContextRunner single = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class, KayStoreAutoConfiguration.class))
+            .withPropertyValues("kay.packages=io.kay.stocks", "kay.store.type=jdbc", "kay.commits.enabled=true",
+                    "kay.ask.timeout=1m", "kay.inbox.max-wait=1m", "kay.store.jdbc.timeout=1m");
+
+    @EnableAutoConfiguration
+    static class Shop {}
+
+    private static Relay relay() throws IOException {
+        return new Relay(DATABASE.getMappedPort(5432));
+    }
+
+    private static String url(Relay relay) {
+        return "jdbc:postgresql://127.0.0.1:" + relay.port() + "/test";
+    }
+
+    private static HikariDataSource pool(String url) {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setJdbcUrl(url);
+        pool.setUsername(DATABASE.getUsername());
+        pool.setPassword(DATABASE.getPassword());
+        return pool;
+    }
+
+    private static int firstDelivery(ApplicationContext context) {
+        ActorSystem system = context.getBean(ActorSystem.class);
+        return system.ask(system.spawn(new Stock.Open()), new Stock.Deliver()).join();
+    }
+
+    private ConfigurableApplicationContext startPod(Relay relay) {
+        return new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
+                .properties("kay.packages=io.kay.stocks", "kay.store.type=jdbc", "kay.commits.enabled=true",
+                        "spring.datasource.url=" + url(relay), "spring.datasource.username=" + DATABASE.getUsername(),
+                        "spring.datasource.password=" + DATABASE.getPassword(), "kay.store.jdbc.schema=" + schema,
+                        "kay.store.jdbc.timeout=5s", "kay.ask.timeout=2m", "kay.inbox.max-wait=2m",
+                        "kay.commits.timeout=2m", "kay.cluster.enabled=true", "kay.cluster.domains=2",
+                        "kay.cluster.machine=shop", "kay.cluster.port=" + FreePorts.two(),
+                        "management.endpoints.web.exposure.include=health",
+                        "management.endpoint.health.probes.enabled=true", "management.health.db.enabled=false")
+                .run();
+    }
+
+    private static Status health(ApplicationContext pod, String path) {
+        return pod.getBean(HealthEndpoint.class).healthForPath(path).getStatus();
+    }
+
+    @Test
+    void aPodTellsThatItsDatabaseIsSilentAndGoesOnAlthoughNoLoginOfThatTimeIsEverAnswered() throws IOException {
+        try (Relay relay = relay(); var pod = startPod(relay)) {
+            ActorSystem system = pod.getBean(ActorSystem.class);
+            Id<Stock> stock = system.spawn(new Stock.Open());
+            assertThat(system.ask(stock, new Stock.Deliver()).join()).isOne();
+            await().until(() -> health(pod, "readiness").equals(Status.UP));
+
+            relay.failNew(Fault.FORGET);
+            relay.failAll(Fault.FORGET);
+            int before = relay.connections();
+
+            await().until(() -> health(pod, "kayStore").equals(Status.DOWN) && relay.connections() > before);
+            assertThat(health(pod, "liveness")).isEqualTo(Status.UP);
+
+            relay.failNew(null);
+
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> health(pod, "kayStore").equals(Status.UP)
+                            && health(pod, "kayCluster").equals(Status.UP)
+                            && health(pod, "readiness").equals(Status.UP));
+            assertThat(system.ask(stock, new Stock.Deliver()).join()).isEqualTo(2);
+            assertThat(health(pod, "liveness")).isEqualTo(Status.UP);
+        }
+    }
+
+    @Test
+    void oneLoginWithoutAnAnswerStopsNoLaterOneAlsoIfThePoolIsWrapped() throws IOException {
+        try (Relay relay = relay(); HikariDataSource pool = pool(url(relay))) {
+            AtomicBoolean struck = new AtomicBoolean();
+            // The driver limits only the first exchange by itself, the request for TLS.
+            relay.failAt(new Relay.Step(0, 2, true), Fault.FORGET, () -> struck.set(true));
+
+            single.withBean(DataSource.class, () -> new DelegatingDataSource(pool))
+                    .withPropertyValues("kay.store.jdbc.timeout=5s", "kay.store.jdbc.schema=" + schema)
+                    .run(context -> assertThat(firstDelivery(context)).isOne());
+
+            assertThat(struck).isTrue();
+        }
+    }
+
+    @Test
+    void theStoreLogsInWithTheSchemaAndTheFirstStatementOfThePool() {
+        JdbcTemplate admin = new JdbcTemplate(
+                new DriverManagerDataSource(DATABASE.getJdbcUrl(), DATABASE.getUsername(), DATABASE.getPassword()));
+        admin.execute("create role keeper; create schema " + schema + " authorization keeper");
+        HikariDataSource pool = pool(DATABASE.getJdbcUrl());
+        pool.setSchema(schema);
+        pool.setConnectionInitSql("set role keeper");
+
+        single.withBean(DataSource.class, () -> pool).run(context -> assertThat(firstDelivery(context)).isOne());
+
+        assertThat(admin.queryForList("select distinct tableowner from pg_tables where schemaname = ?", String.class,
+                schema)).containsExactly("keeper");
+    }
+
+    @Test
+    void aWrapperThatMayAddSomethingIsUsedWithAWarning(CapturedOutput output) {
+        AtomicBoolean used = new AtomicBoolean();
+        try (HikariDataSource pool = pool(DATABASE.getJdbcUrl())) {
+            single.withBean(DataSource.class, () -> new DelegatingDataSource(pool) {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    used.set(true);
+                    return super.getConnection();
+                }
+            })
+                    .withPropertyValues("kay.store.jdbc.schema=" + schema)
+                    .run(context -> assertThat(firstDelivery(context)).isOne());
+        }
+
+        assertThat(used).isTrue();
+        assertThat(output).contains("Add loginTimeout=10 to its URL");
+    }
+}

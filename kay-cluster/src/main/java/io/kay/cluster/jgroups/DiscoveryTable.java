@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ final class DiscoveryTable {
     /** The row of a machine is deleted when it was unreachable at this many refreshes in a row. */
     static final int MAX_ABSENCES = 12;
 
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String CREATE = "CREATE TABLE jgroups (address varchar(200) NOT NULL, name varchar(200),"
             + " cluster varchar(200) NOT NULL, ip varchar(200) NOT NULL, coord boolean, PRIMARY KEY (address))";
 
@@ -37,14 +39,19 @@ final class DiscoveryTable {
         T run(PreparedStatement statement) throws SQLException;
     }
 
-    private final DataSource database;
+    private final BoundedDatabase database;
     private final String cluster;
     private final Row own;
     /** By the id of the row. */
     private Map<String, Integer> absences = Map.of();
 
     DiscoveryTable(DataSource database, String cluster, Row own) {
-        this.database = database;
+        this(database, cluster, own, TIMEOUT);
+    }
+
+    /** @param timeout for a login, and for the statements of one call together */
+    DiscoveryTable(DataSource database, String cluster, Row own, Duration timeout) {
+        this.database = new BoundedDatabase(database, timeout);
         this.cluster = cluster;
         this.own = own;
     }
@@ -56,7 +63,7 @@ final class DiscoveryTable {
      * @return the endpoints of all rows
      */
     List<String> refresh(Set<String> members) throws SQLException {
-        try (Connection connection = database.getConnection()) {
+        return database.use(connection -> {
             List<Row> rows = readOrCreate(connection);
             if (!rows.contains(own)) {
                 execute(connection, "INSERT INTO jgroups VALUES (?, ?, ?, ?, ?)", PreparedStatement::executeUpdate,
@@ -67,14 +74,15 @@ final class DiscoveryTable {
                 prune(connection, rows.stream().filter(row -> !members.contains(row.id())).toList());
             }
             return rows.stream().map(Row::endpoint).toList();
-        }
+        });
     }
 
     /** Deletes this machine's row. */
     void leave() throws SQLException {
-        try (Connection connection = database.getConnection()) {
+        var _ = database.use(connection -> {
             delete(connection, own);
-        }
+            return true;
+        });
     }
 
     private void prune(Connection connection, List<Row> absent) throws SQLException {

@@ -189,7 +189,7 @@ class JGroupsNetworkTest {
 
         Networks.awaitMeeting(b);
         end.complete(null);
-        assertThat(callers).containsExactly("kay-cluster-discovery");
+        assertThat(callers).containsExactly("kay-cluster-discovery-login");
     }
 
     @Test

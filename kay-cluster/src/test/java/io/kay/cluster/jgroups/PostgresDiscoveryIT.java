@@ -1,6 +1,7 @@
 package io.kay.cluster.jgroups;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,17 +12,21 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Relay;
 import io.kay.fixtures.Tier;
 
 /** Unlike H2, PostgreSQL creates tables within a transaction, and ends a transaction at its first error. */
@@ -33,6 +38,7 @@ class PostgresDiscoveryIT extends DiscoveryTableTest {
 
     @TempDir private static Path directory;
     private static Process server;
+    private static int port;
     private static String url;
 
     @BeforeAll
@@ -45,7 +51,7 @@ class PostgresDiscoveryIT extends DiscoveryTableTest {
         Path postgres = found.orElseThrow();
         assertThat(start(postgres.resolveSibling("initdb"), "-D data -U kay -A trust --no-locale --no-sync").waitFor())
                 .isZero();
-        int port = FreePorts.two();
+        port = FreePorts.two();
         server = start(postgres, "-D data -F -h 127.0.0.1 -c unix_socket_directories= -p " + port);
         url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=kay";
         await().ignoreExceptions().untilAsserted(() -> DriverManager.getConnection(url).close());
@@ -71,6 +77,35 @@ class PostgresDiscoveryIT extends DiscoveryTableTest {
         if (server != null) {
             server.destroy();
             server.onExit().join();
+        }
+    }
+
+    private static DiscoveryTable behind(Relay relay, Duration timeout) {
+        return new DiscoveryTable(Databases.at(url.replace(":" + port + "/", ":" + relay.port() + "/"), false), "kay",
+                new DiscoveryTable.Row("1", "a", "127.0.0.1:1"), timeout);
+    }
+
+    @Test
+    void aRefreshGivesUpAConnectionThatIsForgottenAtAnyStep() throws IOException, SQLException {
+        List<Relay.Step> answers;
+        try (Relay relay = new Relay(port)) {
+            DiscoveryTable table = behind(relay, Duration.ofMinutes(1));
+            table.refresh(Set.of());
+            relay.countAnew();
+            table.refresh(Set.of());
+            answers = relay.steps().stream().filter(step -> step.answer() && step.connection() == 1).toList();
+        }
+        assertThat(answers).hasSizeGreaterThan(2);
+        for (Relay.Step answer : answers) {
+            try (Relay relay = new Relay(port)) {
+                relay.failAt(new Relay.Step(0, answer.exchange(), true), Relay.Fault.FORGET, () -> {});
+
+                assertThatThrownBy(() -> behind(relay, Duration.ofSeconds(2)).refresh(Set.of()))
+                        .hasMessageContaining("got no answer within 2 s");
+
+                await().until(() -> relay.isClosedByClient(0));
+                assertThat(behind(relay, Duration.ofMinutes(1)).refresh(Set.of())).containsExactly("127.0.0.1:1");
+            }
         }
     }
 

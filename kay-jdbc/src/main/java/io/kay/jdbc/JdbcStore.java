@@ -49,7 +49,11 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         this.cache = new Cache(settings.cache());
         this.sessions = new Sessions(source, settings);
         this.claims = session("claims");
+        this.transfers = session("snapshots");
+        Session commits = session("commits");
         try {
+            // With a limit on connections, a claim would otherwise depose the owner and then find none for commits.
+            List.of(claims, transfers, commits).forEach(one -> one.call("kay's tables cannot be opened", _ -> true));
             claims.call("kay's tables cannot be opened", sql -> {
                 new Schema(sql, settings).open();
                 return true;
@@ -59,8 +63,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
             cache.close();
             throw e;
         }
-        this.transfers = session("snapshots");
-        this.writer = new LogWriter(session("commits"), settings.timeout());
+        this.writer = new LogWriter(commits, settings.timeout());
         cache.pruneRegularly(transfers, Cache.PRUNE_INTERVAL);
     }
 

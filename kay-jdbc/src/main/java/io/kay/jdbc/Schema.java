@@ -24,7 +24,7 @@ final class Schema {
             "kay_file", "kay_entry", "kay_machine");
 
     private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
-    private static final String NO_RIGHT = "42501";
+    private static final String UNTRANSLATABLE = "22P05";
 
     private final Sql sql;
     private final JdbcStoreSettings settings;
@@ -35,6 +35,9 @@ final class Schema {
     }
 
     void open() throws SQLException, IOException {
+        requireSynchronousCommit();
+        requireEncodable();
+        requireGranted(sql.login(), new Blockers(sql).missingRights());
         List<String> found = sql.query("select relname from pg_class where relnamespace = to_regnamespace(?)"
                 + " and relname = any(?::text[])", row -> row.getString(1), sql.schema(),
                 TABLES.toArray(String[]::new));
@@ -42,6 +45,7 @@ final class Schema {
             create();
         } else {
             requireRights(found);
+            new TableChecks(sql).requireSound();
             requireVersion(found);
         }
         requireApplication();
@@ -50,6 +54,29 @@ final class Schema {
         }
         if (sql.setting("fsync").equals("off")) {
             LOG.warn("PostgreSQL has fsync=off: a power cut may lose or damage the state. Use that only in tests");
+        }
+    }
+
+    /** kay's transactions raise it if it is lowered later. At a start, somebody is there to settle the conflict. */
+    private void requireSynchronousCommit() throws SQLException {
+        String value = sql.ofSession("show synchronous_commit", row -> row.getString(1));
+        if (value.equals("off") || (value.equals("local") && !sql.setting("synchronous_standby_names").isEmpty())) {
+            throw new SnapshotException("PostgreSQL has synchronous_commit=" + value + ", so a crash or failover would"
+                    + " lose what kay has acknowledged. Run: alter role " + sql.login()
+                    + " set synchronous_commit = on");
+        }
+    }
+
+    private void requireEncodable() throws SQLException {
+        try {
+            sql.update("select ?::text", settings.application());
+        } catch (SQLException e) {
+            if (!UNTRANSLATABLE.equals(e.getSQLState())) {
+                throw e;
+            }
+            throw new SnapshotException("The database has the encoding " + sql.setting("server_encoding")
+                    + ", which cannot hold the name [" + settings.application() + "]. Set kay.store.application to"
+                    + " a name in ASCII", e);
         }
     }
 
@@ -65,16 +92,19 @@ final class Schema {
                     sql.update("create schema " + sql.schema());
                 }
                 sql.update(script);
+                requireRights(TABLES); // default privileges and event triggers have had their say
+                new TableChecks(sql).requireSound();
                 return true;
             });
             LOG.info("kay's tables were created in the schema {}", sql.schema());
         } catch (SQLException e) {
-            if (!NO_RIGHT.equals(e.getSQLState())) {
+            if (!Sql.NO_RIGHT.equals(e.getSQLState())) {
                 throw e;
             }
             throw new SnapshotException("The role " + sql.role() + " may not create kay's tables in the schema "
                     + sql.schema() + ". " + byHand + "create that schema and run: grant usage, create on schema "
-                    + sql.schema() + " to " + sql.role(), e);
+                    + sql.schema() + " to " + sql.role() + ". PostgreSQL says: "
+                    + String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
         }
     }
 
@@ -89,8 +119,11 @@ final class Schema {
                                         .map(table -> sql.schema() + "." + table)
                                         .toArray(String[]::new))
                         : List.of("usage on schema " + sql.schema());
+        requireGranted(sql.role(), missing);
+    }
+
+    private static void requireGranted(String role, List<String> missing) {
         if (!missing.isEmpty()) {
-            String role = sql.role();
             throw new SnapshotException("The role " + role + " lacks rights that kay needs. Run: "
                     + missing.stream()
                             .map(right -> "grant " + right + " to " + role)

@@ -70,13 +70,14 @@ final class Session implements AutoCloseable {
     }
 
     /** @param forgottenConnections counted by all sessions of the store */
-    Session(Callable<Connection> source, JdbcStoreSettings settings, String purpose, AtomicLong forgottenConnections) {
+    Session(Callable<Connection> source, JdbcStoreSettings settings, String purpose, SchemaChoice schema,
+            AtomicLong forgottenConnections) {
         this.settings = settings;
         this.checkTime = Duration.ofSeconds(Math.max(1, settings.timeout().toSeconds() / 10));
         this.forgottenConnections = forgottenConnections;
         this.logins = new Logins<>(() -> {
             WatchedConnection watched = new WatchedConnection(source.call(), forgottenConnections::get);
-            return new Open(Sql.open(watched.connection(), settings, purpose), watched);
+            return new Open(Sql.open(watched.connection(), settings, purpose, schema), watched);
         }, this::release, Sql.silence(settings));
     }
 

@@ -16,6 +16,7 @@ final class Sessions implements AutoCloseable {
 
     private final DataSource source;
     private final JdbcStoreSettings settings;
+    private final SchemaChoice schema;
     private final DriverLogins driver;
     private final AtomicLong forgottenConnections = new AtomicLong();
     private final List<Session> open = new CopyOnWriteArrayList<>();
@@ -25,13 +26,14 @@ final class Sessions implements AutoCloseable {
     Sessions(DataSource source, JdbcStoreSettings settings) {
         this.source = source;
         this.settings = settings;
+        this.schema = new SchemaChoice(settings);
         this.driver = new DriverLogins(settings.timeout());
         Thread.ofVirtual().name("kay-store-watch").inheritInheritableThreadLocals(false).start(this::watch);
     }
 
     /** The purpose becomes part of the connection's {@code application_name}. */
     Session open(String purpose) {
-        Session session = new Session(() -> driver.open(source), settings, purpose, forgottenConnections);
+        Session session = new Session(() -> driver.open(source), settings, purpose, schema, forgottenConnections);
         open.add(session);
         return session;
     }

@@ -7,17 +7,20 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
+import org.postgresql.jdbc.AutoSave;
 import org.postgresql.util.ByteStreamWriter;
 import org.postgresql.util.PSQLWarning;
 import org.slf4j.Logger;
@@ -26,35 +29,49 @@ import org.slf4j.LoggerFactory;
 import io.kay.SnapshotException;
 
 /**
- * Runs statements on a connection to the primary, in autocommit and with bounded waits. A name that begins with
+ * Runs statements on a connection to the primary, with bounded waits. Outside of {@link #transaction} each is a
+ * transaction of its own, which is sent with its {@link LocalSettings} in one round trip. A name that begins with
  * {@code kay_} after a space gets the schema. One thread at a time.
  */
 final class Sql {
 
     /** The purpose of the one connection whose long transaction is no sign of a frozen process. */
     static final String IMPORT = "import";
+    static final String NO_RIGHT = "42501";
+    /** Begins a statement about sessions. They belong to the login, and a role that it switches to cannot see them. */
+    static final String AS_LOGIN = "set local role none; ";
 
     private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
     private static final Duration SHORTEST_SILENCE = Duration.ofSeconds(5);
     /** A statement with more bytes may not fit into the socket's buffer, and a blocked write has no timeout. */
     private static final int BUFFERED_BYTES = 8 << 10;
     private static final int SLOWEST_BYTES_PER_MILLI = 2_000;
-    private static final String SET = "select set_config(n, v, false) from unnest(?::text[], ?::text[]) s(n, v)";
+    private static final String BEGIN = "begin isolation level read committed; ";
+    private static final String COMMIT = "\n; commit";
 
     private final Connection connection;
     private final int silenceMillis;
-    /** For the next user of a pooled connection. */
-    private final Map<String, String> settingsBefore = new HashMap<>();
+    private final LocalSettings local;
+    /** Gives the next user of a pooled connection what it had, the last change first. */
+    private final Deque<Undo> undo = new ArrayDeque<>();
+    private boolean mayPrepare;
+    private boolean inTransaction;
     private String schema = "";
+
+    @FunctionalInterface
+    private interface Undo {
+        void run() throws SQLException;
+    }
 
     @FunctionalInterface
     interface Row<T> {
         T read(ResultSet row) throws SQLException;
     }
 
-    private Sql(Connection connection, Duration silence) {
+    private Sql(Connection connection, Duration silence, LocalSettings local) {
         this.connection = connection;
         this.silenceMillis = (int) silence.toMillis();
+        this.local = local;
     }
 
     /** After how long without an answer a connection is given up. */
@@ -62,77 +79,123 @@ final class Sql {
         return settings.timeout().compareTo(SHORTEST_SILENCE) > 0 ? settings.timeout() : SHORTEST_SILENCE;
     }
 
+    /** As the other, for a connection that belongs to no store. */
+    static Sql open(Connection connection, JdbcStoreSettings settings, String purpose) throws SQLException {
+        return open(connection, settings, purpose, new SchemaChoice(settings));
+    }
+
     /**
      * Takes a connection over, or closes it.
      *
-     * @throws SnapshotException if this database would not keep what it acknowledges
+     * @throws SnapshotException if it is of no use to kay, or the schema is in doubt
      */
-    static Sql open(Connection connection, JdbcStoreSettings settings, String purpose) throws SQLException {
-        Sql sql = new Sql(connection, silence(settings));
+    static Sql open(Connection connection, JdbcStoreSettings settings, String purpose, SchemaChoice choice)
+            throws SQLException {
+        String name = "kay:" + purpose;
+        Sql sql = null;
         try {
-            sql.prepare(settings.schema(), purpose);
+            requireUsable(connection);
+            int version = connection.getMetaData().getDatabaseMajorVersion();
+            sql = new Sql(connection, silence(settings), new LocalSettings(name, version));
+            sql.prepare(version >= 14 ? Map.of("application_name", name, "idle_session_timeout", "0")
+                    : Map.of("application_name", name));
+            sql.schema = choice.get(sql);
             return sql;
         } catch (SQLException | RuntimeException e) {
-            sql.close();
+            try (connection) {
+                if (sql != null) {
+                    sql.close();
+                }
+            } catch (SQLException broken) {
+                e.addSuppressed(broken);
+            }
             throw e;
         }
     }
 
-    private void prepare(@Nullable String wantedSchema, String purpose) throws SQLException {
+    private static void requireUsable(Connection connection) throws SQLException {
         if (!connection.isWrapperFor(PGConnection.class)) {
             throw new SnapshotException("kay.store.type=jdbc needs PostgreSQL, but the DataSource leads to "
                     + connection.getMetaData().getDatabaseProductName() + ". Set spring.datasource.url, or name"
                     + " another bean in kay.store.jdbc.data-source");
         }
+        if (connection.isReadOnly()) {
+            throw new SnapshotException("The DataSource gives read-only connections. Remove readOnly from the URL and"
+                    + " the pool, or name another bean in kay.store.jdbc.data-source");
+        }
+    }
+
+    /** @param whileIdle for the time between transactions, if the session is this connection's alone */
+    private void prepare(Map<String, String> whileIdle) throws SQLException {
+        PGConnection driver = connection.unwrap(PGConnection.class);
+        int timeout = connection.getNetworkTimeout();
+        boolean autoCommit = connection.getAutoCommit();
+        AutoSave autosave = driver.getAutosave();
+        int threshold = driver.getPrepareThreshold();
+        undo.push(() -> {
+            driver.setPrepareThreshold(threshold);
+            driver.setAutosave(autosave);
+            connection.setAutoCommit(autoCommit);
+            connection.setNetworkTimeout(Runnable::run, timeout);
+        });
         connection.setNetworkTimeout(Runnable::run, silenceMillis);
+        driver.setPrepareThreshold(0);
+        driver.setAutosave(AutoSave.NEVER);
         connection.setAutoCommit(true);
-        if (setting("transaction_read_only").equals("on")) { // a standby would confirm a claim that is long gone
-            abort(); // or a pool would hand it out again
-            throw new SQLException("The server is a standby or read-only, but kay needs the primary", "25006");
+
+        // A pooler makes up the process id that it tells its client. A named statement would stay in its session.
+        if (number("select pg_backend_pid()") == driver.getBackendPID()) {
+            String[] names = whileIdle.keySet().toArray(String[]::new);
+            List<String> before = ofSession(Stream.of(names)
+                    .map(name -> "pg_catalog.current_setting('" + name + "')")
+                    .collect(Collectors.joining(", ", "select ", "")), Sql::columns);
+            undo.push(() -> setForSession(names, before));
+            setForSession(names, Stream.of(names).map(whileIdle::get).toList());
+            driver.setPrepareThreshold(threshold);
+            mayPrepare = threshold != 0;
         }
-        schema = wantedSchema != null ? wantedSchema : text("select coalesce(current_schema(), '')");
-        if (schema.isEmpty()) {
-            throw new SnapshotException("The search_path " + setting("search_path") + " has no schema that this role"
-                    + " may use. Create one and grant usage on it, or set kay.store.jdbc.schema");
-        }
-        // With a value of its own, the session ignores a reload that switches synchronous_commit off.
-        Map<String, String> wanted = Map.of("synchronous_commit", synchronousCommit(),
-                "application_name", "kay:" + purpose, "default_transaction_isolation", "read committed",
-                "lock_timeout", "1s", "statement_timeout", "0", "idle_in_transaction_session_timeout", "60s",
-                "client_min_messages", "warning", "jit", "off",
-                // A plan is made once, perhaps while the log is empty, and must serve when it has a million rows.
-                "plan_cache_mode", "force_generic_plan", "enable_seqscan", "off");
-        query("select n, current_setting(n) from unnest(?::text[]) n",
-                row -> Map.entry(row.getString(1), row.getString(2)), (Object) wanted.keySet().toArray(String[]::new))
-                .forEach(before -> settingsBefore.put(before.getKey(), before.getValue()));
-        set(wanted);
     }
 
-    private String synchronousCommit() throws SQLException {
-        String value = setting("synchronous_commit");
-        if (value.equals("off") || (value.equals("local") && !setting("synchronous_standby_names").isEmpty())) {
-            throw new SnapshotException("PostgreSQL has synchronous_commit=" + value + ", so a crash or failover would"
-                    + " lose what kay has acknowledged. Run: alter role " + role() + " set synchronous_commit = on");
+    private static List<String> columns(ResultSet row) throws SQLException {
+        List<String> values = new ArrayList<>();
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            values.add(row.getString(i));
         }
-        return value;
+        return values;
     }
 
-    private void set(Map<String, String> values) throws SQLException {
-        String[] names = values.keySet().toArray(String[]::new);
-        update(SET, names, Stream.of(names).map(values::get).toArray(String[]::new));
+    private void setForSession(String[] names, List<String> values) throws SQLException {
+        update("select set_config(n, v, false) from unnest(?::text[], ?::text[]) s(n, v)", names,
+                values.toArray(String[]::new));
     }
 
+    /** The first row of a query that sees the session's settings instead of kay's. Not within a transaction. */
+    <T> T ofSession(String query, Row<T> reader) throws SQLException {
+        return send(BEGIN + LocalSettings.NO_TIMEOUT + "; " + query + COMMIT, false, reader).getFirst();
+    }
+
+    /** As it is in kay's transactions. */
     String setting(String name) throws SQLException {
         return text("select current_setting(?)", name);
     }
 
+    /** The role whose rights apply. */
     String role() throws SQLException {
         return text("select quote_ident(current_user)");
     }
 
+    /** The role that has logged in, whose settings apply. */
+    String login() throws SQLException {
+        return text("select quote_ident(session_user)");
+    }
+
     /** The schema in quotes. */
     String schema() {
-        return '"' + schema.replace("\"", "\"\"") + '"';
+        return quoted(schema);
+    }
+
+    static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     String text(String statement, Object... values) throws SQLException {
@@ -191,23 +254,50 @@ final class Sql {
     }
 
     private <T> List<T> execute(String statement, Row<T> reader, Object[] values) throws SQLException {
-        try (PreparedStatement prepared = connection.prepareStatement(qualified(statement))) {
-            if (statement.startsWith("select body")) { // else the driver fetches bytea as text at first
+        return inTransaction ? send(qualified(statement), false, reader, values)
+                : send(BEGIN + local.statements() + "; " + qualified(statement) + COMMIT, true, reader, values);
+    }
+
+    /** @param beginsLocally whether the text has the statements of {@link #local}, whose row then comes first */
+    private <T> List<T> send(String text, boolean beginsLocally, Row<T> reader, Object... values) throws SQLException {
+        try (PreparedStatement prepared = connection.prepareStatement(text)) {
+            prepared.setFetchSize(0);
+            prepared.setQueryTimeout(0);
+            if (mayPrepare && text.startsWith("select body")) { // else the driver fetches bytea as text at first
                 prepared.unwrap(PGStatement.class).setPrepareThreshold(-1);
             }
             for (int i = 0; i < values.length; i++) {
                 prepared.setObject(i + 1, values[i]);
             }
             List<T> rows = new ArrayList<>();
-            if (prepared.execute()) {
-                try (ResultSet result = prepared.getResultSet()) {
-                    while (result.next()) {
+            boolean ofLocal = beginsLocally;
+            for (boolean hasRows = prepared.execute(); hasRows || prepared.getUpdateCount() >= 0; hasRows =
+                    prepared.getMoreResults()) {
+                for (ResultSet result = prepared.getResultSet(); hasRows && result.next();) {
+                    if (ofLocal) {
+                        ofLocal = false;
+                        requireSamePrimary(result);
+                    } else {
                         rows.add(reader.read(result));
                     }
                 }
             }
             requireReplicated(prepared.getWarnings());
             return rows;
+        } catch (SQLException | RuntimeException | Error e) {
+            if (!inTransaction) {
+                rollBack(e);
+            }
+            throw e;
+        }
+    }
+
+    private void requireSamePrimary(ResultSet row) throws SQLException {
+        try {
+            local.requireSamePrimary(row);
+        } catch (SQLException e) {
+            abort(); // or a pool would hand it out again
+            throw e;
         }
     }
 
@@ -227,8 +317,20 @@ final class Sql {
 
     /** All or nothing. Each statement sees what was committed before it began. */
     <T> T transaction(Session.Work<T> work) throws SQLException, IOException {
+        return transaction("set transaction isolation level read committed; " + local.statements(), work);
+    }
+
+    /** Reads the tables as they were at one moment, whatever their owners append and prune meanwhile. */
+    <T> T consistently(Session.Work<T> work) throws SQLException, IOException {
+        return transaction("set transaction isolation level repeatable read; " + local.statements()
+                + "; set transaction read only", work);
+    }
+
+    private <T> T transaction(String beginning, Session.Work<T> work) throws SQLException, IOException {
         connection.setAutoCommit(false);
+        inTransaction = true;
         try {
+            var _ = send(beginning, true, _ -> true);
             T result = work.run(this);
             connection.clearWarnings();
             connection.commit();
@@ -236,41 +338,28 @@ final class Sql {
             connection.setAutoCommit(true);
             return result;
         } catch (SQLException | IOException | RuntimeException | Error e) {
-            try {
-                connection.rollback();
-                connection.setAutoCommit(true);
-            } catch (SQLException broken) {
-                e.addSuppressed(broken);
-                abort();
-            }
+            rollBack(e);
             throw e;
+        } finally {
+            inTransaction = false;
         }
     }
 
-    /** Reads the tables as they were at one moment, whatever their owners append and prune meanwhile. */
-    <T> T consistently(Session.Work<T> work) throws SQLException, IOException {
-        return transaction(_ -> {
-            update("set transaction isolation level repeatable read, read only");
-            return work.run(this);
-        });
+    /** The driver sends nothing if the server has ended the transaction. */
+    private void rollBack(Throwable cause) {
+        try {
+            connection.setAutoCommit(false);
+            connection.rollback();
+            connection.setAutoCommit(true);
+        } catch (SQLException broken) {
+            cause.addSuppressed(broken);
+            abort();
+        }
     }
 
-    /**
-     * Ends kay's connections that sit on row locks in this schema. Even in autocommit a lock lasts until the client's
-     * last message, so a dead pod would block its successor. A living one repeats its work.
-     */
+    /** Ends kay's connections that have held row locks in this schema for too long. */
     void endBlockers() throws SQLException {
-        List<Integer> ended = query("""
-                select a.pid, pg_terminate_backend(a.pid) from pg_stat_activity a
-                where a.datname = current_database() and a.application_name like 'kay:%' and a.application_name <> ?
-                  and a.backend_xid is not null and a.xact_start < now() - interval '1 s'
-                  and exists (select from pg_locks l join pg_class c on c.oid = l.relation
-                              where l.pid = a.pid and c.relnamespace = to_regnamespace(?))""",
-                row -> row.getInt(1), "kay:" + IMPORT, schema());
-        if (!ended.isEmpty()) {
-            LOG.warn("kay's database connections {} were ended, as they held locks in {} for too long", ended,
-                    schema());
-        }
+        new Blockers(this).end();
     }
 
     /** Any thread. */
@@ -284,8 +373,13 @@ final class Sql {
 
     void close() {
         try (connection) {
-            if (!settingsBefore.isEmpty()) {
-                set(settingsBefore);
+            try {
+                while (!undo.isEmpty()) {
+                    undo.pop().run();
+                }
+            } catch (SQLException e) {
+                abort(); // or a pool would hand it out with kay's settings
+                throw e;
             }
         } catch (SQLException e) {
             LOG.debug("A broken connection was closed", e);

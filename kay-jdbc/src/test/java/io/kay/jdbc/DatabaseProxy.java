@@ -19,6 +19,7 @@ import io.kay.file.FileProblems;
 final class DatabaseProxy implements AutoCloseable {
 
     private static final int SYNC = 'S';
+    private static final int EXECUTE = 'E';
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
@@ -97,14 +98,16 @@ final class DatabaseProxy implements AutoCloseable {
                 trap.set(null);
                 due = set.fault;
             }
-            if (type == SYNC && due != null) {
+            // The commit follows its statement in the same round trip.
+            boolean strikes = due != null && type == (due == Fault.FALL_SILENT ? EXECUTE : SYNC);
+            if (strikes) {
                 admitTo(0);
                 client.close();
-                if (due == Fault.FALL_SILENT) {
-                    return;
-                }
             }
             out.write(ByteBuffer.allocate(1 + message.length).put((byte) type).put(message).array());
+            if (strikes && due == Fault.FALL_SILENT) {
+                return;
+            }
         }
         server.close();
     }

@@ -115,7 +115,7 @@ class FaultAtEachStepTest {
                 Id<Tally> id = fill(owner, 3).getFirst();
                 owner.snapshot().join();
                 add(owner, id, 10);
-                JdbcStore store = pod.connect();
+                JdbcStore store = pod.open();
                 yield new Prepared(store, () -> assertThat(total(pod.start(store))).isEqualTo(16), 16);
             }
             case FIRST_START -> new Prepared(null, () -> pod.open(), 0);
@@ -124,7 +124,7 @@ class FaultAtEachStepTest {
                 try (Engine system = StoreFixture.tallies().snapshots(SnapshotSettings.in(former)).start()) {
                     fill(system, 3);
                 }
-                JdbcStore store = pod.connect();
+                JdbcStore store = pod.open();
                 yield new Prepared(store, () -> {
                     var _ = store.importFrom(former);
                 }, 6);
@@ -133,7 +133,7 @@ class FaultAtEachStepTest {
     }
 
     private static Prepared prepareOnOwner(Operation operation, RelayedPod pod) {
-        JdbcStore store = pod.connect();
+        JdbcStore store = pod.open();
         Engine system = pod.start(store);
         Id<Tally> id = fill(system, 3).getFirst();
         return switch (operation) {
@@ -157,7 +157,7 @@ class FaultAtEachStepTest {
             Prepared prepared = prepare(one.operation, pod);
             JdbcStore store = prepared.store;
             boolean hitsCommits = store != null && (one.step.connection() == COMMITS
-                    || (one.operation == Operation.LOGIN && one.step.connection() > RelayedPod.SNAPSHOTS));
+                    || (one.operation == Operation.LOGIN && one.step.connection() > COMMITS));
             AtomicBoolean struck = new AtomicBoolean();
             pod.relay.countAnew();
             pod.relay.failAt(one.step, one.fault, () -> {

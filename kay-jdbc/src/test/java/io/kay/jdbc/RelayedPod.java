@@ -1,7 +1,5 @@
 package io.kay.jdbc;
 
-import static org.awaitility.Awaitility.await;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -16,10 +14,10 @@ import io.kay.fixtures.Relay;
 /** A pod with a relay and a schema of its own, so that many can wait for their timeouts side by side. */
 final class RelayedPod implements AutoCloseable {
 
-    // The numbers of the connections after connect()
+    // The numbers of the connections of a store
     static final int CLAIMS = 0;
-    static final int COMMITS = 1;
-    static final int SNAPSHOTS = 2;
+    static final int SNAPSHOTS = 1;
+    static final int COMMITS = 2;
 
     /** No connection is given up sooner. */
     static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(5);
@@ -52,14 +50,6 @@ final class RelayedPod implements AutoCloseable {
     private JdbcStore open(DataSource source, JdbcStoreSettings chosen) {
         JdbcStore store = JdbcStore.open(source, chosen);
         closers.add(store::close);
-        return store;
-    }
-
-    /** Opens the store, and its three connections in a fixed order. */
-    JdbcStore connect() {
-        JdbcStore store = open();
-        await().until(() -> relay.connections() > COMMITS);
-        store.prefetch(0);
         return store;
     }
 

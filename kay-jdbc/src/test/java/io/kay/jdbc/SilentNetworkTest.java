@@ -81,7 +81,7 @@ class SilentNetworkTest {
 
     private void idleConnectionsAreKeptInUseAndReplacedUnasked() throws IOException {
         try (RelayedPod pod = new RelayedPod(temp, SHORTEST_TIMEOUT)) {
-            pod.connect();
+            pod.open();
             pod.relay.countAnew();
             await().until(() -> pod.relay.steps()
                     .containsAll(List.of(new Step(CLAIMS, 1, false), new Step(SNAPSHOTS, 1, false))));
@@ -95,7 +95,7 @@ class SilentNetworkTest {
 
     private void connectionsThatAreForgottenTogetherCostAClaimNoTimeout() throws IOException {
         try (RelayedPod pod = new RelayedPod(temp, TOO_LONG)) {
-            JdbcStore store = pod.connect();
+            JdbcStore store = pod.open();
             store.claim(0, 0).confirm();
             pod.relay.failAll(Fault.FORGET);
 
@@ -149,7 +149,7 @@ class SilentNetworkTest {
     }
 
     private void anAnswerThatTricklesIsGivenUp() throws IOException {
-        try (RelayedPod pod = new RelayedPod(temp, SHORTEST_TIMEOUT); Session session = pod.connect().session("test")) {
+        try (RelayedPod pod = new RelayedPod(temp, SHORTEST_TIMEOUT); Session session = pod.open().session("test")) {
             var _ = session.call("No login", sql -> sql.exists("select"));
             pod.relay.countAnew();
             pod.relay.failAt(new Step(pod.relay.connections() - 1, 1, true), Fault.TRICKLE, () -> {});
@@ -161,7 +161,7 @@ class SilentNetworkTest {
 
     private void aWriteThatBlocksIsGivenUp() throws IOException {
         try (RelayedPod pod = new RelayedPod(temp, SHORTEST_TIMEOUT)) {
-            JdbcStore store = pod.connect();
+            JdbcStore store = pod.open();
             ClaimedDomain claim = store.claim(0, 0);
             claim.confirm();
             long before = claim.position();
@@ -175,7 +175,7 @@ class SilentNetworkTest {
     }
 
     private void callersBehindAHungLoginShareItsFailure() throws IOException {
-        try (RelayedPod pod = new RelayedPod(temp, SHORTEST_TIMEOUT); Session session = pod.connect().session("test")) {
+        try (RelayedPod pod = new RelayedPod(temp, SHORTEST_TIMEOUT); Session session = pod.open().session("test")) {
             pod.relay.failNew(Fault.FORGET);
             int before = pod.relay.connections();
 
@@ -190,7 +190,7 @@ class SilentNetworkTest {
 
     private void aStopEndsALoginAndWaitsForNoDeadConnection() throws IOException {
         try (RelayedPod pod = new RelayedPod(temp, TOO_LONG)) {
-            JdbcStore store = pod.connect();
+            JdbcStore store = pod.open();
             int next = pod.relay.connections();
             pod.relay.failNew(Fault.FORGET);
             Session session = store.session("test");

@@ -131,7 +131,7 @@ public final class JdbcConsensus implements Consensus {
                 replica.failed(String.valueOf(e.getMessage()));
                 return;
             } catch (SQLException | IOException | InterruptedException | RuntimeException | OutOfMemoryError e) {
-                obstacle = String.valueOf(Session.explain(self.name() + " gets no decision", e).getMessage());
+                obstacle = String.valueOf(DatabaseProblems.explain(self.name() + " gets no decision", e).getMessage());
                 LOG.debug("{}", obstacle, e);
                 LockSupport.parkNanos(Session.RETRY_INTERVAL.toNanos());
             }

@@ -65,15 +65,11 @@ final class LogWriter implements AutoCloseable {
     private final Duration timeout;
     private final List<Backlog> backlogs = new CopyOnWriteArrayList<>();
     private final Thread thread = Thread.ofPlatform().name("kay-store").daemon().unstarted(this::run);
-    /** Volatile: written by the thread, read by those that wait. */
-    private volatile @Nullable Failure failure;
+    private final Outage outage = new Outage();
     /** Volatile: written by the thread before a domain learns of it, so whoever sees that domain stop sees this. */
     private volatile boolean missesCommits;
     /** Volatile: written before the thread is woken. */
     private volatile boolean closed;
-
-    /** @param since when the first of the failed rounds began */
-    private record Failure(long since, Throwable cause) {}
 
     LogWriter(Session session, Duration timeout) {
         this.session = session;
@@ -99,18 +95,12 @@ final class LogWriter implements AutoCloseable {
 
     /** Why the last round failed. */
     Optional<SnapshotException> failure() {
-        return Optional.ofNullable(failure).map(LogWriter::explain);
+        return outage.reason();
     }
 
     /** The same, once no round has succeeded for the timeout. */
     Optional<SnapshotException> outage() {
-        return Optional.ofNullable(failure)
-                .filter(last -> System.nanoTime() - last.since >= timeout.toNanos())
-                .map(LogWriter::explain);
-    }
-
-    private static SnapshotException explain(Failure failure) {
-        return Session.explain("PostgreSQL takes no commits", failure.cause);
+        return outage.reasonAfter(timeout, System.nanoTime());
     }
 
     private void run() {
@@ -118,7 +108,7 @@ final class LogWriter implements AutoCloseable {
         while (!closed) {
             var _ = Thread.interrupted(); // it would end each park at once
             long now = System.nanoTime();
-            boolean all = failure != null || now - checked >= CHECK_NANOS;
+            boolean all = failure().isPresent() || now - checked >= CHECK_NANOS;
             try {
                 backlogs.removeIf(Backlog::isClosed);
                 List<Step> steps = backlogs.stream().filter(one -> all || one.hasWork()).map(Backlog::next).toList();
@@ -153,11 +143,8 @@ final class LogWriter implements AutoCloseable {
     private void failed(long begin, Throwable cause) {
         try {
             backlogs.forEach(Backlog::distrustFiles);
-            Failure before = failure;
-            Failure now = new Failure(before == null ? begin : before.since, cause);
-            failure = now;
-            if (before == null && !closed) {
-                LOG.warn("{}. Nothing is acknowledged meanwhile; kay keeps trying", explain(now).getMessage());
+            if (!closed) {
+                outage.failed(begin, System.nanoTime(), cause);
             }
         } catch (OutOfMemoryError _) {
             // the next round reports it
@@ -195,10 +182,7 @@ final class LogWriter implements AutoCloseable {
                 steps.stream().mapToLong(step -> step.ownership().owner()).toArray(),
                 steps.stream().mapToLong(Step::head).toArray(), steps.stream().mapToLong(Step::snapshot).toArray(),
                 steps.stream().map(LogWriter::body).toArray(byte[][]::new));
-        if (failure != null) {
-            failure = null;
-            LOG.info("PostgreSQL answers again");
-        }
+        outage.end(System.nanoTime());
         for (Step step : steps) {
             if (passed.contains(step.ownership().owner())) {
                 step.backlog().done(step);

@@ -47,6 +47,8 @@ final class Session implements AutoCloseable {
     /** Volatile, both: whoever connects writes the first and reads the second, {@link #close} does the reverse. */
     private volatile @Nullable Open open;
     private volatile boolean closed;
+    /** Guarded by the lock. */
+    private boolean suspectsStandby;
 
     // Volatile: written under the lock, read without it.
     private volatile long turns;
@@ -92,12 +94,18 @@ final class Session implements AutoCloseable {
         try {
             Sql connected = check ? checked(known) : connected(known);
             try {
+                if (suspectsStandby) {
+                    DatabaseProblems.requireStandby(connected);
+                    suspectsStandby = false;
+                }
                 T result = work.run(connected);
                 timeoutsPerStatement = 2;
                 logins.served();
                 return result;
             } catch (SQLException e) {
+                suspectsStandby = DatabaseProblems.suggestsMissingStandby(e);
                 if (LOCK_TIMEOUT.equals(e.getSQLState())) {
+                    DatabaseProblems.requireStandby(connected); // such a blocker is no sign of a dead pod
                     connected.endBlockers();
                 }
                 throw e;
@@ -133,7 +141,7 @@ final class Session implements AutoCloseable {
                     begin = attempts == 1 ? System.nanoTime() : begin;
                     boolean late = attempts > 1 && System.nanoTime() - begin > settings.timeout().toNanos();
                     if (late || closed || !isTransient(e)) {
-                        throw explain(failure, e);
+                        throw DatabaseProblems.explain(failure, e);
                     }
                     LOG.debug("{}; it is tried again", failure, e);
                     LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
@@ -147,15 +155,6 @@ final class Session implements AutoCloseable {
 
     private static boolean isTransient(SQLException e) {
         return e.getSQLState() == null || TRANSIENT.matcher(e.getSQLState()).matches();
-    }
-
-    /** Only the first line, as the server's details may show the contents of a row. */
-    static SnapshotException explain(String failure, Throwable cause) {
-        String reason = cause instanceof SQLException || cause instanceof SnapshotException
-                ? String.valueOf(cause.getMessage())
-                : cause.toString();
-        return new SnapshotException(failure + ": " + reason.split("\\.?(\\R|$)", 2)[0]
-                + ". Check the database and the way to it", cause);
     }
 
     /** @param known the last failure of a login when the caller began to wait for its turn */

@@ -456,7 +456,8 @@ public final class Snapshots {
         } catch (Throwable thrown) { // whatever it is, a caller waits for it, and the system keeps running
             SnapshotException reason = thrown instanceof SnapshotException known ? known
                     : new SnapshotException("No snapshot was taken: " + thrown, thrown);
-            boolean repeated = request.forCommits && failure != null;
+            boolean repeated = (request.forCommits && failure != null)
+                    || (!isLast && committer != null && committer.isStoreAway());
             request.failure = reason;
             failure = reason;
             failures.incrementAndGet();

@@ -91,7 +91,7 @@ final class DatabaseProblems {
         }
         return text.contains("no such database") ? "3D000"
                 : text.contains("authentication failed") ? "28P01"
-                : text.contains("no more connections") ? "53300" : POOLER;
+                        : text.contains("no more connections") ? "53300" : POOLER;
     }
 
     /** Whether a commit that waits for a standby fails like this: it gets no answer, and its repetition no lock. */

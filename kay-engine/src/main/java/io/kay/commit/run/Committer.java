@@ -394,7 +394,7 @@ public final class Committer {
     private void fail(Throwable cause) {
         leaveToSnapshot();
         KayException reason = WriteFailures.explain(directory, cause);
-        if (!commits.isRefusing() && (claim == null || !directory.isLost())) {
+        if (!commits.isRefusing() && (claim == null || !directory.isLost()) && !isStoreAway()) {
             LOG.error(
                     "A commit of domain {} failed. Messages from outside are refused until a snapshot takes its place",
                     domain, reason);
@@ -404,6 +404,11 @@ public final class Committer {
         if (directory.isLost()) {
             commits.end(reason);
         }
+    }
+
+    /** Whether a remote store fails at present. It logs that itself, once for all domains. */
+    public boolean isStoreAway() {
+        return claim != null && claim.failure().isPresent();
     }
 
     // Snapshots

@@ -30,6 +30,8 @@ final class Backlog {
     private long checks;
     private long passedChecks;
     private boolean closed;
+    /** The id of the server to which the domain may write; see {@link History#SERVER}. */
+    private String server;
 
     /**
      * A domain's part in one round of the {@link LogWriter}.
@@ -43,11 +45,16 @@ final class Backlog {
         Ownership ownership() {
             return backlog.ownership;
         }
+
+        Step withoutCommit() {
+            return new Step(backlog, head, snapshot, null, files, revision, checks);
+        }
     }
 
     Backlog(Ownership ownership) {
         this.ownership = ownership;
         this.head = ownership.seq();
+        this.server = ownership.server();
     }
 
     // For the owner
@@ -117,6 +124,20 @@ final class Backlog {
 
     // For the writer
 
+    /** Ends the claim. */
+    void lose(SnapshotException reason) {
+        lost.complete(reason);
+        close();
+    }
+
+    synchronized String server() {
+        return server;
+    }
+
+    synchronized void continueOn(String next) {
+        server = next;
+    }
+
     synchronized boolean isClosed() {
         return closed;
     }
@@ -137,11 +158,13 @@ final class Backlog {
 
     @SuppressWarnings("ReferenceEquality") // the very array that was appended
     synchronized void done(Step step) {
+        if (lost.isDone()) { // another connection has learned that during the statement
+            return;
+        }
         assert step.head == head : Invariants.broken("rows follow each other without a gap, and each counts once");
         assert step.commit == null || step.commit == commits.peek()
                 : Invariants.broken("a row has only one possible body");
         assert step.checks >= passedChecks : Invariants.broken("checks pass in order");
-        assert !lost.isDone() : Invariants.broken("nothing of a deposed owner becomes durable");
         if (step.commit != null) {
             commits.remove();
             head++;

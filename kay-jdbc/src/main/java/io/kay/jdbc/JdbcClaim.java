@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -96,17 +97,33 @@ final class JdbcClaim implements ClaimedDomain {
         Ownership own = backlog.ownership;
         long number = SnapshotDirectory.number(snapshot);
         transfers.call("Snapshot " + number + " of domain " + own.domain() + " cannot be uploaded", sql -> {
+            var _ = requireWritable(sql);
             Upload upload = new Upload(sql, own.domain(), own.owner());
             FileList list = new FileList(snapshot.getFileName().toString(),
                     upload.send(directory(), DomainFiles.ofSnapshot(snapshot), known));
             LocalCopy sent = LocalCopy.of(directory(), list);
-            known = sql.transaction(_ -> {
+            String server = sql.transaction(_ -> {
+                String reached = requireWritable(sql);
                 upload.publish(list, number, position);
-                return sent;
+                return reached;
             });
+            writer.history().note(server, () -> backlog.uploaded(number));
+            known = sent;
             return true;
         });
-        backlog.uploaded(number);
+    }
+
+    /** This connection may reach another server than the commits did. Returns its id. */
+    private String requireWritable(Sql sql) throws SQLException {
+        String server = writer.history().verify(sql);
+        if (backlog.lost.isDone()) {
+            throw backlog.lost.join();
+        }
+        if (!server.equals(backlog.server())) {
+            throw new DatabaseProblems.Finding("The server has restarted or is another one, and not all pods have"
+                    + " confirmed that it has their commits. The next snapshot tries again");
+        }
+        return server;
     }
 
     @Override

@@ -144,13 +144,15 @@ public final class JdbcConsensus implements Consensus {
         View last = view;
         if (last == null ? !proposals.isEmpty()
                 : !rows.isEmpty() || System.nanoTime() - last.at > detection.toNanos() / BEATS_PER_DETECTION) {
+            Row newest = rows.isEmpty() ? applied : rows.getLast();
+            store.history().follow(sql, newest.seq, newest.token);
             beat(sql); // before the entries, so that no machine is in the table without being seen
         }
         var _ = apply(rows, replica);
         proposals.removeIf(one -> one.answer.isDone());
         Proposal next = proposals.peek();
-        if (store.missesCommits()) { // after the peek: that proposal may hand the damaged domain to another machine
-            throw LossMark.set(sql);
+        if (next != null || store.history().missesCommits()) { // that proposal may hand a damaged domain on
+            store.history().follow(sql, applied.seq, applied.token);
         }
         if (next != null && next.behind != ANYWHERE && (next.behind != applied.seq || next.term != term())) {
             proposals.stream()

@@ -86,8 +86,8 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         return sessions.open(purpose);
     }
 
-    boolean missesCommits() {
-        return writer.missesCommits();
+    History history() {
+        return writer.history();
     }
 
     /** {@return the settings with which it was opened} */
@@ -141,6 +141,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     @Override
     public ClaimedDomain claim(int domain, long granted) {
         Ownership ownership = claims.call("Domain " + domain + " cannot be claimed", sql -> sql.transaction(_ -> {
+            var _ = history().reached(sql); // so that no claim is made on a former primary
             new Schema(sql, settings).admit(domain);
             return Ownership.take(sql, domain, granted);
         }));

@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 import io.kay.SnapshotException;
 import io.kay.jdbc.Backlog.Step;
@@ -25,51 +25,54 @@ import io.kay.jdbc.Backlog.Step;
  */
 final class LogWriter implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
     /** How often idle domains check their claim, and so the database. */
     private static final long CHECK_NANOS = 1_000_000_000;
     /** A statement takes no further commit once it has as many bytes. */
     private static final long BATCH_BYTES = 16 << 20;
+    private static final byte[] NO_BYTES = {};
+    /** A round begins anew when a claim has ended, or the server has changed. */
+    private static final int ATTEMPTS = 8;
     private static final int SMALLEST_GROUP = 3;
     private static final long LONGEST_LINGER_NANOS = 10_000_000;
 
+    private static final String PASSED =
+            "select n.owner, n.domain from " + History.STEPS + " join kay_domain d on d.domain = n.domain"
+                    + " where " + History.INTACT + " and " + History.SERVER + " = ?";
+    private static final String CHECK = "select owner, false from (" + PASSED + ") passed";
     /**
-     * The steps whose owner still has its domain, in a database that still has all that this owner has written. The
-     * subqueries are scalar, so that no plan joins the whole log.
+     * Appends only if all steps pass, as a commit may be an effect of one that another domain has lost. Without the
+     * lock, a claim could read the log between this check and this commit. A repetition updates its row instead of just
+     * finding it: only a write waits for the standby. It returns the owners that have passed, and whether they appended.
      */
-    private static final String OWNED =
-            """
-                    from unnest(?::int[], ?::bigint[], ?::bigint[], ?::bigint[], ?::bytea[]) n(domain, owner, head, snapshot, body)
-                    join kay_domain d on d.domain = n.domain and d.owner = n.owner
-                    where d.epoch = (select l.epoch from kay_log l where l.domain = d.domain and l.seq = n.head)
-                      and n.snapshot <= coalesce((select s.number from kay_snapshot s where s.domain = n.domain), 0)
-                    """;
-    private static final String CHECK = "select d.owner " + OWNED;
-    /**
-     * Without the lock, a claim could read the log between this check and this commit. A repetition updates its row
-     * instead of just finding it: only a write waits for the standby. It returns the owners that have passed.
-     */
-    private static final String APPEND = "with owned as (select d.domain, d.epoch, d.owner, n.head, n.body " + OWNED
-            + """
-                    for share of d),
-                    appended as (insert into kay_log select domain, head + 1, epoch, body from owned where octet_length(body) > 0
-                                 on conflict (domain, seq) do update set epoch = excluded.epoch)
-                    select owner from owned""";
-    private static final String SAVE = """
-            insert into kay_file as f select domain, ?, epoch, ?, ? from kay_domain
-            where domain = ? and owner = ? for share on conflict (domain, name)
-            do update set epoch = excluded.epoch, revision = excluded.revision, body = excluded.body
-            where (f.epoch, f.revision) <= (excluded.epoch, excluded.revision)""";
+    private static final String APPEND = "with passed as (" + PASSED + """
+            ),
+            appended as (insert into kay_log select d.domain, c.head + 1, d.epoch, c.body
+                         from unnest(?::int[], ?::bigint[], ?::bigint[], ?::bytea[]) c(domain, owner, head, body)
+                         join kay_domain d on d.domain = c.domain and d.owner = c.owner
+                         where (select count(*) from passed) = ? for share of d
+                         on conflict (domain, seq) do update set epoch = excluded.epoch returning domain)
+            select owner, domain in (select domain from appended) from passed""";
+    private static final String SAVE =
+            "with owned as (select domain, epoch from kay_domain where domain = ? and owner = ?"
+                    + " and " + History.SERVER
+                    + """
+                             = ? for share),
+                            saved as (insert into kay_file as f select domain, ?, epoch, ?, ? from owned on conflict (domain, name)
+                                      do update set epoch = excluded.epoch, revision = excluded.revision, body = excluded.body
+                                      where (f.epoch, f.revision) <= (excluded.epoch, excluded.revision))
+                            select domain from owned""";
 
     private final Session session;
     private final Duration timeout;
-    private final List<Backlog> backlogs = new CopyOnWriteArrayList<>();
-    private final Thread thread = Thread.ofPlatform().name("kay-store").daemon().unstarted(this::run);
+    private final History history = new History();
     private final Outage outage = new Outage();
-    /** Volatile: written by the thread before a domain learns of it, so whoever sees that domain stop sees this. */
-    private volatile boolean missesCommits;
+    private final Thread thread = Thread.ofPlatform().name("kay-store").daemon().unstarted(this::run);
     /** Volatile: written before the thread is woken. */
     private volatile boolean closed;
+
+    // Only for the thread
+    private @Nullable RollCall rollCall;
+    private int rounds;
 
     LogWriter(Session session, Duration timeout) {
         this.session = session;
@@ -78,7 +81,7 @@ final class LogWriter implements AutoCloseable {
     }
 
     void add(Backlog backlog) {
-        backlogs.add(backlog);
+        history.add(backlog);
         if (closed) {
             backlog.close();
         }
@@ -88,9 +91,8 @@ final class LogWriter implements AutoCloseable {
         LockSupport.unpark(thread);
     }
 
-    /** Whether the database has ever lacked what an owner here had written. */
-    boolean missesCommits() {
-        return missesCommits;
+    History history() {
+        return history;
     }
 
     /** Why the last round failed. */
@@ -110,11 +112,9 @@ final class LogWriter implements AutoCloseable {
             long now = System.nanoTime();
             boolean all = failure().isPresent() || now - checked >= CHECK_NANOS;
             try {
-                backlogs.removeIf(Backlog::isClosed);
-                List<Step> steps = backlogs.stream().filter(one -> all || one.hasWork()).map(Backlog::next).toList();
-                if (all || !steps.isEmpty()) {
+                if (all || history.backlogs().stream().anyMatch(Backlog::hasWork)) {
                     checked = all ? now : checked;
-                    session.attempt(sql -> round(sql, steps));
+                    List<Step> steps = session.attempt(sql -> round(sql, all));
                     linger(steps, now);
                 } else {
                     LockSupport.parkNanos(this, checked + CHECK_NANOS - now);
@@ -142,7 +142,8 @@ final class LogWriter implements AutoCloseable {
 
     private void failed(long begin, Throwable cause) {
         try {
-            backlogs.forEach(Backlog::distrustFiles);
+            history.doubt();
+            history.backlogs().forEach(Backlog::distrustFiles);
             if (!closed) {
                 outage.failed(begin, System.nanoTime(), cause);
             }
@@ -152,67 +153,99 @@ final class LogWriter implements AutoCloseable {
         LockSupport.parkNanos(this, Session.RETRY_INTERVAL.toNanos());
     }
 
-    private boolean round(Sql sql, List<Step> steps) throws SQLException {
-        List<Step> batch = new ArrayList<>();
-        long bytes = 0;
-        for (Step step : steps) {
-            for (var file : step.files().entrySet()) {
-                sql.update(SAVE, file.getKey(), step.revision(), file.getValue(), step.ownership().domain(),
-                        step.ownership().owner());
+    /** Returns the steps that it has made. */
+    private List<Step> round(Sql sql, boolean all) throws SQLException {
+        String server = history.trusted(sql);
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            List<Backlog> backlogs = history.backlogs();
+            if (!backlogs.stream().map(Backlog::server).allMatch(server::equals)) {
+                callRoll(sql, backlogs);
+            } else {
+                List<Step> steps = steps(backlogs, all);
+                if (save(sql, server, steps) && append(sql, server, steps)) {
+                    return steps;
+                }
             }
-            if (bytes >= BATCH_BYTES) {
-                write(sql, APPEND, batch);
-                batch.clear();
-                bytes = 0;
-            }
-            batch.add(step);
-            bytes += body(step).length;
+            server = history.verify(sql);
         }
-        write(sql, bytes > 0 ? APPEND : CHECK, batch);
-        return true;
+        throw History.changing();
+    }
+
+    /** Backlogs have last written to different servers only if these change in quick succession; they take turns. */
+    private void callRoll(Sql sql, List<Backlog> backlogs) throws SQLException {
+        String server = history.verify(sql);
+        Map<String, List<Backlog>> byServer = backlogs.stream()
+                .filter(backlog -> !backlog.isClosed() && !backlog.server().equals(server))
+                .collect(Collectors.groupingBy(Backlog::server, TreeMap::new, Collectors.toList()));
+        if (!byServer.isEmpty()) {
+            List<Backlog> waiting = byServer.values().iterator().next();
+            if (rollCall == null || !rollCall.isFor(waiting, server)) {
+                rollCall = new RollCall(waiting, server);
+            }
+            rollCall.step(sql);
+        }
+    }
+
+    /** A round that writes checks all domains. They take turns to be first, as the last may find the statement full. */
+    private List<Step> steps(List<Backlog> backlogs, boolean all) {
+        List<Step> steps = new ArrayList<>(backlogs.stream().map(Backlog::next).toList());
+        if (!all && steps.stream().allMatch(step -> step.commit() == null && step.files().isEmpty())) {
+            steps.removeIf(step -> !step.backlog().hasWork());
+        }
+        Collections.rotate(steps, rounds++);
+        long bytes = 0;
+        for (int i = 0; i < steps.size(); i++) {
+            if (bytes >= BATCH_BYTES) {
+                steps.set(i, steps.get(i).withoutCommit());
+            }
+            bytes += body(steps.get(i)).length;
+        }
+        return steps;
     }
 
     private static byte[] body(Step step) {
-        return Objects.requireNonNullElse(step.commit(), new byte[0]);
+        return Objects.requireNonNullElse(step.commit(), NO_BYTES);
     }
 
-    private void write(Sql sql, String statement, List<Step> steps) throws SQLException {
-        List<Long> passed = sql.query(statement, row -> row.getLong(1),
-                steps.stream().mapToInt(step -> step.ownership().domain()).toArray(),
-                steps.stream().mapToLong(step -> step.ownership().owner()).toArray(),
-                steps.stream().mapToLong(Step::head).toArray(), steps.stream().mapToLong(Step::snapshot).toArray(),
-                steps.stream().map(LogWriter::body).toArray(byte[][]::new));
-        outage.end(System.nanoTime());
+    /** Returns false if a domain or the server is no longer the same. */
+    private static boolean save(Sql sql, String server, List<Step> steps) throws SQLException {
         for (Step step : steps) {
-            if (passed.contains(step.ownership().owner())) {
-                step.backlog().done(step);
-            } else if (!step.backlog().isClosed()) {
-                lose(sql, step);
+            for (var file : step.files().entrySet()) {
+                if (!sql.exists(SAVE, step.ownership().domain(), step.ownership().owner(), server, file.getKey(),
+                        step.revision(), file.getValue())) {
+                    return false;
+                }
             }
         }
+        return true;
     }
 
-    private void lose(Sql sql, Step step) throws SQLException {
-        Ownership own = step.ownership();
-        long epoch = sql.number("select epoch from kay_domain where domain = ?", own.domain());
-        SnapshotException reason = new SnapshotException(epoch > own.epoch()
-                ? "Another system has taken over domain " + own.domain() + " in epoch " + epoch + ". This one"
-                        + " acknowledges and answers nothing more for it. Without kay.cluster.enabled, stop this one"
-                : "The database has lost acknowledged commits of domain " + own.domain() + ", as after a failover to"
-                        + " an asynchronous standby or a restored backup. This system acknowledges and answers nothing"
-                        + " more. Stop all pods; then bring the missing transactions back, or start with the loss");
-        LOG.atLevel(epoch > own.epoch() ? Level.WARN : Level.ERROR).log(reason.getMessage());
-        if (epoch <= own.epoch()) {
-            missesCommits = true;
+    /** Likewise, and if a log lacks a row. A domain that is taken over during the statement shows in the next. */
+    private boolean append(Sql sql, String server, List<Step> steps) throws SQLException {
+        List<Step> commits = steps.stream().filter(step -> step.commit() != null).toList();
+        Sql.Row<Map.Entry<Long, Boolean>> reader = row -> Map.entry(row.getLong(1), row.getBoolean(2));
+        var passed = commits.isEmpty() ? sql.query(CHECK, reader, History.parameters(steps, server))
+                : sql.query(APPEND, reader, History.parameters(steps, server,
+                        commits.stream().mapToInt(step -> step.ownership().domain()).toArray(),
+                        commits.stream().mapToLong(step -> step.ownership().owner()).toArray(),
+                        commits.stream().mapToLong(Step::head).toArray(),
+                        commits.stream().map(LogWriter::body).toArray(byte[][]::new), steps.size()));
+        if (passed.size() < steps.size()) {
+            return false;
         }
-        step.backlog().lost.complete(reason);
-        step.backlog().close();
+        outage.end(System.nanoTime()); // before a caller learns of its commit, and asks
+        for (Step step : steps) {
+            if (step.commit() == null || passed.contains(Map.entry(step.ownership().owner(), true))) {
+                history.note(server, () -> step.backlog().done(step));
+            }
+        }
+        return true;
     }
 
     @Override
     public void close() {
         closed = true;
-        backlogs.forEach(Backlog::close);
+        history.backlogs().forEach(Backlog::close);
         wake();
         session.close();
     }

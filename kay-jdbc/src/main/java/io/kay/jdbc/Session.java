@@ -134,13 +134,16 @@ final class Session implements AutoCloseable {
     <T> T call(String failure, Work<T> work) {
         return Interrupts.setAside(() -> {
             long begin = 0;
+            int lockTimeouts = 0;
             for (int attempts = 1;; attempts++) {
                 try {
                     return attempt(work, true);
                 } catch (SQLException e) {
                     begin = attempts == 1 ? System.nanoTime() : begin;
                     boolean late = attempts > 1 && System.nanoTime() - begin > settings.timeout().toNanos();
-                    if (late || closed || !isTransient(e)) {
+                    // Its blockers have just been ended. One of them may be the connection that this call gave up.
+                    boolean unblocked = LOCK_TIMEOUT.equals(e.getSQLState()) && ++lockTimeouts == 1;
+                    if ((late && !unblocked) || closed || !isTransient(e)) {
                         throw DatabaseProblems.explain(failure, e);
                     }
                     LOG.debug("{}; it is tried again", failure, e);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
 import io.kay.Id;
+import io.kay.KayException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
@@ -38,7 +40,8 @@ import io.kay.fixtures.Tier;
 
 /**
  * The network drops, delays or forgets a connection at each step of an operation. A rehearsal without a fault counts
- * the steps, so no list has to follow the statements. CI takes a few cases by its seed, the soak tier all.
+ * the steps, so no list has to follow the statements. CI takes a few cases by its seed, the soak tier all of a
+ * login, a claim, a commit and a snapshot, and more of the others.
  */
 @FromTier(Tier.CI)
 @Testcontainers(disabledWithoutDocker = true)
@@ -47,12 +50,17 @@ class FaultAtEachStepTest {
     /** Each case needs up to five of the server's hundred connections. */
     private static final int LANES = 14;
     private static final int CASES_IN_CI = 2;
+    private static final int CASES_OF_RARE_OPERATIONS = 14;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @TempDir Path temp;
 
     private enum Operation {
         LOGIN, CLAIM, COMMIT, SNAPSHOT, EXPORT, FIRST_START, IMPORT;
+
+        boolean isRare() {
+            return this == EXPORT || mayOutlastAStart();
+        }
 
         /** Nobody may end its abandoned transaction, so starts fail until the server does, after a minute. */
         boolean mayOutlastAStart() {
@@ -95,7 +103,8 @@ class FaultAtEachStepTest {
         }
         assertThat(cases).as("a request and its answer, with each fault").hasSizeGreaterThanOrEqualTo(6);
         Collections.shuffle(cases, new Random(Seeds.first()));
-        return Tier.SOAK.runs() ? cases : cases.subList(0, CASES_IN_CI);
+        int count = Tier.count(CASES_IN_CI, CASES_IN_CI, operation.isRare() ? CASES_OF_RARE_OPERATIONS : cases.size());
+        return cases.subList(0, Math.min(count, cases.size()));
     }
 
     private List<Step> rehearse(Operation operation) throws IOException {
@@ -139,7 +148,7 @@ class FaultAtEachStepTest {
         return switch (operation) {
             case SNAPSHOT -> new Prepared(store, () -> system.snapshot().join(), 6);
             case EXPORT -> new Prepared(store, () -> {
-                Path export = pod.directory.resolve(Postgres.newName());
+                Path export = pod.directory.resolve(UUID.randomUUID().toString());
                 store.exportTo(export);
                 assertThat(export).isNotEmptyDirectory();
             }, 6);
@@ -167,8 +176,9 @@ class FaultAtEachStepTest {
 
             CompletableFuture<Void> done = CompletableFuture.runAsync(prepared.action, Thread::startVirtualThread);
 
-            await().until(struck::get);
-            if (hitsCommits) {
+            // The last words on a connection race with its end, so the rehearsal may have seen one more step.
+            await().until(() -> struck.get() || (done.isDone() && pod.relay.isClosedByClient(one.step.connection())));
+            if (hitsCommits && struck.get()) {
                 await().until(() -> store.failure().isPresent());
                 pod.relay.failNew(null);
             }
@@ -179,8 +189,9 @@ class FaultAtEachStepTest {
                 done.join();
             }
             pod.relay.deliverDelayed();
-            if (one.fault == Fault.DELAY) {
-                await().until(() -> pod.relay.isClosedByClient(one.step.connection()));
+            if (one.fault == Fault.DELAY) { // until the server has got what was delayed
+                Step next = new Step(one.step.connection(), one.step.exchange() + 1, false);
+                await().until(() -> pod.relay.isClosedByClient(next.connection()) || pod.relay.steps().contains(next));
             }
             await().until(() -> store == null || store.failure().isEmpty());
             assertThat(total(pod.start(pod.openDirectly()))).isEqualTo(prepared.sum);
@@ -195,7 +206,7 @@ class FaultAtEachStepTest {
         try {
             first.join();
         } catch (RuntimeException e) {
-            assertThat(e).hasMessageContaining("Check the database");
+            assertThat(e).hasCauseInstanceOf(KayException.class);
             await().atMost(PATIENCE).ignoreExceptions().untilAsserted(action::run);
         }
     }

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+
+import org.postgresql.ds.PGSimpleDataSource;
 
 import io.kay.engine.Engine;
 import io.kay.fixtures.Relay;
@@ -22,13 +25,15 @@ final class RelayedPod implements AutoCloseable {
     /** No connection is given up sooner. */
     static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final AtomicInteger NAMES = new AtomicInteger();
+
     final Relay relay;
     final Path directory;
     private final JdbcStoreSettings settings;
     private final List<Runnable> closers = new CopyOnWriteArrayList<>();
 
     RelayedPod(Path temp, Duration timeout) throws IOException {
-        String name = Postgres.newName();
+        String name = "test_" + NAMES.incrementAndGet();
         relay = new Relay(TlsPostgres.port());
         directory = temp.resolve(name);
         settings = JdbcStoreSettings.of("shop").schema(name).cache(directory.resolve("cache")).timeout(timeout);
@@ -44,7 +49,9 @@ final class RelayedPod implements AutoCloseable {
 
     /** The same schema, past the relay. */
     JdbcStore openDirectly() {
-        return open(TlsPostgres.source(TlsPostgres.port()), settings.timeout(StoreFixture.LONG));
+        PGSimpleDataSource source = TlsPostgres.source(TlsPostgres.port());
+        source.setSslMode("disable");
+        return open(source, settings.timeout(StoreFixture.LONG));
     }
 
     private JdbcStore open(DataSource source, JdbcStoreSettings chosen) {

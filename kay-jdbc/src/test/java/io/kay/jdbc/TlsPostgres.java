@@ -64,6 +64,8 @@ final class TlsPostgres {
                 + pem("PRIVATE KEY", keys.getKey("server", PASSWORD.toCharArray()).getEncoded()));
         assertThat(written.getExitCode()).as(written.getStderr()).isZero();
         try (Connection connection = SERVER.createConnection(""); Statement admin = connection.createStatement()) {
+            admin.execute("set scram_iterations = 1"); // the tests log in thousands of times
+            admin.execute("alter role current_user password '" + SERVER.getPassword() + "'");
             admin.execute("alter system set ssl_cert_file = '/tmp/server.pem'");
             admin.execute("alter system set ssl_key_file = '/tmp/server.pem'");
             admin.execute("alter system set ssl = on");

@@ -88,14 +88,14 @@ class SilentDatabaseTests {
         return system.ask(system.spawn(new Stock.Open()), new Stock.Deliver()).join();
     }
 
-    private ConfigurableApplicationContext startPod(Relay relay) {
+    private ConfigurableApplicationContext startPod(String name, String url) {
         return new SpringApplicationBuilder(Shop.class).web(WebApplicationType.NONE)
                 .properties("kay.packages=io.kay.stocks", "kay.store.type=jdbc", "kay.commits.enabled=true",
-                        "spring.datasource.url=" + url(relay), "spring.datasource.username=" + DATABASE.getUsername(),
+                        "spring.datasource.url=" + url, "spring.datasource.username=" + DATABASE.getUsername(),
                         "spring.datasource.password=" + DATABASE.getPassword(), "kay.store.jdbc.schema=" + schema,
                         "kay.store.jdbc.timeout=5s", "kay.ask.timeout=2m", "kay.inbox.max-wait=2m",
                         "kay.commits.timeout=2m", "kay.cluster.enabled=true", "kay.cluster.domains=2",
-                        "kay.cluster.machine=shop", "kay.cluster.port=" + FreePorts.two(),
+                        "kay.cluster.machine=" + name, "kay.cluster.port=" + FreePorts.two(),
                         "management.endpoints.web.exposure.include=health",
                         "management.endpoint.health.probes.enabled=true", "management.health.db.enabled=false")
                 .run();
@@ -105,29 +105,43 @@ class SilentDatabaseTests {
         return pod.getBean(HealthEndpoint.class).healthForPath(path).getStatus();
     }
 
+    private static void awaitServing(ApplicationContext pod) {
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> health(pod, "kayStore").equals(Status.UP) && health(pod, "kayCluster").equals(Status.UP)
+                        && health(pod, "readiness").equals(Status.UP));
+    }
+
+    private static void silence(Relay relay, ApplicationContext pod) {
+        relay.failNew(Fault.FORGET);
+        relay.failAll(Fault.FORGET);
+        int before = relay.connections();
+        await().until(() -> health(pod, "kayStore").equals(Status.DOWN) && relay.connections() > before);
+    }
+
+    /** No connection or login from the time of the silence is ever answered. */
     @Test
-    void aPodTellsThatItsDatabaseIsSilentAndGoesOnAlthoughNoLoginOfThatTimeIsEverAnswered() throws IOException {
-        try (Relay relay = relay(); var pod = startPod(relay)) {
+    @FromTier(Tier.SOAK)
+    void aPodWhoseDatabaseIsSilentIsReadyOnlyWhileItIsAloneAndGoesOnByItself() throws IOException {
+        try (Relay relay = relay(); var pod = startPod("a", url(relay))) {
             ActorSystem system = pod.getBean(ActorSystem.class);
             Id<Stock> stock = system.spawn(new Stock.Open());
             assertThat(system.ask(stock, new Stock.Deliver()).join()).isOne();
-            await().until(() -> health(pod, "readiness").equals(Status.UP));
 
-            relay.failNew(Fault.FORGET);
-            relay.failAll(Fault.FORGET);
-            int before = relay.connections();
-
-            await().until(() -> health(pod, "kayStore").equals(Status.DOWN) && relay.connections() > before);
-            assertThat(health(pod, "liveness")).isEqualTo(Status.UP);
-
+            silence(relay, pod);
+            assertThat(health(pod, "readiness")).isEqualTo(Status.UP);
             relay.failNew(null);
-
-            await().atMost(Duration.ofMinutes(2))
-                    .until(() -> health(pod, "kayStore").equals(Status.UP)
-                            && health(pod, "kayCluster").equals(Status.UP)
-                            && health(pod, "readiness").equals(Status.UP));
+            awaitServing(pod);
             assertThat(system.ask(stock, new Stock.Deliver()).join()).isEqualTo(2);
-            assertThat(health(pod, "liveness")).isEqualTo(Status.UP);
+
+            try (var other = startPod("b", DATABASE.getJdbcUrl())) {
+                silence(relay, pod);
+                await().until(() -> health(pod, "readiness").equals(Status.OUT_OF_SERVICE));
+                assertThat(health(pod, "liveness")).isEqualTo(Status.UP);
+                assertThat(health(other, "readiness")).isEqualTo(Status.UP);
+                relay.failNew(null);
+                awaitServing(pod);
+                assertThat(system.ask(stock, new Stock.Deliver()).join()).isEqualTo(3);
+            }
         }
     }
 

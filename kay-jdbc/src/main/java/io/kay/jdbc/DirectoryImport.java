@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
@@ -21,6 +22,10 @@ import io.kay.file.SnapshotDirectory;
 
 /** Copies a snapshot directory into an empty store, file by file. The first start then reads them as it would there. */
 final class DirectoryImport {
+
+    private static final long FEWEST_SECONDS = 60;
+    private static final long MOST_SECONDS = 3_600;
+    private static final long SLOWEST_BYTES_PER_SECOND = 2_000_000;
 
     private final Sql sql;
     private final Schema schema;
@@ -51,7 +56,7 @@ final class DirectoryImport {
         }
         List<Persistence> locked = new ArrayList<>();
         try {
-            sql.update("set local idle_in_transaction_session_timeout = '1h'"); // opening verifies all checksums
+            sql.update("set local idle_in_transaction_session_timeout = '" + secondsToVerify(directories) + "s'");
             for (Path directory : directories) {
                 locked.add(Persistence.open(SnapshotSettings.in(directory), null, SnapshotDirectory::open, Set.of()));
                 locked.getLast().log().close();
@@ -65,6 +70,19 @@ final class DirectoryImport {
         schema.requireDomains();
         sql.update("update kay_store set imported = ?", fingerprint);
         return true;
+    }
+
+    /** Opening verifies all checksums. Only this limit ends an import whose connection is forgotten, and frees its locks. */
+    private static long secondsToVerify(List<Path> directories) throws IOException {
+        long bytes = 0;
+        for (Path directory : directories) {
+            for (Path entry : Disk.REAL.list(directory).stream().filter(StateLocation::isState).toList()) {
+                try (Stream<Path> files = Files.walk(entry)) {
+                    bytes += files.mapToLong(file -> file.toFile().length()).sum();
+                }
+            }
+        }
+        return Math.min(MOST_SECONDS, FEWEST_SECONDS + bytes / SLOWEST_BYTES_PER_SECOND);
     }
 
     /** Each run that stores anything creates a snapshot or journal file with a new name. */

@@ -2,6 +2,7 @@ package io.kay.jdbc;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -177,8 +178,10 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
      */
     public void exportTo(Path directory) {
         try (Session session = session("export")) {
-            List<Integer> domains = session.call("The state cannot be exported to " + directory,
-                    sql -> sql.consistently(_ -> DirectoryExport.run(sql, directory.toAbsolutePath())));
+            List<Integer> domains = new ArrayList<>();
+            // If only the end of the transaction fails, the export is complete, and a repetition would find it in its way.
+            session.call("The state cannot be exported to " + directory, sql -> !domains.isEmpty()
+                    || sql.consistently(_ -> domains.addAll(DirectoryExport.run(sql, directory.toAbsolutePath()))));
             LOG.info("The domains {} were exported to {}", domains, directory);
         }
     }

@@ -62,6 +62,7 @@ class SilentNetworkTest {
                 "trickle", this::anAnswerThatTricklesIsGivenUp,
                 "blocked write", this::aWriteThatBlocksIsGivenUp,
                 "queue", this::callersBehindAHungLoginShareItsFailure,
+                "export", this::anExportWhoseCommitGetsNoAnswerIsComplete,
                 "stop", this::aStopEndsALoginAndWaitsForNoDeadConnection);
         var _ = TlsPostgres.port();
         ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
@@ -171,6 +172,27 @@ class SilentNetworkTest {
 
             await().ignoreException(SnapshotException.class).untilAsserted(claim::flush);
             assertThat(claim.position()).isEqualTo(before + 1);
+        }
+    }
+
+    private void anExportWhoseCommitGetsNoAnswerIsComplete() throws IOException {
+        try (RelayedPod pod = new RelayedPod(temp, TOO_LONG)) {
+            JdbcStore store = pod.open();
+            StoreFixture.fill(pod.start(store), 1);
+            int rehearsal = pod.relay.connections();
+            store.exportTo(pod.directory.resolve("rehearsal"));
+            List<Step> answers =
+                    pod.relay.steps().stream().filter(step -> step.connection() == rehearsal && step.answer()).toList();
+
+            // The answer to the commit is among the last, before those of the close.
+            for (Step answer : answers.subList(answers.size() - 5, answers.size())) {
+                Path export = pod.directory.resolve("export-" + answer.exchange());
+                pod.relay.failAt(new Step(pod.relay.connections(), answer.exchange(), true), Fault.DROP, () -> {});
+
+                store.exportTo(export);
+
+                assertThat(export).isNotEmptyDirectory();
+            }
         }
     }
 

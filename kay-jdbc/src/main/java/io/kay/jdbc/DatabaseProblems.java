@@ -101,8 +101,9 @@ final class DatabaseProblems {
 
     /** Throws while an abandoned commit waits for a standby. A further one would only wait in silence, too. */
     static void requireStandby(Sql sql) throws SQLException {
-        if (sql.exists("select from pg_stat_activity where wait_event = 'SyncRep' and datname = current_database()"
-                + " and application_name like 'kay:%' and query_start < now() - interval '1 s'")) {
+        if (sql.exists(Sql.AS_LOGIN + "select from pg_stat_activity where wait_event = 'SyncRep'"
+                + " and datname = current_database() and application_name like 'kay:%'"
+                + " and query_start < now() - interval '1 s'")) {
             throw new Finding("Commits wait for a synchronous standby that does not confirm them"
                     + " (synchronous_standby_names is " + sql.setting("synchronous_standby_names") + "). Start that"
                     + " standby, or take it out of this setting");

@@ -42,7 +42,7 @@ final class LogWriter implements AutoCloseable {
     /**
      * Appends only if all steps pass, as a commit may be an effect of one that another domain has lost. Without the
      * lock, a claim could read the log between this check and this commit. A repetition updates its row instead of just
-     * finding it: only a write waits for the standby. It returns the owners that have passed, and whether they appended.
+     * finding it: only a write waits for the standby. It returns who has passed, and who has appended.
      */
     private static final String APPEND = "with passed as (" + PASSED + """
             ),

@@ -20,8 +20,8 @@ import io.kay.jdbc.DatabaseProblems.Finding;
  * cluster starts the domains again from there. One thread.
  *
  * <p>An answer is the row {@code server} of a domain in {@code kay_file}. It names both servers, as it says nothing
- * about commits on a third. A domain that is claimed on the new server neither answers nor waits: a pod sends to it only
- * after it has {@linkplain History#follow verified} its own commits.
+ * about commits on a third. A domain that is claimed on the new server neither answers nor waits: a pod sends to it
+ * only after it has {@linkplain History#follow verified} its own commits.
  */
 final class RollCall {
 

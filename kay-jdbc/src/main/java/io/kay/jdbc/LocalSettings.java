@@ -2,24 +2,27 @@ package io.kay.jdbc;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What each of kay's transactions sets for itself, and what it learns about its server. Nothing outlasts the
- * transaction: a pooler may give the next one another session, and this session to another client.
+ * transaction, as a pooler may give the next one another session, and this session to another client.
  */
 final class LocalSettings {
 
     /** A statement of its own, as the session's timeout would apply to a query that lifts it. */
-    static final String NO_TIMEOUT = "set local statement_timeout = 0";
+    private static final String NO_TIMEOUT = "set local statement_timeout = 0";
 
     private static final Map<String, String> FIXED = Map.ofEntries(
             // No function, operator or temporary table may stand in for PostgreSQL's. kay's tables are qualified.
             Map.entry("search_path", "pg_catalog, pg_temp"),
             // A policy then fails a statement, instead of hiding rows from it.
             Map.entry("row_security", "off"),
+            Map.entry("default_transaction_isolation", "read committed"),
             Map.entry("lock_timeout", "1s"),
             // The connection must outlive a lock timeout, to end the blockers.
             Map.entry("exit_on_error", "off"),
@@ -44,19 +47,28 @@ final class LocalSettings {
                 then 'on' else pg_catalog.current_setting('synchronous_commit') end, true),
             """;
 
+    private final List<String> names;
     private final String statements;
     private String server = "";
 
     LocalSettings(String applicationName, int majorVersion) {
         Map<String, String> values = new TreeMap<>(FIXED);
         values.put("application_name", applicationName);
+        if (majorVersion >= 14) {
+            values.put("idle_session_timeout", "0");
+        }
         if (majorVersion >= 17) {
             values.put("transaction_timeout", "0");
         }
+        names = Stream.concat(Stream.of("statement_timeout", "synchronous_commit"), values.keySet().stream()).toList();
         statements = NO_TIMEOUT + "; " + QUERY + values.entrySet()
                 .stream()
                 .map(one -> "pg_catalog.set_config('" + one.getKey() + "', '" + one.getValue() + "', true)")
                 .collect(Collectors.joining(", "));
+    }
+
+    List<String> names() {
+        return names;
     }
 
     /** They begin a transaction, and return one row for {@link #requireSamePrimary}. */

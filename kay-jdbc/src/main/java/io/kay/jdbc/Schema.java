@@ -59,7 +59,7 @@ final class Schema {
 
     /** kay's transactions raise it if it is lowered later. At a start, somebody is there to settle the conflict. */
     private void requireSynchronousCommit() throws SQLException {
-        String value = sql.ofSession("show synchronous_commit", row -> row.getString(1));
+        String value = sql.found("synchronous_commit");
         if (value.equals("off") || (value.equals("local") && !sql.setting("synchronous_standby_names").isEmpty())) {
             throw new SnapshotException("PostgreSQL has synchronous_commit=" + value + ", so a crash or failover would"
                     + " lose what kay has acknowledged. Run: alter role " + sql.login()

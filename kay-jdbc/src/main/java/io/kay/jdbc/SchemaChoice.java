@@ -30,8 +30,7 @@ final class SchemaChoice {
         OURS, FOREIGN, UNUSED, UNREADABLE
     }
 
-    /** @param ofClient whether the application has set it, and not an administrator */
-    private record SearchPath(String text, boolean ofClient, String user) {
+    private record SearchPath(String text, String user) {
 
         List<String> names() {
             return NAME.matcher(text)
@@ -65,10 +64,7 @@ final class SchemaChoice {
     }
 
     private String search(Sql sql) throws SQLException {
-        SearchPath path = sql.ofSession("""
-                select setting, source, current_user from pg_catalog.pg_settings
-                where name operator(pg_catalog.=) 'search_path'""", row -> new SearchPath(row.getString(1),
-                List.of("client", "session").contains(row.getString(2)), row.getString(3)));
+        SearchPath path = new SearchPath(sql.found("search_path"), sql.text("select current_user"));
         List<String> names = path.names();
         List<String> usable = sql.query("select nspname from pg_namespace where has_schema_privilege(oid, 'usage')",
                 row -> row.getString(1));
@@ -95,8 +91,9 @@ final class SchemaChoice {
             }
         }
         // An application that names another schema means it. An administrator may not know what the path hides.
-        for (var other : path.ofClient ? Map.<String, Content>of().entrySet() : contents.entrySet()) {
-            if (other.getValue() == Content.OURS || other.getValue() == Content.UNREADABLE) {
+        for (var other : contents.entrySet()) {
+            boolean mayBeOurs = other.getValue() == Content.OURS || other.getValue() == Content.UNREADABLE;
+            if (mayBeOurs && !sql.isSearchPathOfClient()) {
                 throw elsewhere(other.getKey(), other.getValue(), path, first);
             }
         }

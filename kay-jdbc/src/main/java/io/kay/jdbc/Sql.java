@@ -11,11 +11,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -30,8 +28,9 @@ import io.kay.SnapshotException;
 
 /**
  * Runs statements on a connection to the primary, with bounded waits. Outside of {@link #transaction} each is a
- * transaction of its own, which is sent with its {@link LocalSettings} in one round trip. A name that begins with
- * {@code kay_} after a space gets the schema. One thread at a time.
+ * transaction of its own. Behind a pooler it is sent with its {@link LocalSettings}, in one round trip; a session that
+ * belongs to this connection alone has them until the close. A name that begins with {@code kay_} after a space gets
+ * the schema. One thread at a time.
  */
 final class Sql {
 
@@ -54,6 +53,8 @@ final class Sql {
     private final LocalSettings local;
     /** Gives the next user of a pooled connection what it had, the last change first. */
     private final Deque<Undo> undo = new ArrayDeque<>();
+    private List<String> found = List.of();
+    private boolean sessionHasSettings;
     private boolean mayPrepare;
     private boolean inTransaction;
     private String schema = "";
@@ -79,11 +80,6 @@ final class Sql {
         return settings.timeout().compareTo(SHORTEST_SILENCE) > 0 ? settings.timeout() : SHORTEST_SILENCE;
     }
 
-    /** As the other, for a connection that belongs to no store. */
-    static Sql open(Connection connection, JdbcStoreSettings settings, String purpose) throws SQLException {
-        return open(connection, settings, purpose, new SchemaChoice(settings));
-    }
-
     /**
      * Takes a connection over, or closes it.
      *
@@ -91,20 +87,19 @@ final class Sql {
      */
     static Sql open(Connection connection, JdbcStoreSettings settings, String purpose, SchemaChoice choice)
             throws SQLException {
-        String name = "kay:" + purpose;
         Sql sql = null;
         try {
             requireUsable(connection);
-            int version = connection.getMetaData().getDatabaseMajorVersion();
-            sql = new Sql(connection, silence(settings), new LocalSettings(name, version));
-            sql.prepare(version >= 14 ? Map.of("application_name", name, "idle_session_timeout", "0")
-                    : Map.of("application_name", name));
-            sql.schema = choice.get(sql);
+            sql = new Sql(connection, silence(settings),
+                    new LocalSettings("kay:" + purpose, connection.getMetaData().getDatabaseMajorVersion()));
+            sql.prepare(choice);
             return sql;
         } catch (SQLException | RuntimeException e) {
-            try (connection) {
+            try {
                 if (sql != null) {
                     sql.close();
+                } else {
+                    connection.close();
                 }
             } catch (SQLException broken) {
                 e.addSuppressed(broken);
@@ -125,8 +120,7 @@ final class Sql {
         }
     }
 
-    /** @param whileIdle for the time between transactions, if the session is this connection's alone */
-    private void prepare(Map<String, String> whileIdle) throws SQLException {
+    private void prepare(SchemaChoice choice) throws SQLException {
         PGConnection driver = connection.unwrap(PGConnection.class);
         int timeout = connection.getNetworkTimeout();
         boolean autoCommit = connection.getAutoCommit();
@@ -143,15 +137,18 @@ final class Sql {
         driver.setAutosave(AutoSave.NEVER);
         connection.setAutoCommit(true);
 
-        // A pooler makes up the process id that it tells its client. A named statement would stay in its session.
-        if (number("select pg_backend_pid()") == driver.getBackendPID()) {
-            String[] names = whileIdle.keySet().toArray(String[]::new);
-            List<String> before = ofSession(Stream.of(names)
-                    .map(name -> "pg_catalog.current_setting('" + name + "')")
-                    .collect(Collectors.joining(", ", "select ", "")), Sql::columns);
-            undo.push(() -> setForSession(names, before));
-            setForSession(names, Stream.of(names).map(whileIdle::get).toList());
-            driver.setPrepareThreshold(threshold);
+        // Under the session's search path, so each name is qualified.
+        String read = local.names()
+                .stream()
+                .map(name -> "pg_catalog.current_setting('" + name + "')")
+                .collect(Collectors.joining(", ", "select ", ""));
+        found = send(read, false, Sql::columns).getFirst();
+        // A pooler makes up the process id that it tells its client.
+        boolean direct = number("select pg_backend_pid()") == driver.getBackendPID();
+        schema = choice.get(this);
+        if (direct) {
+            keepSettings();
+            driver.setPrepareThreshold(threshold); // behind a pooler, a named statement would stay in some session
             mayPrepare = threshold != 0;
         }
     }
@@ -164,14 +161,27 @@ final class Sql {
         return values;
     }
 
-    private void setForSession(String[] names, List<String> values) throws SQLException {
-        update("select set_config(n, v, false) from unnest(?::text[], ?::text[]) s(n, v)", names,
-                values.toArray(String[]::new));
+    /** Spares each commit the time for them. With values of its own, the session also ignores a reload. */
+    private void keepSettings() throws SQLException {
+        String[] names = local.names().toArray(String[]::new);
+        // A reset comes first, so that what the application has not set follows the server's configuration again.
+        undo.push(() -> update("select set_config(n, v, false) from unnest(?::text[], ?::text[]) s(n, v)"
+                + " where set_config(n, null, false) <> v", names, found.toArray(String[]::new)));
+        update("select set_config(n, current_setting(n), false) from unnest(?::text[]) n", (Object) names);
+        sessionHasSettings = true;
     }
 
-    /** The first row of a query that sees the session's settings instead of kay's. Not within a transaction. */
-    <T> T ofSession(String query, Row<T> reader) throws SQLException {
-        return send(BEGIN + LocalSettings.NO_TIMEOUT + "; " + query + COMMIT, false, reader).getFirst();
+    /** What the session had before kay came, for one of the {@link LocalSettings}. */
+    String found(String name) {
+        return found.get(local.names().indexOf(name));
+    }
+
+    /** Whether the application has set the search path, and not an administrator. Only for {@link SchemaChoice}. */
+    boolean isSearchPathOfClient() throws SQLException {
+        String source = send(BEGIN + "set local statement_timeout = 0; set local work_mem = '4MB'; select source from"
+                + " pg_catalog.pg_settings where name operator(pg_catalog.=) 'search_path'" + COMMIT, false,
+                row -> row.getString(1)).getFirst();
+        return source.equals("client") || source.equals("session");
     }
 
     /** As it is in kay's transactions. */
@@ -254,7 +264,8 @@ final class Sql {
     }
 
     private <T> List<T> execute(String statement, Row<T> reader, Object[] values) throws SQLException {
-        return inTransaction ? send(qualified(statement), false, reader, values)
+        return inTransaction || (sessionHasSettings && !statement.startsWith(AS_LOGIN))
+                ? send(qualified(statement), false, reader, values)
                 : send(BEGIN + local.statements() + "; " + qualified(statement) + COMMIT, true, reader, values);
     }
 

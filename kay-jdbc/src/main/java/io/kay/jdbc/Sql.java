@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
 import org.postgresql.jdbc.AutoSave;
+import org.postgresql.jdbc.PgConnection;
 import org.postgresql.util.ByteStreamWriter;
 import org.postgresql.util.PSQLWarning;
 import org.slf4j.Logger;
@@ -135,6 +136,11 @@ final class Sql {
         connection.setNetworkTimeout(Runnable::run, silenceMillis);
         driver.setPrepareThreshold(0);
         driver.setAutosave(AutoSave.NEVER);
+        // With prepareThreshold=-1 the driver mixes up the columns of statements that are sent together.
+        if (driver instanceof PgConnection real && real.getForceBinary()) {
+            real.setForceBinary(false);
+            undo.push(() -> real.setForceBinary(true));
+        }
         connection.setAutoCommit(true);
 
         // Under the session's search path, so each name is qualified.
@@ -148,7 +154,8 @@ final class Sql {
         schema = choice.get(this);
         if (direct) {
             keepSettings();
-            driver.setPrepareThreshold(threshold); // behind a pooler, a named statement would stay in some session
+            // Behind a pooler, a named statement would stay in some session.
+            driver.setPrepareThreshold(threshold < 0 ? 1 : threshold);
             mayPrepare = threshold != 0;
         }
     }

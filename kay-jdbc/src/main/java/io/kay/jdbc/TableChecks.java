@@ -12,37 +12,39 @@ import io.kay.SnapshotException;
 final class TableChecks {
 
     /** kay's tables and their partitions. */
-    private static final String TABLES = """
-            with named as (select oid from pg_class where relnamespace = to_regnamespace(?) and relname = any(?::name[])),
-            t as (select oid, oid::regclass::text as name, relkind, relpersistence from pg_class
-                  where oid in (select oid from named union select p.relid from named, pg_partition_tree(named.oid) p))
-            """;
+    private static final String TABLES =
+            """
+                    with named as (select oid from pg_class where relnamespace = to_regnamespace(?) and relname = any(?::name[])),
+                    t as (select oid, oid::regclass::text as name, relkind, relpersistence from pg_class
+                          where oid in (select oid from named union select p.relid from named, pg_partition_tree(named.oid) p))
+                    """;
     /** Bits 1 and 2 of a trigger's type say "for each row" and "before". */
-    private static final String FAULTS = TABLES + """
-            select name || ' is not a table. Restore it from a backup' from t where relkind not in ('r', 'p')
-            union all
-            select name || ' is unlogged, so a crash would empty it. Run: alter table ' || name || ' set logged'
-            from t where relpersistence = 'u'
-            union all
-            select name || ' has no primary key. Add it as in ' || ? from t
-            where relkind in ('r', 'p') and not exists (select from pg_index where indrelid = t.oid and indisprimary)
-            union all
-            select name || ' has row-level security, which may hide rows. Run: alter table ' || name
-              || ' disable row level security'
-            from t where row_security_active(oid)
-            union all
-            select format('%s has the rule %I, which may drop what kay writes. Run: drop rule %2$I on %1$s', name,
-              r.rulename)
-            from t join pg_rewrite r on r.ev_class = t.oid where r.ev_enabled <> 'D' and relkind in ('r', 'p')
-            union all
-            select format('%s has the trigger %I, which ', name, g.tgname) || case when g.tgtype & 3 = 3
-              then format('may drop or change what kay writes. Run: drop trigger %I on %s', g.tgname, name)
-              else format('would run without a search_path. Run: alter function %s set search_path = %s',
-                f.oid::regprocedure, f.pronamespace::regnamespace) end
-            from t join pg_trigger g on g.tgrelid = t.oid join pg_proc f on f.oid = g.tgfoid
-              join pg_language l on l.oid = f.prolang
-            where g.tgenabled <> 'D' and (g.tgtype & 3 = 3
-              or (l.lanispl and not exists (select from unnest(f.proconfig) s where starts_with(s, 'search_path='))))""";
+    private static final String FAULTS =
+            TABLES + """
+                    select name || ' is not a table. Restore it from a backup' from t where relkind not in ('r', 'p')
+                    union all
+                    select name || ' is unlogged, so a crash would empty it. Run: alter table ' || name || ' set logged'
+                    from t where relpersistence = 'u'
+                    union all
+                    select name || ' has no primary key. Add it as in ' || ? from t
+                    where relkind in ('r', 'p') and not exists (select from pg_index where indrelid = t.oid and indisprimary)
+                    union all
+                    select name || ' has row-level security, which may hide rows. Run: alter table ' || name
+                      || ' disable row level security'
+                    from t where row_security_active(oid)
+                    union all
+                    select format('%s has the rule %I, which may drop what kay writes. Run: drop rule %2$I on %1$s', name,
+                      r.rulename)
+                    from t join pg_rewrite r on r.ev_class = t.oid where r.ev_enabled <> 'D' and relkind in ('r', 'p')
+                    union all
+                    select format('%s has the trigger %I, which ', name, g.tgname) || case when g.tgtype & 3 = 3
+                      then format('may drop or change what kay writes. Run: drop trigger %I on %s', g.tgname, name)
+                      else format('would run without a search_path. Run: alter function %s set search_path = %s',
+                        f.oid::regprocedure, f.pronamespace::regnamespace) end
+                    from t join pg_trigger g on g.tgrelid = t.oid join pg_proc f on f.oid = g.tgfoid
+                      join pg_language l on l.oid = f.prolang
+                    where g.tgenabled <> 'D' and (g.tgtype & 3 = 3
+                      or (l.lanispl and not exists (select from unnest(f.proconfig) s where starts_with(s, 'search_path='))))""";
     /** What a publication says of a table without a replica identity, or with a filter or columns beside it. */
     private static final Set<String> NOT_PUBLISHABLE = Set.of("55000", "42P10");
 

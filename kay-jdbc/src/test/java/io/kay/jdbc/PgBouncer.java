@@ -45,7 +45,9 @@ final class PgBouncer implements AutoCloseable {
                 .redirectOutput(folder.resolve("pgbouncer.log").toFile())
                 .start();
         try {
-            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> source().getConnection().close());
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> source().getConnection().close());
         } catch (RuntimeException e) {
             close();
             throw e;

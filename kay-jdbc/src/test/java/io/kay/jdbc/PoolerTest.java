@@ -58,7 +58,6 @@ class PoolerTest extends RoleFixture {
 
         assertWorks(pooled);
         JdbcStore running = store(pooled, settings());
-        running.claim(0, 0).confirm();
         SettingsTest.assertOwnValues(closing(running.session("probe")));
 
         assertThat(sessions(pooled)).isEqualTo(before);

@@ -113,8 +113,9 @@ class RightsTest extends RoleFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"create role @_owner role @; alter schema @ owner to @_owner; alter role @ set role = @_owner",
-            "alter role @ set track_activities = off; alter role @ set exit_on_error = on"})
+    @ValueSource(
+            strings = {"create role @_owner role @; alter schema @ owner to @_owner; alter role @ set role = @_owner",
+                    "alter role @ set track_activities = off; alter role @ set exit_on_error = on"})
     void aFrozenPodIsEndedWhateverItsRoleSets(String change) {
         administer(change);
 

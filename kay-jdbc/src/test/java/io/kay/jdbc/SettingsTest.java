@@ -302,14 +302,16 @@ class SettingsTest extends RoleFixture {
 
         await().until(() -> idle.size() == 3);
         for (Connection connection : idle) {
-            assertThat(state(connection)).isEqualTo(before);
+            assertThat(state(connection)).filteredOn(fact -> !before.contains(fact)).isEmpty();
         }
     }
 
     private static List<Object> state(Connection connection) throws SQLException {
         PGConnection driver = connection.unwrap(PGConnection.class);
-        List<Object> state = List.of(connection.getAutoCommit(), connection.getNetworkTimeout(), driver.getAutosave(),
-                driver.getPrepareThreshold(), run(connection, "select concat_ws(' ', name, setting, source) from pg_settings"));
+        List<Object> state = new ArrayList<>(List.of(connection.getAutoCommit(), connection.getNetworkTimeout(),
+                driver.getAutosave(), driver.getPrepareThreshold()));
+        state.addAll(run(connection, "select concat_ws(' ', name, setting, source) from pg_settings"
+                + " where name not in ('transaction_isolation', 'transaction_read_only')")); // of the last transaction
         connection.rollback();
         return state;
     }

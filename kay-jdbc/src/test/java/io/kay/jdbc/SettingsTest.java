@@ -98,7 +98,7 @@ class SettingsTest extends RoleFixture {
             jit_inline_above_cost jit_optimize_above_cost jit_tuple_deforming max_parallel_workers
             max_parallel_workers_per_gather min_parallel_index_scan_size min_parallel_table_scan_size
             parallel_leader_participation parallel_setup_cost parallel_tuple_cost random_page_cost
-            recursive_worktable_factor seq_page_cost synchronize_seqscans
+            force_parallel_mode recursive_worktable_factor seq_page_cost synchronize_seqscans
             # They change only the speed.
             backend_flush_after commit_delay commit_siblings deadlock_timeout debug_discard_caches
             effective_io_concurrency hash_mem_multiplier ignore_system_indexes io_combine_limit post_auth_delay

@@ -53,6 +53,7 @@ class PodRunsTest {
             run.longLogs = random.nextBoolean();
             for (int event = 0; event < 12; event++) {
                 disturb(run, random);
+                run.running.forEach(pod -> pod.reads = pod.starts = true); // a pod that fails tries again minutes later
                 run.pass(random.nextBoolean() ? random.nextInt(3) : random.nextInt(20));
             }
             run.cutLinks.clear();
@@ -63,8 +64,6 @@ class PodRunsTest {
                 assertThat(run.running).hasSizeLessThan(25);
                 run.awaitSettled(run.running.stream().filter(pod -> !pod.leaving).toList());
             } while (run.running.getLast().table().missingPods() > 0);
-            run.pass(60); // a pod that had failed offers itself again
-            run.awaitSettled(run.running);
 
             assertThat(run.runningDomains()).isEqualTo(SimulatedPods.DOMAINS);
             run.running.getFirst().leave();

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import io.kay.Id;
-
 /**
  * What a domain knows of fronts: domains without instances, keys or timers, through which applications and pages reach
  * the others. Only in a cluster with a fixed number of domains do their numbers mean that. Any thread.
@@ -59,11 +57,5 @@ public final class Fronts {
     /** Why a domain runs nowhere, if it waits for room. */
     public Optional<String> whyWaiting(int domain) {
         return Optional.ofNullable(waiting.get(domain));
-    }
-
-    /** The same for the domain of an address in another domain, or for any that a question to all must wait for. */
-    public Optional<String> whyNoAnswer(long to) {
-        return whyWaiting(Id.domain(to))
-                .or(() -> waiting.values().stream().filter(_ -> Id.slot(to) == Id.ALL_SLOTS).sorted().findFirst());
     }
 }

@@ -88,7 +88,7 @@ public final class KayMetricsAutoConfiguration {
 
         @Bean
         MeterBinder kayMemoryMetrics(ClusteredSystem clustered) {
-            return registry -> clustered.whenJoined(() -> { // reading the table would make a pod join
+            return registry -> clustered.whenJoined(() -> { // reading a gauge would make a pod join
                 Gauge.builder("kay.memory.limit", clustered, all -> all.system().machineMemoryLimit())
                         .description("Off-heap memory that all domains and links of this machine may take")
                         .baseUnit(BaseUnits.BYTES)

@@ -129,7 +129,7 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
             manifest.traits().forEach(trait -> numbers.trait(trait.name(), trait.number()));
             manifest.retired().forEach(gone -> numbers.retired(gone.name(), gone.number()));
         }
-        numbers.also(JournalTables.numbers(journal.tables()));
+        numbers.journaled(JournalTables.numbers(journal.tables()));
         return numbers;
     }
 

@@ -63,9 +63,21 @@ public final class TypeNumbers {
     }
 
     /** Adds numbers from a journal. The journal has more than the snapshot if the system was upgraded since. */
-    public void also(Map<String, Integer> others) {
+    public void journaled(Map<String, Integer> others) {
         others.forEach((name, number) -> {
             if (taken.add(number)) {
+                sinceSnapshot.put(name, number);
+            }
+        });
+    }
+
+    /**
+     * Adds the numbers of a cluster. They hold even for what this domain has retired: a machine with an older version
+     * retires all that only a newer one has, and the other domains go on using that number.
+     */
+    public void also(Map<String, Integer> agreed) {
+        agreed.forEach((name, number) -> {
+            if (retired.removeIf(new Retired(number, name)::equals) || taken.add(number)) {
                 sinceSnapshot.put(name, number);
             }
         });

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,10 +23,18 @@ import io.kay.migration.StoredMessages;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.StateCopies;
 
-/** Answers for what one start drops of the stored state: it refuses, or warns and keeps a copy. One thread. */
+/**
+ * Answers for what one start drops of the stored state: it refuses, or warns and keeps a copy. One thread.
+ *
+ * <p>A version that has removed a field looks just like one from before it was added. So where another machine may have
+ * run the domain last, only what the settings name is dropped.
+ */
 public final class Upgrade {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
+
+    /** Not a parameter, as the application's own factory builds the systems of a cluster with directories. */
+    private static final ScopedValue<Boolean> TAKEOVER = ScopedValue.newInstance();
 
     private final UpgradeSettings settings;
     private final Persistence found;
@@ -39,17 +48,26 @@ public final class Upgrade {
         this.time = time;
     }
 
+    /** Builds, on the calling thread, the system of a domain that another machine has run last. */
+    public static <T> T takingOver(Supplier<T> building) {
+        return ScopedValue.where(TAKEOVER, true).call(building::get);
+    }
+
     /**
      * Call it when all that is stored has been converted in memory, and before any file changes.
      *
      * @param messages through which the start has read
      * @return the lines of the report on messages and on dropped values
-     * @throws SnapshotException if a field may have been renamed, or the copy cannot be made
+     * @throws SnapshotException if a field may have been renamed, another version may need the values, or the copy
+     *     cannot be made
      */
     public List<String> accept(StoredMessages messages) {
         Losses losses = messages.losses();
         if (settings.commits() || found.commits().isPresent()) {
             losses.requireUnambiguous(settings.discardFields());
+        }
+        if (settings.onPod() || TAKEOVER.isBound()) {
+            losses.requireNamed(settings.discardFields(), found.settings().discardTypes());
         }
         List<String> report = new ArrayList<>(messages.report());
         List<String> lines = losses.lines();

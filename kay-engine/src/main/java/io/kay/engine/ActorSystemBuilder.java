@@ -733,7 +733,9 @@ public final class ActorSystemBuilder {
                 chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
                 slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
                 List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun, tracing,
-                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun), commit, park, stuck,
+                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun,
+                        identity != null && (store != null || claimed != null)),
+                commit, park, stuck,
                 failures.of(types.keySet()));
     }
 

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +79,8 @@ public final class ImageReader {
     private final StoredRequests requests;
     /** By number. */
     private final Map<Integer, RegisteredType<?>> types = new HashMap<>();
-    private final Set<Integer> gone = new HashSet<>();
+    /** The names of the actor types that this build lacks, by number. */
+    private final Map<Integer, String> gone = new HashMap<>();
     /** Rows whose birth threw and is discarded. */
     private final Set<Long> unborn = new LinkedHashSet<>();
     /** Partitions with work to do. */
@@ -112,7 +112,7 @@ public final class ImageReader {
         this.messages = messages;
         this.lanes = new LaneReader(routing.blocks(), time, messages, busy);
         this.loader = snapshot.loader(storage);
-        this.requests = new StoredRequests(manifest, commits, loader, partitions, messages.answers(), report);
+        this.requests = new StoredRequests(manifest, commits, loader, partitions, messages, report);
         registry.types().forEach(type -> types.put(type.number(), type));
     }
 
@@ -209,7 +209,7 @@ public final class ImageReader {
             messages.losses().discarded();
         }
         requests.gone(type);
-        gone.add(type.number());
+        gone.put(type.number(), type.name());
     }
 
     private List<Manifest.Store> stores(Manifest.Type type) {
@@ -337,6 +337,7 @@ public final class ImageReader {
             panics(old, type, before, open);
             for (Partition partition : partitions.of(type)) {
                 InstanceStore from = before.get(partition.mailbox().index());
+                requests.converting(from, type);
                 for (int row = 0; migration.drops() && row < from.count(); row++) {
                     migration.countDropped(InstanceConversion.instance(from, row));
                 }
@@ -430,8 +431,12 @@ public final class ImageReader {
 
     private void orElseSend(byte[] letter) {
         long to = recipient(letter);
-        StoredMessages.Letter stored =
-                isKnown(to) ? messages.read(EncodedMessage.open(letter), 0, "the orElseSend of a reply") : null;
+        String removed = gone.get(Id.type(to));
+        if (removed != null) {
+            messages.losses().withType(removed, "messages");
+            return;
+        }
+        StoredMessages.Letter stored = messages.read(EncodedMessage.open(letter), 0, "the orElseSend of a reply");
         if (stored != null) {
             ingress.submit(Policy.ENGINE, new Input(Envelope.MESSAGE, to, stored.message(), false));
         }
@@ -445,10 +450,5 @@ public final class ImageReader {
                     lost);
             report.add(lost + " replies that handlers waited for were lost");
         }
-    }
-
-    /** Whether the type of a recipient was not given up. */
-    private boolean isKnown(long to) {
-        return !gone.contains(Id.type(to));
     }
 }

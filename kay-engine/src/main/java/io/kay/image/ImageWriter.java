@@ -18,6 +18,7 @@ import io.kay.inbox.RetainedBlock;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.Moment;
+import io.kay.migration.StoredBackfills;
 import io.kay.migration.StoredMessages;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
@@ -95,6 +96,7 @@ public final class ImageWriter {
         image.ids().forEach(this::ids);
         if (image.domain() != null) {
             StreamsWriter.write(image.domain(), sections.registry().messages(), isLast, writer);
+            StoredBackfills.write(sections.registry(), writer);
         }
         ForwardingSection forwarding = sections.forwarding();
         if (forwarding != null) {

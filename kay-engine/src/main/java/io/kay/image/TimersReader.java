@@ -3,7 +3,7 @@ package io.kay.image;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Set;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +34,11 @@ final class TimersReader {
     private final SnapshotReader snapshot;
     private final StoredCommits commits;
     private final StoredMessages messages;
-    private final Set<Integer> gone;
+    private final Map<Integer, String> gone;
 
-    /** A reader that drops the timers to the actor types with some numbers. */
+    /** A reader that drops the timers to the actor types that are gone, which it gets by number. */
     TimersReader(Timers timers, SnapshotReader snapshot, StoredCommits commits, StoredMessages messages,
-            Set<Integer> gone) {
+            Map<Integer, String> gone) {
         this.timers = timers;
         this.snapshot = snapshot;
         this.commits = commits;
@@ -54,7 +54,7 @@ final class TimersReader {
         snapshot.manifest()
                 .stores()
                 .stream()
-                .sorted(Comparator.comparing(store -> gone.contains(store.type())))
+                .sorted(Comparator.comparing(store -> gone.containsKey(store.type())))
                 .forEach(this::read);
     }
 
@@ -94,8 +94,12 @@ final class TimersReader {
 
     private void restore(StoredTimer timer, @Nullable PartitionTimers former) {
         TimerSpec spec = timer.spec();
+        String removed = gone.get(Id.type(spec.to()));
+        if (removed != null && !timer.ending()) {
+            messages.losses().withType(removed, "timers");
+        }
         // A timer that is no longer listed cannot be cancelled, so it must not prevent an upgrade.
-        if (gone.contains(Id.type(spec.to())) || (timer.ending() && !messages.storedClass(spec.tag()).isUnchanged())) {
+        if (removed != null || (timer.ending() && !messages.storedClass(spec.tag()).isUnchanged())) {
             return;
         }
         StoredMessages.Letter letter = messages.readAddressed(EncodedMessage.open(spec.letter()), 0,

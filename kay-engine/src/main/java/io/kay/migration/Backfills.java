@@ -3,14 +3,19 @@ package io.kay.migration;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +24,7 @@ import io.kay.upgrade.Backfill;
 
 /**
  * Finds the {@link Backfill}s of an actor type, a message or an answer. It uses reflection, but only for a field that
- * the stored state lacks, so other starts pay nothing. One thread.
+ * the stored state lacks, and for the {@link StoredBackfills} of a cluster. One thread.
  */
 public final class Backfills {
 
@@ -49,11 +54,7 @@ public final class Backfills {
     /** The text of the annotation at a path such as {@code lines.[].price}, null if there is none. */
     @Nullable
     String at(String path) {
-        Type type = owner;
-        if (ofAnswer) {
-            var _ = hierarchy(owner);
-            type = resolved(Question.class.getTypeParameters()[1]);
-        }
+        Type type = root();
         Backfill found = null;
         for (String name : path.split("\\.", -1)) {
             found = null;
@@ -73,6 +74,53 @@ public final class Backfills {
             }
         }
         return found == null ? null : found.value();
+    }
+
+    /** The paths of all that have the annotation or contain one, as users write them: {@code lines.price}. */
+    SortedSet<String> paths() {
+        SortedSet<String> paths = new TreeSet<>();
+        var _ = collect(root(), "", new HashSet<>(), paths);
+        return paths;
+    }
+
+    /** Returns whether it has found any. {@code enclosing} ends the descent into a record that contains itself. */
+    private boolean collect(Type type, String prefix, Set<Class<?>> enclosing, Set<String> paths) {
+        Class<?> raw = (type instanceof ParameterizedType generic ? generic.getRawType() : type) instanceof Class<?> plain
+                ? plain
+                : Object.class;
+        if (!raw.isRecord() && !(raw == owner && prefix.isEmpty())) {
+            Type element = element(type);
+            return !element.equals(Object.class) && collect(element, prefix, enclosing, paths);
+        }
+        if (!enclosing.add(raw)) {
+            return false;
+        }
+        boolean any = false;
+        for (Class<?> declaring : hierarchy(type)) {
+            for (Method getter : declaring.getDeclaredMethods()) {
+                RecordComponent component = component(declaring, getter.getName());
+                if (getter.getParameterCount() > 0 || (component == null && (raw.isRecord()
+                        || !Modifier.isAbstract(getter.getModifiers())))) {
+                    continue;
+                }
+                String path = prefix + getter.getName();
+                if (collect(resolved(getter.getGenericReturnType()), path + ".", enclosing, paths)
+                        || annotation(getter, annotation(component, null)) != null) {
+                    paths.add(path);
+                    any = true;
+                }
+            }
+        }
+        enclosing.remove(raw);
+        return any;
+    }
+
+    private Type root() {
+        if (!ofAnswer) {
+            return owner;
+        }
+        var _ = hierarchy(owner);
+        return resolved(Question.class.getTypeParameters()[1]);
     }
 
     private static @Nullable Backfill annotation(@Nullable AnnotatedElement element, @Nullable Backfill otherwise) {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The fields that one migration adds, and the values that it has dropped so far. Fields have dotted paths, also through
@@ -17,6 +18,7 @@ public final class FieldChanges {
     private final List<String> added = new ArrayList<>();
     private final Map<String, Long> dropped = new LinkedHashMap<>();
     private boolean backfills;
+    private Set<String> backfilledBefore = Set.of();
 
     FieldChanges() {}
 
@@ -30,13 +32,19 @@ public final class FieldChanges {
         backfills |= backfilled;
     }
 
+    /** Names the stored fields that have a backfill in the version that wrote them. */
+    void backfilledBefore(Set<String> paths) {
+        backfilledBefore = paths;
+    }
+
     /**
      * Counts one value.
      *
-     * @param blank whether it is zero or empty. That is no loss, unless a successor would start with something else
+     * @param blank whether it is zero or empty. That is no loss, unless a successor would start with something else,
+     *     or the field itself when its version returns
      */
     void drop(String path, boolean blank) {
-        if (!blank || backfills) {
+        if (!blank || backfills || backfilledBefore.contains(path)) {
             dropped.merge(path, 1L, Long::sum);
         }
     }

@@ -3,6 +3,7 @@ package io.kay.migration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,13 +11,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.kay.SnapshotException;
+import io.kay.route.TypeNames;
 
 /** What one start drops of the stored state, in all its files. One thread. */
 public final class Losses {
 
+    /** Begins the paths in the answers to a question. */
+    static final String ANSWER = "answer.";
+
     /** By the name of an actor type or message class, and the prefix of its fields. */
     private final Map<Owner, Fields> owners = new LinkedHashMap<>();
+    private final Set<String> backfilled;
+    /** The actor types that this build has, but without a place for the request ids that they remember. */
+    private final Set<String> withoutRequests = new LinkedHashSet<>();
+    /** By actor type that this build lacks, what is lost with it other than instances. */
+    private final Map<String, Set<String>> remains = new LinkedHashMap<>();
     private boolean discards;
+
+    /** @param backfilled see {@link StoredBackfills} */
+    Losses(Set<String> backfilled) {
+        this.backfilled = backfilled;
+    }
 
     /** @param prefix precedes the paths of its fields */
     private record Owner(String name, String prefix) {
@@ -65,11 +80,30 @@ public final class Losses {
 
     /** As {@link #follow}, for the answers to a question. */
     void followAnswers(String question, FieldChanges changes) {
-        follow(new Owner(question.replace('$', '.'), "answer."), changes);
+        follow(new Owner(question.replace('$', '.'), ANSWER), changes);
     }
 
     private void follow(Owner owner, FieldChanges changes) {
         owners.computeIfAbsent(owner, _ -> new Fields()).all.add(changes);
+        String start = owner.nameOf("");
+        changes.backfilledBefore(backfilled.stream()
+                .filter(name -> name.startsWith(start))
+                .map(name -> name.substring(start.length()))
+                .collect(Collectors.toSet()));
+    }
+
+    /** Notes that an actor type forgets request ids, as it has no message with one. */
+    void forgetsRequests(String type) {
+        withoutRequests.add(type);
+    }
+
+    /**
+     * Notes a loss of an actor type that this build lacks.
+     *
+     * @param what such as {@code timers}
+     */
+    public void withType(String type, String what) {
+        remains.computeIfAbsent(type, _ -> new LinkedHashSet<>()).add(what);
     }
 
     /** Notes that something else is lost, such as whole instances or messages. The caller warns. */
@@ -131,6 +165,49 @@ public final class Losses {
                     Stream.concat(discardFields.stream().sorted(), open.stream()).collect(Collectors.joining(",")));
             throw new SnapshotException(cause.getMessage() + "\n" + cause.remedy(), cause);
         }
+    }
+
+    /**
+     * Refuses to drop anything that the settings do not name.
+     *
+     * @param discardFields as written in the settings
+     * @param discardTypes as written in the settings
+     * @throws SnapshotException with all of it, and the settings that accept it
+     */
+    public void requireNamed(Set<String> discardFields, Set<String> discardTypes) {
+        List<String> findings = new ArrayList<>();
+        List<String> fields = new ArrayList<>();
+        for (Lost lost : lostFields()) {
+            if (discardFields.stream().noneMatch(written -> lost.owner.isNamed(lost.path, written))) {
+                fields.add(lost.owner.nameOf(lost.path));
+                findings.add(fields.getLast() + " (" + lost.what + ")");
+            }
+        }
+        List<String> types = new ArrayList<>(remains.keySet());
+        discardTypes.forEach(written -> types.remove(TypeNames.find(written, List.copyOf(remains.keySet()))));
+        types.forEach(type -> findings.add(type + " (" + String.join(", ", remains.getOrDefault(type, Set.of())) + ")"));
+        if (!findings.isEmpty()) {
+            throw new SnapshotException("This version has no place for stored data that a newer version may have"
+                    + " written: " + String.join(", ", findings) + ". Nothing was changed. To keep it, run a version"
+                    + " that has it. To drop it, as when you undo a rollout or remove a field, start with"
+                    + setting("discard-fields", discardFields, fields) + setting("discard-types", discardTypes, types));
+        }
+    }
+
+    private record Lost(Owner owner, String path, String what) {}
+
+    private List<Lost> lostFields() {
+        List<Lost> lost = new ArrayList<>();
+        owners.forEach((owner, fields) -> fields.dropped()
+                .forEach((path, count) -> lost.add(new Lost(owner, path, values(count)))));
+        withoutRequests.forEach(type -> lost.add(new Lost(new Owner(type, ""), "requests", "request ids")));
+        return lost;
+    }
+
+    private static String setting(String name, Set<String> given, List<String> missing) {
+        return missing.isEmpty() ? ""
+                : " kay.snapshot." + name + "="
+                        + Stream.concat(given.stream().sorted(), missing.stream()).collect(Collectors.joining(","));
     }
 
     /** Names the getter or component at which a path parts from the new one that is most like it. */

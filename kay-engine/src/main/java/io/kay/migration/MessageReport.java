@@ -30,11 +30,15 @@ final class MessageReport {
         }
     }
 
-    final Losses losses = new Losses();
+    final Losses losses;
 
     private final Set<StoredClass> changed = new LinkedHashSet<>();
     private final Map<Counted, Long> converted = new LinkedHashMap<>();
     private final Map<Counted, Long> discarded = new LinkedHashMap<>();
+
+    MessageReport(Losses losses) {
+        this.losses = losses;
+    }
 
     void converted(StoredClass stored, Kind kind) {
         changed.add(stored);

@@ -98,7 +98,7 @@ public final class StoredMessages {
      */
     public static StoredMessages of(@Nullable SnapshotReader snapshot, StoredKeys keys, Set<String> discard) {
         return new StoredMessages("snapshot", snapshot == null ? List.of() : snapshot.manifest().messageTypes(), keys,
-                discard, new MessageReport());
+                discard, new MessageReport(new Losses(StoredBackfills.read(snapshot))));
     }
 
     /** The messages of a journal file that follows this snapshot. */

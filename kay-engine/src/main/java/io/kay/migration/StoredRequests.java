@@ -43,6 +43,7 @@ public final class StoredRequests {
     private final ChunkLoader loader;
     private final Partitions partitions;
     private final KeptAnswers answers;
+    private final Losses losses;
     private final List<String> report;
     private final Map<String, RequestRule> rules;
 
@@ -52,12 +53,13 @@ public final class StoredRequests {
      * @param report gets a line for each change
      */
     public StoredRequests(Manifest manifest, StoredCommits commits, ChunkLoader loader, Partitions partitions,
-            KeptAnswers answers, List<String> report) {
+            StoredMessages messages, List<String> report) {
         this.manifest = manifest;
         this.commits = commits;
         this.loader = loader;
         this.partitions = partitions;
-        this.answers = answers;
+        this.answers = messages.answers();
+        this.losses = messages.losses();
         this.report = report;
         this.rules = RequestRule.read(manifest.messageTypes());
     }
@@ -66,6 +68,23 @@ public final class StoredRequests {
     public void gone(Manifest.Type old) {
         if (count(Tombstones.storedNumber(old.number())) > 0) {
             warn(old.name() + " is no longer an actor type, so the request ids of its dead instances are forgotten");
+            losses.withType(old.name(), "request ids");
+        }
+    }
+
+    /** Call with the instances of a partition in their old layout, if they are converted. */
+    public void converting(InstanceStore before, RegisteredType<?> type) {
+        StateField table = table(before.layout()).orElse(null);
+        if (table == null || table(type.definition().layout()).isPresent()) {
+            return;
+        }
+        long now = partitions.timers().ticks().resumed() / 1000;
+        Map<Integer, Long> counts = new TreeMap<>();
+        for (int row = 0; row < before.count() && counts.isEmpty(); row++) {
+            new RequestTable(before.tails(), before.chunk(row), before.offset(row), table.offset(), now).count(counts);
+        }
+        if (!counts.isEmpty()) {
+            losses.forgetsRequests(type.name());
         }
     }
 
@@ -75,6 +94,9 @@ public final class StoredRequests {
         boolean hasTombstones = count(Tombstones.storedNumber(old.number())) > 0;
         boolean used = hasTombstones || count(old.number()) > 0;
         if (table(type.definition().layout()).isEmpty()) {
+            if (hasTombstones) {
+                losses.forgetsRequests(type.name());
+            }
             if (hadIds && used) {
                 warn(type.name() + " has no message with a @RequestId any longer, so all requests that it remembers are"
                         + " forgotten. " + AGAIN);

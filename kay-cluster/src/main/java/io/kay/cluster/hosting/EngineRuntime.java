@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import io.kay.cluster.HostEntry;
 import io.kay.cluster.Recovery;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.transport.Links;
+import io.kay.directory.Upgrade;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
 import io.kay.file.Fence;
@@ -115,8 +117,9 @@ final class EngineRuntime implements DomainRuntime {
         numbers.putAll(table.numbers().traits());
         directories.label(number, table);
         directories.rollBackIfAgreed(number, member);
-        Engine engine = factory.build(new DomainIdentity(number, incarnation, ThreadLocalRandom.current().nextLong(),
-                numbers, directories.read(number)), directories.of(number));
+        Supplier<Engine> building = () -> factory.build(new DomainIdentity(number, incarnation,
+                ThreadLocalRandom.current().nextLong(), numbers, directories.read(number)), directories.of(number));
+        Engine engine = domain.owner().equals(settings.machine()) ? building.get() : Upgrade.takingOver(building);
         try {
             requireRecoverable(engine, domain);
             directories.fenced(number, fence(engine, domain));

@@ -1,6 +1,6 @@
 package io.kay;
 
-/** The machine that was asked runs another build of the application, which does not know the question. */
+/** The machine of the recipient runs another build of the application, which cannot read the question or message. */
 public final class UnknownMessageException extends KayException {
 
     private static final long serialVersionUID = 1L;
@@ -8,7 +8,7 @@ public final class UnknownMessageException extends KayException {
     /**
      * Made by kay.
      *
-     * @param message which question, and what to do
+     * @param message which question or message, and what to do
      */
     public UnknownMessageException(String message) {
         super(message);

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.UnknownMessageException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
@@ -54,6 +54,9 @@ class ClusteredSystemTest {
     private final Map<Integer, String> strangers = new ConcurrentHashMap<>();
     /** By number: what the last system of each domain was built with. */
     private final Map<Integer, DomainIdentity> identities = new ConcurrentHashMap<>();
+
+    /** By machine, the version of further actor types. */
+    private final Map<String, Version> versions = new ConcurrentHashMap<>();
 
     @TempDir Path directory;
 
@@ -79,18 +82,18 @@ class ClusteredSystemTest {
                 ports.stream().map(port -> new InetSocketAddress("127.0.0.1", port + 1)).toList();
         ClusterSettings settings = ClusterSettings.of(NAMES.get(number), NAMES, "127.0.0.1", ports.get(number),
                 new Discovery.Seeds(seeds), directory.resolve(NAMES.get(number))).failover(storage.isPresent());
-        List<ActorTypeDefinition<?>> types = List.of(ActorTypeDefinitions.of(Meter.class));
-        return ClusteredSystem.join(settings, types, ALARMS, storage, Duration.ofSeconds(5),
+        return ClusteredSystem.join(settings, builder(NAMES.get(number)).actorTypes(), ALARMS, storage, Duration.ofSeconds(5),
                 (identity, state) -> build(NAMES.get(number), identity, state));
     }
 
+    private ActorSystemBuilder builder(String machine) {
+        ActorSystemBuilder builder =
+                new ActorSystemBuilder().workers(1).askTimeout(PATIENCE).guests(ALARMS).actorType(Meter.class);
+        return versions.containsKey(machine) ? versions.get(machine).addTo(builder) : builder;
+    }
+
     private Engine build(String machine, DomainIdentity identity, Optional<Path> directory) {
-        ActorSystemBuilder builder = new ActorSystemBuilder().name("domain-" + identity.number())
-                .domain(identity)
-                .workers(1)
-                .askTimeout(PATIENCE)
-                .guests(ALARMS)
-                .actorType(Meter.class);
+        ActorSystemBuilder builder = builder(machine).name("domain-" + identity.number()).domain(identity);
         directory.ifPresent(path -> builder.snapshots(SnapshotSettings.in(path)));
         Engine engine = builder.build();
         identities.put(identity.number(), identity);
@@ -229,6 +232,32 @@ class ClusteredSystemTest {
 
         assertThat(stays.ask(meter, new Meter.Read()).join()).isOne();
         assertThat(machines.get(2).systems()).extracting(Engine::domain).containsExactly(domain);
+    }
+
+    @Test
+    void anOldMachineTakesNeitherValuesNorMessagesOfANewVersion() throws IOException {
+        try (Version first = Version.first(directory); Version second = Version.second(directory)) {
+            versions.putAll(Map.of("city-0", first, "city-1", first, "city-2", second));
+            startAll(Optional.of(directory.resolve("shared")));
+            await().atMost(PATIENCE).until(() -> machines.stream().allMatch(one -> one.table().keyShares().stream().mapToInt(List::size).sum() == 3));
+            Engine updated = machines.get(2).system();
+            Map<Boolean, List<Id<Object>>> own = IntStream.range(0, 32)
+                    .mapToObj(key -> updated.findOrSpawn(second.birth("Purse.Open", key)).join())
+                    .collect(Collectors.partitioningBy(purse -> Id.domain(purse.bits()) == updated.domain()));
+            Id<Object> purse = own.get(true).getFirst();
+            updated.send(purse, second.message("Purse.Earn", 14L));
+
+            assertThatThrownBy(() -> updated.send(own.get(false).getFirst(), second.message("Purse.Earn", 1L)))
+                    .isInstanceOf(UnknownMessageException.class);
+            machines.removeLast().close();
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(machines.getFirst().table().whyNotRunning(updated.domain()).orElse(""))
+                            .contains("kay.snapshot.discard-fields=Purse.points"));
+            machines.add(join(2, Optional.of(directory.resolve("shared"))));
+            machines.getLast().start();
+            assertThat(machines.getLast().system().ask(purse, second.question("Purse.Points")).join()).isEqualTo(14);
+        }
     }
 
     @Test

@@ -30,17 +30,16 @@ class RollingUpgradeIT {
             bank.upgrade(NextBuild.compile(directory));
 
             upgrade(bank, "a");
-            bank.tell("a", "bonus " + bank.account("a") + " 2");
-            bank.machine("b")
-                    .awaitLine("[", "io.kay.cluster.Account$Bonus is a dead letter: it comes from another build");
             assertThat(bank.tell("a", "bonuses " + bank.account("b")))
                     .contains("UnknownMessageException", "does not know Bonuses", "update its application");
+            bank.tell("a", "bonus " + bank.account("a") + " 1");
+            bank.machine("b").awaitLine("[", "cannot read io.kay.cluster.Account$Bonus");
             upgrade(bank, "b");
             upgrade(bank, "c");
 
             bank.tell("a", "bonus " + bank.account("a") + " 2");
             for (String name : MemberProcesses.VOTERS) {
-                String expected = name.equals("a") ? "2" : "1";
+                String expected = name.equals("c") ? "1" : "2";
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> bank.tell("c", "bonuses " + bank.account(name)).equals(expected));
             }

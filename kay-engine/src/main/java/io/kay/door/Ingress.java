@@ -1,6 +1,7 @@
 package io.kay.door;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -11,9 +12,11 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
+import io.kay.UnknownMessageException;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.lifecycle.TimeSource;
+import io.kay.link.PeerMessages;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.Moment;
@@ -61,8 +64,13 @@ public final class Ingress {
     private final Acknowledgements acknowledgements;
     private final OutputGate gate;
     private final @Nullable Tracing tracing;
-    /** Whether even a plain send needs an {@link Entry}. */
-    private final boolean needsEntry;
+    /**
+     * Whether even a plain send needs an {@link Entry}. Not volatile: a sender that sees a change late only skips the
+     * check of {@link #otherBuilds}, and its message waits in the stream.
+     */
+    private boolean needsEntry;
+    /** Null while all domains have this build. Volatile: written by the links, read by any sender. */
+    private volatile @Nullable OtherBuilds otherBuilds;
     /** One for each group of external threads, a power of two, then the one for the replay of a journal. */
     private final IngressOutbox[] outboxes;
     /** Whether messages from outside wait until the journal is replayed. Volatile: cleared by the thread that replays it. */
@@ -88,6 +96,28 @@ public final class Ingress {
         outboxes = new IngressOutbox[count + 1];
         for (int i = 0; i <= count; i++) {
             outboxes[i] = new IngressOutbox(routing, i, execution);
+        }
+    }
+
+    /** As {@link io.kay.link.DomainEndpoint#otherBuilds}. */
+    public void otherBuilds(Map<Integer, PeerMessages> byDomain) {
+        otherBuilds = byDomain.isEmpty() ? null : new OtherBuilds(registry, byDomain);
+        needsEntry = !durability.allowsPlainSend() || tracing != null || !byDomain.isEmpty();
+    }
+
+    /**
+     * Why the caller must not send a message that a domain is to take; null if it may. A worker always may, as an
+     * exception would fail its handler.
+     */
+    public @Nullable UnknownMessageException unreadable(int domain, long to, MessageType type) {
+        OtherBuilds others = otherBuilds;
+        return others == null || workers.isCurrent() ? null : others.refusal(domain, to, type);
+    }
+
+    private void requireReadable(Policy policy, long to, MessageType type) {
+        UnknownMessageException refusal = policy.waits() ? unreadable(Id.domain(to), to, type) : null;
+        if (refusal != null) {
+            throw refusal;
         }
     }
 
@@ -207,6 +237,7 @@ public final class Ingress {
 
     /** All steps after encoding, for an input whose answer nobody awaits. Returns what {@link Entry#append} does. */
     public long submit(Policy policy, Input input) {
+        requireReadable(policy, input.to(), input.type());
         try (Entry entry = admit(policy, input.to(), input.type())) {
             return entry.append(input, Outbox.UNUSED, Envelope.ASKED_FROM_OUTSIDE);
         }
@@ -214,6 +245,8 @@ public final class Ingress {
 
     /** The same for a {@link BirthPair}. */
     public void submit(Policy policy, Input birth, Input follower) {
+        requireReadable(policy, birth.to(), birth.type());
+        requireReadable(policy, birth.to(), follower.type());
         try (Entry entry = admit(policy, follower.to(), follower.typeAfter(birth))) {
             entry.append(birth, follower, Outbox.UNUSED);
         }

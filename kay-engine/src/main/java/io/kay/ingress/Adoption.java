@@ -6,6 +6,7 @@ import java.util.Queue;
 import io.kay.Id;
 import io.kay.link.MalformedFrameException;
 import io.kay.link.PeerMessages;
+import io.kay.link.UnreadableMessageException;
 import io.kay.message.Block;
 import io.kay.message.BrowserCodec;
 import io.kay.message.Envelope;
@@ -23,19 +24,22 @@ final class Adoption {
 
     private final MessageTypes messages;
     private final KeyArrivals keys;
+    private final ForeignMessages foreign;
     /** Names of the classes that this build does not know, of the last block, message by message. */
     private final Queue<String> unknown = new ArrayDeque<>();
     private boolean byKey;
 
-    Adoption(MessageTypes messages, KeyArrivals keys) {
+    Adoption(MessageTypes messages, KeyArrivals keys, ForeignMessages foreign) {
         this.messages = messages;
         this.keys = keys;
+        this.foreign = foreign;
     }
 
     /**
      * Adopts all messages of a block. Those that this build does not know get the tag {@link PeerMessages#UNKNOWN}.
      *
      * @throws MalformedFrameException if a byte is wrong
+     * @throws UnreadableMessageException if one of them must wait for another build
      */
     void adoptAll(Block block, PeerMessages theirs) {
         unknown.clear();
@@ -45,7 +49,9 @@ final class Adoption {
             while (offset < block.end()) {
                 long sent = head(block, offset);
                 adopt(block, offset, theirs);
-                offset = adoptFollowers(block, offset, sent);
+                // Where handlers differ, each recipient counts.
+                offset = theirs.otherKeys().isEmpty() ? adoptFollowers(block, offset, sent)
+                        : offset + Envelope.length(block, offset);
             }
         } catch (MalformedMessageException e) {
             throw new MalformedFrameException(String.valueOf(e.getMessage()));
@@ -100,7 +106,7 @@ final class Adoption {
         short sent = Envelope.tag(block, offset);
         short known = theirs.tag(sent);
         boolean foreignKey = keys.isForeign(block, offset, offset + payload, theirs);
-        short tag = foreignKey || (known != PeerMessages.UNKNOWN && isRefused(block, offset, known))
+        short tag = foreignKey || (known != PeerMessages.UNKNOWN && !isHandled(block, offset, known, theirs))
                 ? PeerMessages.UNKNOWN
                 : known;
         Envelope.adopt(block, offset, tag, Envelope.recipient(block, offset));
@@ -108,11 +114,20 @@ final class Adoption {
             checkPayload(block, offset, offset + payload, offset + length);
         } else if (kind == Envelope.MESSAGE || kind == Envelope.SPAWN
                 || kind == Envelope.SET_NAMED_TIMER) { // nobody reads its payload
-            unknown.add(foreignKey ? theirs.name(sent) + " with another @Key" : theirs.name(sent));
+            String name = foreignKey ? theirs.name(sent) + " with another @Key" : theirs.name(sent);
+            if (foreign.mustWait(block, offset, theirs.name(sent), theirs)) {
+                throw new UnreadableMessageException(name);
+            }
+            unknown.add(name);
         } else if (kind == Envelope.ANSWER && block.getByte(offset + payload - 1) == Envelope.ANSWERED) {
             // The domain was upgraded after it was asked. UNKNOWN without a payload would mean that nothing was done.
             block.putByte(offset + payload - 1, length > payload ? Envelope.UNKNOWN : Envelope.INTERRUPTED);
         }
+    }
+
+    private boolean isHandled(Block block, int offset, short tag, PeerMessages theirs) {
+        return !isRefused(block, offset, tag)
+                && (theirs.otherKeys().isEmpty() || !foreign.lacksHandler(block, offset, messages.of(tag), theirs));
     }
 
     /** Whether a guest of another build has sent what guests of this build may not send. */

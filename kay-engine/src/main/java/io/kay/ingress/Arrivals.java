@@ -58,6 +58,7 @@ final class Arrivals {
     /** Those that received answers of the block that is being delivered, in the order of their first answer. */
     private final Set<DomainAnswers.Receiver> collecting = new LinkedHashSet<>();
     private final Adoption adoption;
+    private final ForeignMessages foreign;
     private final Run run = new Run();
 
     /** Messages that follow one another to the same inbox. They are copied together. */
@@ -111,7 +112,8 @@ final class Arrivals {
         this.publisher = new TurnPublisher(routing, new SendProbe());
         this.outbox = publisher.outbox();
         outbox.origin(Origin.ofDomain(from));
-        this.adoption = new Adoption(messages, new KeyArrivals(registry, ingress, seen));
+        this.foreign = new ForeignMessages(registry);
+        this.adoption = new Adoption(messages, new KeyArrivals(registry, ingress, seen), foreign);
     }
 
     /**
@@ -119,6 +121,7 @@ final class Arrivals {
      *
      * @throws MalformedFrameException if a byte is wrong; then it delivers none of them
      * @throws io.kay.JournalException if the journal cannot keep them; it delivers none either
+     * @throws io.kay.link.UnreadableMessageException if one must wait for another build; nor then
      */
     void deliver(Arrival arrival, PeerMessages theirs) {
         Block block = arrival.messages();
@@ -232,7 +235,10 @@ final class Arrivals {
             Envelope.adopt(block, offset, tag, to);
         }
         if (tag == PeerMessages.UNKNOWN) {
-            routing.unrouted().unknown(to, adoption.nextUnknown());
+            String name = adoption.nextUnknown();
+            if (!foreign.isForNobody(to)) {
+                routing.unrouted().unknown(to, name);
+            }
             return;
         }
         MessageType type = messages.of(tag);

@@ -76,6 +76,9 @@ public final class Asks {
         Input asked = ingress.encode(Envelope.QUESTION, birth, question);
         Throwable paused = expiry.refusal(birth.to(), birth.type());
         Throwable refused = paused == null ? refusal(asked.to(), asked.type(), question) : paused;
+        if (refused == null) { // the receiver answers a question that it cannot read, but such a birth would wait
+            refused = ingress.unreadable(Id.domain(birth.to()), birth.to(), birth.type());
+        }
         return refused != null ? questions.refused(refused) : submit(birth, asked, timeout);
     }
 

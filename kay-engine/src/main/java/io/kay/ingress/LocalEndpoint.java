@@ -2,6 +2,7 @@ package io.kay.ingress;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -148,6 +149,11 @@ public final class LocalEndpoint implements DomainEndpoint {
     /** The message classes of the system, by tag. */
     public MessageTypes messages() {
         return registry.messages();
+    }
+
+    @Override
+    public void otherBuilds(Map<Integer, PeerMessages> byDomain) {
+        ingress.otherBuilds(byDomain);
     }
 
     @Override

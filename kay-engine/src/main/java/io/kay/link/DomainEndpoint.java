@@ -1,5 +1,6 @@
 package io.kay.link;
 
+import java.util.Map;
 import java.util.function.IntConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ public interface DomainEndpoint {
     default DomainCalls calls() {
         return new DomainCalls();
     }
+
+    /** Tells which domains run on machines with another build, as far as that is known. One thread at a time. */
+    default void otherBuilds(Map<Integer, PeerMessages> byDomain) {}
 
     /**
      * Who is told the number of a domain for which blocks wait. Called by the thread that published a block while none
@@ -76,6 +80,7 @@ public interface DomainEndpoint {
      * @param theirs translates the tags of the sender's build
      * @return false if the domain cannot take them now. The sender must send them again when there is {@link #hasRoom room}
      * @throws MalformedFrameException if a byte is wrong; no message was delivered
+     * @throws UnreadableMessageException if a message must wait for another build; none was delivered either
      */
     boolean deliver(Arrival arrival, PeerMessages theirs);
 

@@ -1,6 +1,7 @@
 package io.kay.link;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,8 @@ public final class Domains {
 
     private final String machine;
     private final Map<Integer, DomainStreams> here = new ConcurrentHashMap<>();
+    /** The machines that have another build than this one. Under the lock of this object. */
+    private final Map<Machine, PeerMessages> otherBuilds = new HashMap<>();
     /** Written by {@link #update}, read by all threads of links: they may see it late, and are told to look again. */
     private volatile Topology topology = new Topology(Long.MIN_VALUE, List.of(), Map.of());
 
@@ -42,7 +45,25 @@ public final class Domains {
             return false;
         }
         topology = newer;
+        tellBuilds();
         return true;
+    }
+
+    /** Notes that a machine has another build than this one, for as long as it belongs to the topology. */
+    public synchronized void hasOtherBuild(Machine other, PeerMessages theirs) {
+        otherBuilds.put(other, theirs);
+        tellBuilds();
+    }
+
+    private void tellBuilds() {
+        otherBuilds.keySet().retainAll(topology.machines());
+        Map<Integer, PeerMessages> byDomain = new HashMap<>();
+        otherBuilds.forEach((other, theirs) -> topology.domains().forEach((domain, location) -> {
+            if (location.machine().equals(other.name())) {
+                byDomain.put(domain, theirs);
+            }
+        }));
+        here.values().forEach(streams -> streams.endpoint().otherBuilds(byDomain));
     }
 
     public Location location(int domain) {
@@ -59,10 +80,11 @@ public final class Domains {
      *
      * @throws IllegalStateException if the domain has some already
      */
-    public void add(DomainStreams streams) {
+    public synchronized void add(DomainStreams streams) {
         if (here.putIfAbsent(streams.domain(), streams) != null) {
             throw new IllegalStateException("Domain " + streams.domain() + " is connected already");
         }
+        tellBuilds();
     }
 
     @Nullable

@@ -8,6 +8,8 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.kay.guard.Invariants;
 import io.kay.link.Frame.Confirm;
@@ -19,6 +21,8 @@ import io.kay.link.Frame.Open;
  * Any thread.
  */
 public final class Incoming {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
 
     /** How many incarnations of the sender are remembered. What comes from an older one counts as received. */
     private static final int REMEMBERED = 8;
@@ -63,6 +67,11 @@ public final class Incoming {
     /** Whether the last confirmation said nothing, as the streams were held. */
     private boolean silent;
     private boolean expectsGap;
+    /** Volatile: written under the lock of this object, read without it by the thread that looks for room. */
+    private volatile @Nullable Sender unreadable;
+
+    /** One run of the sending domain on one machine. Only another one may send the same frame in another form. */
+    private record Sender(Openings connection, int epoch) {}
 
     /**
      * @param window bytes of user messages that may be on their way
@@ -106,6 +115,9 @@ public final class Incoming {
             skip(run, open.number());
             keep(run, open.number());
             expectsGap = false;
+            if (!new Sender(by, open.sourceEpoch()).equals(unreadable)) {
+                unreadable = null;
+            }
         }
     }
 
@@ -189,7 +201,7 @@ public final class Incoming {
             throw new MalformedFrameException("A frame of " + id + " exceeds the window");
         }
         run = frame.run();
-        if (!isReceived(frame) && !deliver(frame, theirs)) {
+        if (!isReceived(frame) && !deliver(by, frame, theirs)) {
             connection = null;
             return false;
         }
@@ -202,18 +214,26 @@ public final class Incoming {
                 || frame.number() + frame.block().messages() <= before(frame.run()).received;
     }
 
-    private boolean deliver(Messages frame, PeerMessages theirs) {
+    private boolean deliver(Openings by, Messages frame, PeerMessages theirs) {
         long next = expected(frame.run(), frame.number());
         if (frame.number() != next) {
             throw new MalformedFrameException("A frame of " + id + " begins with message " + frame.number()
                     + ", but the next one is " + next);
         }
         Arrival arrival = new Arrival(id, frame.run(), frame.number(), frame.block());
-        boolean delivered = !streamLock.refuses(id.from()) && endpoint.deliver(arrival, theirs);
-        if (delivered) {
-            receive(arrival);
+        try {
+            if (streamLock.refuses(id.from()) || !endpoint.deliver(arrival, theirs)) {
+                return false;
+            }
+        } catch (UnreadableMessageException e) {
+            unreadable = new Sender(by, frame.epoch());
+            LOG.warn("Domain {} cannot read {}, which another version of the application has sent from domain {}. That"
+                    + " message and all that follow it from there wait until one version runs both domains. Finish the"
+                    + " update, or move one of them", id.to(), e.getMessage(), id.from());
+            return false;
         }
-        return delivered;
+        receive(arrival);
+        return true;
     }
 
     private void receive(Arrival arrival) {
@@ -257,7 +277,13 @@ public final class Incoming {
 
     /** Whether the domain can take more of this channel, and may say so. */
     boolean hasRoom() {
-        return !streamLock.isHeld() && !streamLock.refuses(id.from()) && endpoint.hasRoom(id.channel());
+        return !awaitsOtherBuild() && !streamLock.isHeld() && !streamLock.refuses(id.from())
+                && endpoint.hasRoom(id.channel());
+    }
+
+    /** Whether the next frame has a message that this build cannot read. */
+    public boolean awaitsOtherBuild() {
+        return unreadable != null;
     }
 
     /** Whether the sender has to wait for room, or for a confirmation. */

@@ -3,6 +3,7 @@ package io.kay.link;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 import io.kay.message.MessageTypes;
 
@@ -19,11 +20,19 @@ public final class PeerMessages {
     /** Of the classes, by tag of the other build. */
     private final List<String> names;
     private final Map<String, String> otherKeys;
+    /** The tags of this build that the other one has too. */
+    private final boolean[] shared;
 
     private PeerMessages(short[] tags, List<String> names, Map<String, String> otherKeys) {
         this.tags = tags;
         this.names = names;
         this.otherKeys = otherKeys;
+        this.shared = new boolean[IntStream.range(0, tags.length).map(i -> tags[i]).max().orElse(UNKNOWN) + 1];
+        for (short tag : tags) {
+            if (tag != UNKNOWN) {
+                shared[tag] = true;
+            }
+        }
     }
 
     /** The messages of a machine with the same build. */
@@ -66,6 +75,11 @@ public final class PeerMessages {
             throw new MalformedFrameException("The tag " + theirs + " belongs to no message class");
         }
         return tags[theirs];
+    }
+
+    /** Whether the other build reads the messages with a tag of this one. */
+    public boolean reads(short ours) {
+        return ours < shared.length && shared[ours];
     }
 
     /** The name of the class with a tag of the other build, which {@link #tag} has accepted. */

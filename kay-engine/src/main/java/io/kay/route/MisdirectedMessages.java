@@ -98,7 +98,7 @@ public final class MisdirectedMessages {
         warn(to, type);
     }
 
-    /** A message of another build, which this one cannot read, by the name of its class. */
+    /** A message from or to a page of another build, which this one cannot read, by the name of its class. */
     public void unknown(long to, String message) {
         count(to, message, () -> "an unknown " + message);
         warn(Reason.BUILD, () -> message + " is a dead letter: it " + Reason.BUILD.text

@@ -55,6 +55,11 @@ public final class OutsideTimers extends TimerSetter {
     @Override
     Timer set(TimerSpec spec) {
         if (spec.name() != null) {
+            KayException refusal = system.ingress.unreadable(names.home(spec.name()), spec.to(),
+                    system.registry.messages().of(spec.tag()));
+            if (refusal != null) {
+                throw refusal;
+            }
             command(TimerCommand.set(spec, SystemTime.plus(system.ticks().time().now(), spec.interval())));
             return NOT_SET;
         }

@@ -2,7 +2,6 @@ package io.kay.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -272,20 +271,15 @@ class DomainExchangeTest {
 
     /** As while machines are upgraded one after the other. */
     @Test
-    void aMessageThatTheOtherBuildDoesNotKnowIsADeadLetterThatNamesItsClass() {
+    void aMessageThatTheOtherBuildDoesNotKnowIsLeftWithItsSender() {
         Id<Counter> far = born(there, 1);
         wire.forget(Add.class);
 
         here.send(far, new Add(5));
-        here.send(here.all(Counter.class), new Add(5));
 
-        assertThat(total(here, far)).isOne();
-        assertThat(dead).extracting(DeadLetter::type, DeadLetter::recipient, DeadLetter::message)
-                .containsExactly(tuple("Counter", far, "an unknown " + Add.class.getName()),
-                        tuple("Counter", there.here(Counter.class), "an unknown " + Add.class.getName()));
-        assertThat(dead.element()).hasToString(
-                "DeadLetter[type=Counter, recipient=" + far + ", message=an unknown " + Add.class.getName() + "]");
-        assertThat(there.inspector().type("Counter").orElseThrow().counters().dead()).isEqualTo(2);
+        await().untilAsserted(() -> assertThat(wire.unreadable).containsExactly(Add.class.getName()));
+        assertThat(total(there, far)).isOne();
+        assertThat(dead).isEmpty();
     }
 
     @Test

@@ -2,8 +2,10 @@ package io.kay.engine;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -12,11 +14,15 @@ import io.kay.link.Arrival;
 import io.kay.link.Channel;
 import io.kay.link.PeerMessages;
 import io.kay.link.StreamId;
+import io.kay.link.UnreadableMessageException;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
 
 /** Carries blocks between the domains of a test, in one thread and without ever failing. */
 public final class Wire implements AutoCloseable {
+
+    /** The classes for which a receiver has refused a block. Unlike a stream, a wire drops that block. */
+    final Queue<String> unreadable = new ConcurrentLinkedQueue<>();
 
     private final List<LocalEndpoint> gates;
     /** Instead of a class that only the sender's build has. */
@@ -55,8 +61,12 @@ public final class Wire implements AutoCloseable {
         for (Channel channel : Channel.values()) {
             Block block;
             while ((block = from.next(to.domain(), channel)) != null) {
-                to.deliver(new Arrival(new StreamId(from.domain(), to.domain(), channel), 0, 0, block),
-                        messages(from));
+                try {
+                    to.deliver(new Arrival(new StreamId(from.domain(), to.domain(), channel), 0, 0, block),
+                            messages(from));
+                } catch (UnreadableMessageException e) {
+                    unreadable.add(e.getMessage());
+                }
                 from.release(block);
             }
         }

@@ -40,7 +40,7 @@ import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.LinkView;
 import io.kay.message.MessageTypes;
 import io.kay.route.GuestType;
-import io.kay.route.KeySchema;
+import io.kay.route.HandlerLists;
 import io.kay.store.ChunkStorage;
 import io.kay.store.MemoryBudget;
 
@@ -109,7 +109,7 @@ public final class MachineHost implements Host {
     /** Those of the systems: their tags travel. */
     static MessageTypes messages(Collection<ActorTypeDefinition<?>> types, Collection<GuestType> guestTypes) {
         return new MessageTypes(Stream.concat(types.stream().flatMap(type -> type.handled().stream()),
-                guestTypes.stream().flatMap(type -> type.messages().stream())).toList(), KeySchema.entries(types));
+                guestTypes.stream().flatMap(type -> type.messages().stream())).toList(), HandlerLists.withKeys(types));
     }
 
     static Links links(ClusterSettings settings, MessageTypes messages, long incarnation,

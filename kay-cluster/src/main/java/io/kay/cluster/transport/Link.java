@@ -22,6 +22,7 @@ import io.kay.link.Incoming;
 import io.kay.link.LinkView;
 import io.kay.link.Machine;
 import io.kay.link.Outgoing;
+import io.kay.link.PeerMessages;
 
 /** Keeps this machine connected with another one. Its thread connects, writes, and connects again. */
 final class Link implements AutoCloseable {
@@ -155,8 +156,11 @@ final class Link implements AutoCloseable {
 
     private void use(Greeted greeted) {
         compare(greeted.hello());
-        Exchange exchange = new Exchange(peer.name(), domains,
-                MessageClass.translate(greeted.hello().classes(), classes), bell::ring);
+        PeerMessages theirs = MessageClass.translate(greeted.hello().classes(), classes);
+        if (!greeted.hello().classes().equals(classes)) {
+            domains.hasOtherBuild(peer, theirs);
+        }
+        Exchange exchange = new Exchange(peer.name(), domains, theirs, bell::ring);
         PeerCalls calls = new PeerCalls(peer.name(), greeted.connection().reader().knowsCalls(), domains, bell::ring);
         Session next = new Session(peer.name(), greeted.connection(), exchange, calls, bell, counters);
         session = next;

@@ -1,0 +1,75 @@
+package io.kay.door;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.UnknownMessageException;
+import io.kay.link.PeerMessages;
+import io.kay.message.MessageType;
+import io.kay.route.HandlerLists;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+
+/**
+ * The domains that run on machines with another build. A message that one of them cannot read would wait in its stream,
+ * and hold up all that follow it. So an external sender is refused instead. Immutable; any thread.
+ */
+final class OtherBuilds {
+
+    private final Registry registry;
+    private final Map<Integer, PeerMessages> byDomain;
+
+    OtherBuilds(Registry registry, Map<Integer, PeerMessages> byDomain) {
+        this.registry = registry;
+        this.byDomain = new TreeMap<>(byDomain);
+    }
+
+    /**
+     * Why a message must not be sent; null if it may.
+     *
+     * @param domain that is to take it, or {@link Id#EVERYWHERE}
+     */
+    @Nullable
+    UnknownMessageException refusal(int domain, long to, MessageType type) {
+        if (domain != Id.EVERYWHERE) {
+            return refusalBy(domain, to, type);
+        }
+        if (registry.types(to).length > 0) { // else it is only for pages, which come and go
+            for (int other : byDomain.keySet()) {
+                UnknownMessageException refusal = refusalBy(other, to, type);
+                if (refusal != null) {
+                    return refusal;
+                }
+            }
+        }
+        return null;
+    }
+
+    private @Nullable UnknownMessageException refusalBy(int domain, long to, MessageType type) {
+        PeerMessages theirs = byDomain.get(domain);
+        if (theirs == null || registry.fronts().contains(domain) || reads(theirs, to, type)) {
+            return null;
+        }
+        return new UnknownMessageException("Domain " + domain + " runs on a machine with another version of the"
+                + " application, which cannot read " + type.codec().type().getName() + ". Nothing was sent. Send it"
+                + " again when all machines have one version");
+    }
+
+    private boolean reads(PeerMessages theirs, long to, MessageType type) {
+        if (!theirs.reads(type.tag())) {
+            return false;
+        }
+        if (!theirs.otherKeys().isEmpty()) {
+            for (RegisteredType<?> recipient : registry.types(Id.here(to))) {
+                if (recipient.understands(type) && HandlerLists.lacksHandler(theirs.otherKeys(), recipient.name(),
+                        type.codec().type().getName())) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+}

@@ -12,9 +12,11 @@ public abstract class Product implements Actor<Product> {
     public record Hold(String customer, int count, Answer<Cart.Content> answer) implements Message<Product> {}
     public record Release(int count) implements Message<Product> {}
     public record Sell(int count) implements Message<Product> {}
-    public record Restock(@Formerly("count") long pieces) implements Message<Product> {}
+    public record Restock(int count) implements Message<Product> {}
     public record Read() implements Question<Product, Stock> {}
-    public record Stock(long available, long held, long sold, long revenue) {}
+    public record Stock(long available, long held, long sold) {}
+    public record Tip(int cents) implements Message<Product> {}
+    public record Revenue() implements Question<Product, Long> {}
 
     @Refusal(status = 409) public record OutOfStock(String sku, long available) {
         @Override public String toString() { return "Only " + available + " of " + sku + " are available"; }
@@ -25,6 +27,8 @@ public abstract class Product implements Actor<Product> {
     protected abstract void cents(int value);
     protected abstract Stock stock();
     protected abstract void stock(Stock value);
+    protected abstract long revenue();
+    protected abstract void revenue(long value);
 
     @Spawn void offer(Offer offer) {
         if (offer.cents() < 1 || offer.cents() > 100_000_000 || offer.stock() < 0) {
@@ -46,11 +50,13 @@ public abstract class Product implements Actor<Product> {
 
     @Receive void release(Release release) { change(release.count(), -release.count(), 0); }
     @Receive void sell(Sell sell)          { change(0, -sell.count(), sell.count()); }
-    @Receive void restock(Restock restock) { change(restock.pieces(), 0, 0); }
+    @Receive void restock(Restock restock) { change(restock.count(), 0, 0); }
     @Receive Stock read(Read question)     { return stock(); }
+    @Receive void tip(Tip tip)             { revenue(revenue() + tip.cents()); }
+    @Receive long tell(Revenue question)   { return revenue(); }
 
     private void change(long available, long held, long sold) {
-        stock(new Stock(stock().available() + available, stock().held() + held, stock().sold() + sold,
-                stock().revenue() + sold * cents()));
+        stock(new Stock(stock().available() + available, stock().held() + held, stock().sold() + sold));
+        revenue(revenue() + sold * cents());
     }
 }

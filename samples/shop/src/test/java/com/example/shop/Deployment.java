@@ -3,6 +3,7 @@ package com.example.shop;
 import static com.example.shop.ShopProcess.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,21 +17,27 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import com.example.shop.ShopProcess.Outcome;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import com.example.shop.ShopProcess.Outcome;
 
 /** Plays Kubernetes: each pod is a process with a new name, address and disk, and requests go to the pods in turn. */
 final class Deployment implements AutoCloseable {
 
     record Pod(String name, Process process, String url, Path log, AtomicInteger openRequests) {}
+
+    /** An image, and the settings that its pods get. */
+    private record Template(String classPath, List<String> settings) {}
 
     /** The attempts that had to be repeated. */
     final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -40,6 +47,8 @@ final class Deployment implements AutoCloseable {
     private final List<Pod> serving = new ArrayList<>();
     private final Path folder;
     private final String database;
+    private final Map<String, Template> templates = new HashMap<>();
+    private Template template = new Template(System.getProperty("java.class.path"), List.of());
     private int turn;
 
     Deployment(Path folder, String database) throws IOException {
@@ -54,6 +63,38 @@ final class Deployment implements AutoCloseable {
         add(IntStream.range(0, count).mapToObj(i -> "shop-" + (started.size() + 2 + i)).toList());
     }
 
+    /** New pods prefer these classes to those of the first version, and have these settings. */
+    void update(Path classes, String... settings) {
+        template =
+                new Template(classes + File.pathSeparator + System.getProperty("java.class.path"), List.of(settings));
+    }
+
+    /** Starts a new pod, and returns it when it is ready or its start has failed. */
+    Pod tryAdd() throws IOException {
+        return tryStart("shop-" + (started.size() + 2));
+    }
+
+    /** The same for the container of a killed pod, which has the pod's name and version. */
+    Pod tryRestart(Pod killed) throws IOException {
+        return tryStart(killed.name);
+    }
+
+    private Pod tryStart(String name) throws IOException {
+        started.add(start(name, started.size() + 2));
+        admit(started.getLast());
+        return started.getLast();
+    }
+
+    private void admit(Pod pod) {
+        EVENTUALLY.ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> !pod.process.isAlive() || actuator(pod, "health/readiness").status() == 200);
+        synchronized (this) {
+            if (pod.process.isAlive()) {
+                serving.add(pod);
+            }
+        }
+    }
+
     /** A container that crashes comes back with the name of its pod. */
     void crashAndRestartAll() throws IOException {
         List<Pod> crashed = pods();
@@ -66,13 +107,8 @@ final class Deployment implements AutoCloseable {
             started.add(start(name, started.size() + 2));
         }
         for (Pod pod : started.subList(started.size() - names.size(), started.size())) {
-            EVENTUALLY.ignoreExceptionsInstanceOf(IOException.class).until(() -> {
-                assertThat(pod.process.isAlive()).as("Alive; see %s", pod.log).isTrue();
-                return actuator(pod, "health/readiness").status() == 200;
-            });
-            synchronized (this) {
-                serving.add(pod);
-            }
+            admit(pod);
+            assertThat(pod.process.isAlive()).as("Alive; see %s", pod.log).isTrue();
         }
     }
 
@@ -89,10 +125,11 @@ final class Deployment implements AutoCloseable {
         }
         Path disk = Files.createDirectory(folder.resolve("shop-" + number));
         Path log = folder.resolve("shop-" + number + ".log");
+        Template own = templates.computeIfAbsent(name, _ -> template);
         String bundle = "--spring.ssl.bundle.pem.pods.";
         ProcessBuilder java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Djava.io.tmpdir=" + disk,
-                "-Djdk.net.hosts.file=" + folder.resolve("hosts"), "-cp", System.getProperty("java.class.path"),
+                "-Djdk.net.hosts.file=" + folder.resolve("hosts"), "-cp", own.classPath,
                 ShopApplication.class.getName(), "--spring.profiles.active=pods,kubernetes",
                 "--spring.datasource.url=" + database, "--spring.datasource.username=test",
                 "--spring.datasource.password=test", "--server.address=" + address, "--server.port=" + http,
@@ -102,6 +139,7 @@ final class Deployment implements AutoCloseable {
                 bundle + "keystore.private-key=" + folder.resolve("tls.key"),
                 bundle + "truststore.certificate=" + folder.resolve("ca.crt"), "--shop.hold=5s",
                 "--kay.snapshot.interval=" + (number % 3 == 0 ? "5s" : "1h"));
+        java.command().addAll(own.settings);
         return new Pod(name,
                 java.directory(disk.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start(),
                 "http://" + address + ":" + http, log, new AtomicInteger());
@@ -142,6 +180,11 @@ final class Deployment implements AutoCloseable {
 
     Outcome actuator(Pod pod, String path) throws IOException, InterruptedException {
         return send(pod, "/actuator/" + path, HttpRequest.newBuilder());
+    }
+
+    /** One attempt on one pod. */
+    Outcome postOnce(Pod pod, String path) throws IOException, InterruptedException {
+        return send(pod, path, HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody()));
     }
 
     JsonNode get(String path) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 import org.awaitility.core.ConditionFactory;
@@ -45,12 +46,16 @@ final class ShopProcess implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** Compiles another version of an actor type, which the next start uses. */
-    void replace(Path source) {
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-parameters", "-d", classes().toString(),
-                        "-processor", "io.kay.processor.KayProcessor", source.toString(),
-                        "src/main/java/com/example/shop/ShopApplication.java"))
+    /** Compiles another version of some classes, which the next start uses. */
+    void replace(Path... sources) {
+        compile(classes(), sources);
+    }
+
+    static void compile(Path classes, Path... sources) {
+        List<String> arguments = new ArrayList<>(List.of("-parameters", "-d", classes.toString(), "-processor",
+                "io.kay.processor.KayProcessor", "src/main/java/com/example/shop/ShopApplication.java"));
+        Stream.of(sources).map(Path::toString).forEach(arguments::add);
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .isZero();
     }
 

@@ -4,13 +4,15 @@ import static com.example.shop.ShopProcess.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
-import com.example.shop.ShopProcess.Outcome;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import com.example.shop.ShopProcess.Outcome;
 
 @Timeout(600)
 class UpgradeTests {
@@ -31,13 +33,19 @@ class UpgradeTests {
                 shop.stop();
             }
 
-            shop.replace(Path.of("version-2/Product.java"));
+            String product = Files.readString(Path.of("version-2/Product.java")) // also the message of the timer changes
+                    .replace("Restock(int count)", "Restock(@Formerly(\"count\") long pieces)")
+                    .replace("restock.count()", "restock.pieces()");
+            shop.replace(Files.writeString(folder.resolve("Product.java"), product),
+                    Path.of("version-2/RevenueController.java"));
             shop.start();
 
             assertThat(shop.post("/carts/ann/items?sku=pear&count=3", "3", "")).isEqualTo(added);
             assertThat(shop.post("/carts/ann/checkout", "4", "").body().get("balance").asLong()).isEqualTo(350);
             EVENTUALLY.untilAsserted(() -> assertThat(shop.get("/products/pear").toString())
-                    .isEqualTo("{\"available\":7,\"held\":0,\"sold\":3,\"revenue\":150}"));
+                    .isEqualTo("{\"available\":7,\"held\":0,\"sold\":3}"));
+            assertThat(shop.get("/products/pear/revenue").asLong()).isEqualTo(150);
+            assertThat(shop.log()).contains("count is now called pieces");
             assertThat(shop.get("/actuator/kay/timers").toString()).containsOnlyOnce("\"restock\"");
         }
     }

@@ -26,10 +26,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import com.example.shop.ShopProcess.Outcome;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-
-import com.example.shop.ShopProcess.Outcome;
 
 /** Plays Kubernetes: each pod is a process with a new name, address and disk, and requests go to the pods in turn. */
 final class Deployment implements AutoCloseable {

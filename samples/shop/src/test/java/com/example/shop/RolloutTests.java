@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import com.example.shop.Deployment.Pod;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,8 +20,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
-
-import com.example.shop.Deployment.Pod;
 
 /** Rolls out the second version while customers buy, kills each pod once on the way, and undoes the update. */
 @EnabledIfSystemProperty(named = "test.tier", matches = "soak")

@@ -29,7 +29,7 @@ final class ShopProcess implements AutoCloseable {
 
     record Outcome(int status, JsonNode body) {}
 
-    static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofMinutes(3))
+    static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofMinutes(Long.getLong("shop.wait-minutes", 3)))
             .pollDelay(Duration.ZERO)
             .pollInterval(Duration.ofMillis(50))
             .pollInSameThread()

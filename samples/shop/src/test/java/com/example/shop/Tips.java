@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -17,12 +19,14 @@ import com.example.shop.ShopProcess.Outcome;
 final class Tips implements AutoCloseable {
 
     private static final int PRODUCTS = 24;
-    private static final long PAUSE_NANOS = 500_000_000;
+    private static final long PAUSE_NANOS = 500_000_000 + Long.getLong("shop.pause-millis", 0) * 1_000_000;
 
     /** A tip has no request id, so one that may take effect is not repeated. */
     private record Jar(String sku, AtomicInteger acknowledged, AtomicInteger inDoubt) {}
 
     private final Deployment shop;
+    /** The pods of the first version. */
+    private final Set<Pod> withoutRoute = ConcurrentHashMap.newKeySet();
     private final AtomicInteger refused = new AtomicInteger();
     private final List<Jar> jars = IntStream.range(0, PRODUCTS)
             .mapToObj(number -> new Jar("tipped-" + number, new AtomicInteger(), new AtomicInteger()))
@@ -41,7 +45,7 @@ final class Tips implements AutoCloseable {
 
     private void fill(Jar jar) {
         while (open) {
-            shop.pods().forEach(pod -> tip(jar, pod));
+            shop.pods().stream().filter(pod -> !withoutRoute.contains(pod)).forEach(pod -> tip(jar, pod));
             LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
@@ -51,7 +55,9 @@ final class Tips implements AutoCloseable {
             Outcome outcome = shop.postOnce(pod, "/products/" + jar.sku + "/tips?cents=1");
             if (outcome.status() == 200) {
                 jar.acknowledged.incrementAndGet();
-            } else if (outcome.status() != 404) { // the first version has no such route
+            } else if (outcome.status() == 404) {
+                withoutRoute.add(pod);
+            } else {
                 (outcome.body().path("mayTakeEffect").asBoolean(true) ? jar.inDoubt : refused).incrementAndGet();
             }
         } catch (IOException _) {

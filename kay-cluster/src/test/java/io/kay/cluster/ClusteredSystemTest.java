@@ -82,7 +82,8 @@ class ClusteredSystemTest {
                 ports.stream().map(port -> new InetSocketAddress("127.0.0.1", port + 1)).toList();
         ClusterSettings settings = ClusterSettings.of(NAMES.get(number), NAMES, "127.0.0.1", ports.get(number),
                 new Discovery.Seeds(seeds), directory.resolve(NAMES.get(number))).failover(storage.isPresent());
-        return ClusteredSystem.join(settings, builder(NAMES.get(number)).actorTypes(), ALARMS, storage, Duration.ofSeconds(5),
+        return ClusteredSystem.join(settings, builder(NAMES.get(number)).actorTypes(), ALARMS, storage,
+                Duration.ofSeconds(5),
                 (identity, state) -> build(NAMES.get(number), identity, state));
     }
 
@@ -239,7 +240,9 @@ class ClusteredSystemTest {
         try (Version first = Version.first(directory); Version second = Version.second(directory)) {
             versions.putAll(Map.of("city-0", first, "city-1", first, "city-2", second));
             startAll(Optional.of(directory.resolve("shared")));
-            await().atMost(PATIENCE).until(() -> machines.stream().allMatch(one -> one.table().keyShares().stream().mapToInt(List::size).sum() == 3));
+            await().atMost(PATIENCE)
+                    .until(() -> machines.stream()
+                            .allMatch(one -> one.table().keyShares().stream().mapToInt(List::size).sum() == 3));
             Engine updated = machines.get(2).system();
             Map<Boolean, List<Id<Object>>> own = IntStream.range(0, 32)
                     .mapToObj(key -> updated.findOrSpawn(second.birth("Purse.Open", key)).join())
@@ -252,8 +255,9 @@ class ClusteredSystemTest {
             machines.removeLast().close();
 
             await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(machines.getFirst().table().whyNotRunning(updated.domain()).orElse(""))
-                            .contains("kay.snapshot.discard-fields=Purse.points"));
+                    .untilAsserted(
+                            () -> assertThat(machines.getFirst().table().whyNotRunning(updated.domain()).orElse(""))
+                                    .contains("kay.snapshot.discard-fields=Purse.points"));
             machines.add(join(2, Optional.of(directory.resolve("shared"))));
             machines.getLast().start();
             assertThat(machines.getLast().system().ask(purse, second.question("Purse.Points")).join()).isEqualTo(14);

@@ -146,8 +146,8 @@ class MixedVersionsTest {
 
         killNewPodAndAwaitRefusal("kay.snapshot.discard-fields=Card.limit");
 
-        assertThat(Passbooks.answer(() -> restartNewPod().system()
-                .ask(second.birth("Card.Issue", onNew.key), second.question("Card.Limit")))).isZero();
+        Engine next = restartNewPod().system();
+        assertThat(next.ask(second.birth("Card.Issue", onNew.key), second.question("Card.Limit")).join()).isZero();
     }
 
     @Test
@@ -254,9 +254,10 @@ class MixedVersionsTest {
                 () -> front.send(onOld.id, second.message("Purse.Tip", 1L, 0L)),
                 () -> front.send(onOld.id, second.message("Ringable.Ring")),
                 () -> old.system().send(onNew.id, first.message("Purse.Tip", 1L))))
-                .allSatisfy(call -> assertThatThrownBy(call::run).hasMessageContainingAll("mall.Mall$", "Nothing was sent")
-                        .isInstanceOfSatisfying(UnknownMessageException.class,
-                                e -> assertThat(e.mayTakeEffect()).isFalse()));
+                .allSatisfy(
+                        call -> assertThatThrownBy(call::run).hasMessageContainingAll("mall.Mall$", "Nothing was sent")
+                                .isInstanceOfSatisfying(UnknownMessageException.class,
+                                        e -> assertThat(e.mayTakeEffect()).isFalse()));
         assertThat(List.of(front.ask(onOld.id, second.question("Purse.Points")), front.findOrSpawn(gift),
                 front.ask(gift, second.question("Purse.Cents"))))
                 .allSatisfy(call -> assertThatThrownBy(call::join).hasCauseInstanceOf(UnknownMessageException.class));

@@ -130,7 +130,9 @@ final class Version implements AutoCloseable {
     private Version(Path classes, String without, String... types) throws IOException {
         this.types = List.of(types);
         Path source = Files.write(Files.createDirectories(classes).resolve("Mall.java"),
-                SOURCE.lines().filter(line -> !line.startsWith(without)).map(line -> line.replaceFirst("^[+-]", ""))
+                SOURCE.lines()
+                        .filter(line -> !line.startsWith(without))
+                        .map(line -> line.replaceFirst("^[+-]", ""))
                         .toList());
         String classPath = System.getProperty("java.class.path");
         assertThat(ToolProvider.getSystemJavaCompiler()

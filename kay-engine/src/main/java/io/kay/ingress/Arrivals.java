@@ -112,7 +112,7 @@ final class Arrivals {
         this.publisher = new TurnPublisher(routing, new SendProbe());
         this.outbox = publisher.outbox();
         outbox.origin(Origin.ofDomain(from));
-        this.foreign = new ForeignMessages(registry);
+        this.foreign = new ForeignMessages(registry, !registry.holdsInstances());
         this.adoption = new Adoption(messages, new KeyArrivals(registry, ingress, seen), foreign);
     }
 

@@ -14,9 +14,12 @@ import io.kay.route.Registry;
 final class ForeignMessages {
 
     private final Registry registry;
+    private final boolean front;
 
-    ForeignMessages(Registry registry) {
+    /** @param front whether this is a front, where messages are only for pages */
+    ForeignMessages(Registry registry, boolean front) {
         this.registry = registry;
+        this.front = front;
     }
 
     /** Whether both builds know the class of a message, but only the sender's has a handler in its recipient. */
@@ -51,7 +54,7 @@ final class ForeignMessages {
      */
     boolean mustWait(Block block, int offset, String className, PeerMessages theirs) {
         long to = Envelope.recipient(block, offset);
-        if (!registry.holdsInstances() || Envelope.isFromGuest(block, offset)) {
+        if (front || Envelope.isFromGuest(block, offset)) {
             return false;
         }
         if (Envelope.kind(block, offset) != Envelope.MESSAGE) {

@@ -85,9 +85,10 @@ public final class Backfills {
 
     /** Returns whether it has found any. {@code enclosing} ends the descent into a record that contains itself. */
     private boolean collect(Type type, String prefix, Set<Class<?>> enclosing, Set<String> paths) {
-        Class<?> raw = (type instanceof ParameterizedType generic ? generic.getRawType() : type) instanceof Class<?> plain
-                ? plain
-                : Object.class;
+        Class<?> raw =
+                (type instanceof ParameterizedType generic ? generic.getRawType() : type) instanceof Class<?> plain
+                        ? plain
+                        : Object.class;
         if (!raw.isRecord() && !(raw == owner && prefix.isEmpty())) {
             Type element = element(type);
             return !element.equals(Object.class) && collect(element, prefix, enclosing, paths);

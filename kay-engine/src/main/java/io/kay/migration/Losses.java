@@ -185,7 +185,8 @@ public final class Losses {
         }
         List<String> types = new ArrayList<>(remains.keySet());
         discardTypes.forEach(written -> types.remove(TypeNames.find(written, List.copyOf(remains.keySet()))));
-        types.forEach(type -> findings.add(type + " (" + String.join(", ", remains.getOrDefault(type, Set.of())) + ")"));
+        types.forEach(
+                type -> findings.add(type + " (" + String.join(", ", remains.getOrDefault(type, Set.of())) + ")"));
         if (!findings.isEmpty()) {
             throw new SnapshotException("This version has no place for stored data that a newer version may have"
                     + " written: " + String.join(", ", findings) + ". Nothing was changed. To keep it, run a version"

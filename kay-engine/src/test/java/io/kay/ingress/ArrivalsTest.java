@@ -27,8 +27,10 @@ import io.kay.link.DomainIdentity;
 import io.kay.link.MalformedFrameException;
 import io.kay.link.PeerMessages;
 import io.kay.link.StreamId;
+import io.kay.link.UnreadableMessageException;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.route.OtherDomains;
 
 /** Messages with equal heads take a shorter way. Each of them is still checked, translated and routed. */
 class ArrivalsTest {
@@ -115,7 +117,7 @@ class ArrivalsTest {
             long to = lamps.get(which).bits();
             int way = random.nextInt(20);
             if (way == 0) {
-                append(block, NEW, to, on);
+                append(block, NEW, Id.bits(OtherDomains.FIRST_GUEST, Id.type(to), Id.slot(to), Id.version(to)), on);
                 lost++;
             } else if (way == 1) {
                 append(block, SWITCH, Id.bits(DOMAIN + 2, Id.type(to), Id.slot(to), Id.version(to)), on);
@@ -133,6 +135,18 @@ class ArrivalsTest {
         }
         int deadLetters = lost;
         await().untilAsserted(() -> assertThat(dead).hasSize(deadLetters));
+    }
+
+    @Test
+    void aBlockWithAnUnknownMessageForAnInstanceIsLeftWholeWithItsSender() {
+        Block block = block(2);
+        append(block, SWITCH, lamp.bits(), true);
+        append(block, NEW, lamp.bits(), true);
+
+        assertThatThrownBy(() -> deliver(block)).isInstanceOf(UnreadableMessageException.class);
+
+        assertThat(history(lamp)).isEmpty();
+        assertThat(dead).isEmpty();
     }
 
     @Test

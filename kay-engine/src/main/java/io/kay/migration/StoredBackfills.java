@@ -58,8 +58,11 @@ public final class StoredBackfills {
     }
 
     static Set<String> read(@Nullable SnapshotReader snapshot) {
-        return Stream.ofNullable(snapshot)
-                .flatMap(found -> found.section(SECTION).stream())
+        if (snapshot == null) {
+            return Set.of();
+        }
+        return snapshot.section(SECTION)
+                .stream()
                 .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).lines())
                 .collect(Collectors.toSet());
     }

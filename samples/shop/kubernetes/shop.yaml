@@ -63,7 +63,7 @@ spec:
             preStop: # the Service learns of the end a little later than the pod
               sleep: {seconds: 5}
           resources:
-            requests: {cpu: "1", memory: 1Gi}
+            requests: {cpu: 250m, memory: 1Gi} # an update needs room for five pods: one starts while one still ends
             limits: {memory: 1Gi}
           securityContext:
             allowPrivilegeEscalation: false

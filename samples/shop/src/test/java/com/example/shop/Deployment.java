@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Plays Kubernetes: each pod is a process with a new name, address and disk, and requests go to the pods in turn. */
-final class Deployment implements AutoCloseable {
+final class Deployment implements Shop, AutoCloseable {
 
     record Pod(String name, Process process, String url, Path log, AtomicInteger openRequests) {}
 
@@ -186,11 +186,13 @@ final class Deployment implements AutoCloseable {
         return send(pod, path, HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody()));
     }
 
-    JsonNode get(String path) {
+    @Override
+    public JsonNode get(String path) {
         return EVENTUALLY.until(() -> attempt(path, HttpRequest.newBuilder()), Objects::nonNull).body();
     }
 
-    Outcome post(String path, String key, String json) {
+    @Override
+    public Outcome post(String path, String key, String json) {
         return EVENTUALLY.until(() -> attempt(path, HttpRequest.newBuilder()
                 .header("Idempotency-Key", key)
                 .header("Content-Type", "application/json")

@@ -37,11 +37,11 @@ final class Trade implements AutoCloseable {
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     private final AtomicLong paid = new AtomicLong();
     private final AtomicInteger visits = new AtomicInteger();
-    private final Deployment shop;
+    private final Shop shop;
     private final List<CompletableFuture<Void>> clients;
     private volatile boolean open = true;
 
-    Trade(Deployment shop) {
+    Trade(Shop shop) {
         this.shop = shop;
         this.clients = IntStream.range(0, CLIENTS)
                 .mapToObj(client -> CompletableFuture.runAsync(() -> buy(client), Thread.ofVirtual()::start))

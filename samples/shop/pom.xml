@@ -147,6 +147,15 @@
             <properties>
                 <argLine>-Dtest.tier=soak</argLine>
             </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <!-- KubernetesIT needs the packaged jar. -->
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import io.kay.api.Internal;
@@ -13,7 +14,10 @@ import io.kay.cluster.hosting.MachineHost;
 import io.kay.cluster.hosting.PodHost;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
+import io.kay.link.Incoming;
 import io.kay.link.LinkView;
+import io.kay.link.Location;
+import io.kay.link.StreamId;
 import io.kay.route.GuestType;
 
 /**
@@ -153,6 +157,19 @@ public final class ClusteredSystem implements AutoCloseable {
     @Internal
     public Optional<String> whyEnded() {
         return host.whyEnded();
+    }
+
+    /** {@return the streams to this machine's domains that wait behind a message which its version cannot read} */
+    @Internal
+    public List<StreamId> streamsHeldUp() {
+        Map<Integer, Location> senders = table().topology().domains();
+        return systems().stream()
+                .flatMap(system -> system.streams().incoming().stream())
+                .filter(Incoming::awaitsOtherBuild)
+                .map(Incoming::id)
+                // A front that has ended never opens its stream again.
+                .filter(id -> senders.containsKey(id.from()) && !senders.get(id.from()).machine().isEmpty())
+                .toList();
     }
 
     /**

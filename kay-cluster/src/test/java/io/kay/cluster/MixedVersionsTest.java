@@ -295,6 +295,7 @@ class MixedVersionsTest {
         old.close();
 
         eventually(() -> assertThat(ask(updated, second, onNew, "Purse.Cents")).isOne());
+        assertThat(updated.streamsHeldUp()).isEmpty();
     }
 
     @Test
@@ -307,6 +308,6 @@ class MixedVersionsTest {
     private static void awaitWaiting(ClusteredSystem receiver, Purse sender) {
         Engine domain = receiver.systems().getFirst();
         StreamId stream = new StreamId(sender.domain(), domain.domain(), Channel.USER);
-        eventually(() -> assertThat(domain.streams().incoming(stream).awaitsOtherBuild()).isTrue());
+        eventually(() -> assertThat(receiver.streamsHeldUp()).containsExactly(stream));
     }
 }

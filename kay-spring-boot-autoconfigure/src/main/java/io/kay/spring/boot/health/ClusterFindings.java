@@ -16,6 +16,7 @@ import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterMachine;
 import io.kay.cluster.ClusterTable;
 import io.kay.link.LinkView;
+import io.kay.link.StreamId;
 
 /** Judges what one health check has found, and puts it in words. */
 final class ClusterFindings {
@@ -119,6 +120,15 @@ final class ClusterFindings {
                     + ". Check that it runs, and that both machines reach each other's kay.cluster.port");
         }
         list("disconnected", dead.stream().map(LinkView::machine).toList());
+    }
+
+    void heldUp(List<StreamId> streams) {
+        streams.stream()
+                .map(stream -> "Messages from domain " + stream.from() + " to domain " + stream.to()
+                        + " wait behind one"
+                        + " that this version cannot read. Finish the update, or move one of these domains")
+                .distinct()
+                .forEach(degraded::add);
     }
 
     /** Only a detail: while a majority is left, every request is served. */

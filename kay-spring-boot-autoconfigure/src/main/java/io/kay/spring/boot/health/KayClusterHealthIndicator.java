@@ -25,8 +25,8 @@ import io.kay.guard.Durations;
  * <li>It is down while no majority of the voters is connected, after the cluster has removed this machine, and while a
  * domain that it has taken over is panicked or cannot save its state.</li>
  * <li>It is out of service while the machine joins or leaves, and while its own domain does not run on it.</li>
- * <li>It is {@link #DEGRADED} while any domain does not run, the link to a machine that is up is not connected, or this
- * machine's Raft log cannot be written.</li>
+ * <li>It is {@link #DEGRADED} while any domain does not run, the link to a machine that is up is not connected, messages
+ * wait for another version, or this machine's Raft log cannot be written.</li>
  * </ul>
  * With PostgreSQL, the database takes the place of the voters, and all domains that the pod runs are judged here.
  */
@@ -109,6 +109,7 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
         if (state.isPresent()) { // a removed machine's table is out of date
             findings.domains(table, pauses);
             findings.links(expected.among(clustered.links(), table));
+            findings.heldUp(clustered.streamsHeldUp());
             findings.voters(cluster.voters(), table);
         }
         builder.withDetail("machine", clustered.machine())

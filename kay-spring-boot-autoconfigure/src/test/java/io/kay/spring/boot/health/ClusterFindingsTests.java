@@ -30,7 +30,9 @@ import io.kay.cluster.HostEntry;
 import io.kay.cluster.PodEntry;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.link.Channel;
 import io.kay.link.LinkView;
+import io.kay.link.StreamId;
 
 class ClusterFindingsTests {
 
@@ -64,6 +66,16 @@ class ClusterFindingsTests {
         assertThat(health.getStatus()).isEqualTo(status);
         assertThat((String) health.getDetails().get("reason")).containsSubsequence(reasons);
         return health.getDetails();
+    }
+
+    @Test
+    void messagesThatWaitForAnotherVersionDegrade() {
+        findings.heldUp(List.of(new StreamId(3, 5, Channel.USER)));
+
+        Health health = health(StatusAggregator.getDefault());
+
+        assertThat(health.getStatus()).isNotEqualTo(Status.UP);
+        assertThat(health.getDetails().toString()).contains("from domain 3 to domain 5", "Finish the update");
     }
 
     @Test

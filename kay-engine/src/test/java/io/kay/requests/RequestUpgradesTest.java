@@ -179,6 +179,7 @@ class RequestUpgradesTest {
     private void store(boolean journal, List<Message<Before>> messages) {
         try (ActorSystem system = builder(Before.class, journal).start()) {
             messages.forEach(message -> system.send(new Before.Open("desk"), message));
+            system.stop(Duration.ofMinutes(1)); // close() would store unread what is not handled yet
         }
     }
 

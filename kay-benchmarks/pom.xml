@@ -67,6 +67,10 @@
             <groupId>io.kay</groupId>
             <artifactId>kay-events</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.kay</groupId>
+            <artifactId>kay-bookings</artifactId>
+        </dependency>
         <!-- The benchmarks start servers, and their tests run side by side. -->
         <dependency>
             <groupId>io.kay</groupId>

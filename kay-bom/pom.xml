@@ -55,6 +55,11 @@
             </dependency>
             <dependency>
                 <groupId>io.kay</groupId>
+                <artifactId>kay-bookings</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.kay</groupId>
                 <artifactId>kay-gateway</artifactId>
                 <version>${project.version}</version>
             </dependency>

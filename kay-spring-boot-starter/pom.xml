@@ -74,6 +74,11 @@
                 </dependency>
                 <dependency>
                     <groupId>io.kay</groupId>
+                    <artifactId>kay-bookings</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
                     <artifactId>kay-jdbc</artifactId>
                     <scope>test</scope>
                 </dependency>

@@ -46,6 +46,10 @@
         </dependency>
         <dependency>
             <groupId>io.kay</groupId>
+            <artifactId>kay-bookings</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.kay</groupId>
             <artifactId>kay-spring-boot-inspector</artifactId>
         </dependency>
         <dependency>

@@ -125,7 +125,8 @@ public abstract class Intake implements Actor<Intake> {
         }
     }
 
-    @OnAlarm("pause")
+    /** It always moves or cancels the alarm. The period only makes kay pull it back after a clock that was ahead. */
+    @OnAlarm(value = "pause", every = "30s")
     void pull(World world) {
         pause().cancel();
         busy(true);

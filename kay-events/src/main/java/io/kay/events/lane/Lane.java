@@ -201,7 +201,8 @@ public abstract class Lane implements Actor<Lane> {
         return StoredEvent.parse(end < 0 ? lines : lines.substring(0, end));
     }
 
-    @OnAlarm("pause")
+    /** It always moves or cancels the alarm. The period only makes kay pull it back after a clock that was ahead. */
+    @OnAlarm(value = "pause", every = "30s")
     void wake(World world) {
         if (phase() == Phase.LINGERING) {
             begin(takeTail(), world);

@@ -218,7 +218,8 @@ public abstract class OpenTask implements Actor<OpenTask> {
         }
     }
 
-    @OnAlarm("deadline")
+    /** It always moves or cancels the alarm. The period only makes kay pull it back after a clock that was ahead. */
+    @OnAlarm(value = "deadline", every = "10m")
     Fate wake(World world) {
         if (phase() == Phase.CALLING) {
             call().get().ifPresent(Call::cancel);

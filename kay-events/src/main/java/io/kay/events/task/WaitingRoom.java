@@ -143,7 +143,8 @@ public abstract class WaitingRoom implements Actor<WaitingRoom> {
         }
     }
 
-    @OnAlarm("pause")
+    /** It always moves or cancels the alarm. The period only makes kay pull it back after a clock that was ahead. */
+    @OnAlarm(value = "pause", every = "1s")
     Fate wake(World world) {
         if (tasks().isEmpty()) {
             methods.rooms().close(name(), id());

@@ -6,21 +6,86 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.ActorSystem;
+import io.kay.engine.ActorSystemBuilder;
 
-/** Books at several instances, all or none. */
+/**
+ * Books at several {@link Holdable} instances, all or none. It is a bean in a Spring application. Handlers use a
+ * {@link Booker} instead. Any thread.
+ *
+ * <p>A request id names one booking in the whole system. A call that is repeated with it books nothing more, and gets the
+ * outcome of that booking. So repeat a call that has timed out: its booking goes on. Bad arguments throw at once.
+ */
 public interface Bookings {
 
-    static Bookings of(ActorSystem system) {
-        throw new UnsupportedOperationException();
+    /** The most holds of one booking. */
+    int MAX_HOLDS = 1_000;
+
+    /** The most characters of a request id. */
+    int MAX_REQUEST = 200;
+
+    /**
+     * Adds bookings to a system without Spring, with the {@linkplain BookingSettings#defaults default settings}.
+     *
+     * @param builder of a system, or of a test kit by {@code settings(Bookings::addTo)}
+     */
+    static void addTo(ActorSystemBuilder builder) {
+        BookingSettings.defaults().addTo(builder);
     }
 
+    /**
+     * {@return the bookings of a system}
+     *
+     * @param system to which they were {@linkplain #addTo added}
+     */
+    static Bookings of(ActorSystem system) {
+        return new SystemBookings(system);
+    }
+
+    /**
+     * Holds, and confirms at once if all holds are granted.
+     *
+     * @param request the request id
+     * @param holds what is wanted; those of one address reach it in this order
+     * @return the booking, once all instances have confirmed. It fails with a {@link io.kay.RefusedException} of
+     *         {@link Declined} or {@link PartlyConfirmed}, or with a {@link io.kay.RequestConflictException} if the request
+     *         id was used with other holds
+     */
     CompletableFuture<Booking> allOrNone(String request, List<Hold> holds);
 
+    /**
+     * Holds until {@link #confirm}, {@link #release} or a deadline.
+     *
+     * @param request the request id
+     * @param holds what is wanted; those of one address reach it in this order
+     * @param duration from the last vote to the deadline, 1 ms to 365 days
+     * @return the booking, once all holds are granted; for a repetition, as it is by then. It fails as that of
+     *         {@link #allOrNone} does
+     */
     CompletableFuture<Booking> hold(String request, List<Hold> holds, Duration duration);
 
+    /**
+     * Confirms a booking that is held. Doing so again changes nothing.
+     *
+     * @param request the request id of the booking
+     * @return the booking, once all instances have confirmed. It fails with a {@link io.kay.RefusedException} of
+     *         {@link NotHeld}, {@link UnknownBooking} or {@link PartlyConfirmed}
+     */
     CompletableFuture<Booking> confirm(String request);
 
+    /**
+     * Releases a booking that is held. One that is released, expired or declined stays as it is.
+     *
+     * @param request the request id of the booking
+     * @return the booking, once all instances have released. It fails with a {@link io.kay.RefusedException} of
+     *         {@link NotHeld} if it is confirmed, or of {@link UnknownBooking}
+     */
     CompletableFuture<Booking> release(String request);
 
+    /**
+     * Looks at a booking, without waiting for its outcome.
+     *
+     * @param request the request id of the booking
+     * @return the booking; empty if there is none, or if its outcome is not kept any more
+     */
     CompletableFuture<Optional<Booking>> find(String request);
 }

@@ -1,15 +1,112 @@
 package io.kay.bookings;
 
+import java.util.List;
+
 import io.kay.World;
 import io.kay.annotation.ActorTrait;
+import io.kay.annotation.OnAlarm;
+import io.kay.annotation.Receive;
+import io.kay.api.Internal;
+import io.kay.bookings.protocol.Participant;
 
-/** The trait of an actor type that can be booked. */
+/**
+ * The trait of an actor type that can be booked. Each hold that {@link #hold} grants is followed by exactly one successful
+ * {@link #confirm} or {@link #release}. The three run as handlers of the instance.
+ *
+ * <p>If one of them throws, the instance is rolled back and nothing panics. What it has sent is withdrawn only under the
+ * failure policy {@code undo}, so check first and send afterwards.
+ *
+ * <p>The trait brings its own state and handlers, whose names begin with {@code kay}.
+ */
 @ActorTrait
-public interface Holdable {
+public interface Holdable extends Participant {
 
+    /**
+     * Sets aside what a hold wants, so that both {@link #confirm} and {@link #release} will succeed. To decline the
+     * booking, throw a {@link io.kay.RefusedException}.
+     *
+     * @param hold what is wanted
+     * @param world of this call
+     */
     void hold(Hold hold, World world);
 
+    /**
+     * Makes a granted hold final. If it throws, it is called again until it succeeds.
+     *
+     * @param hold as it was granted
+     * @param world of this call
+     */
     void confirm(Hold hold, World world);
 
+    /**
+     * Gives back what a granted hold has set aside. If it throws, it is called again until it succeeds.
+     *
+     * @param hold as it was granted
+     * @param world of this call
+     */
     void release(Hold hold, World world);
+
+    /**
+     * {@return a copy of the holds that are granted, and neither confirmed nor released} The oldest is first. The hold
+     * that {@link #hold}, {@link #confirm} or {@link #release} is called with is not among them.
+     */
+    default List<Hold> openHolds() {
+        return new OpenHolds(this).toList();
+    }
+
+    /** {@return whether a hold is open} The instance must not die then. */
+    default boolean hasOpenHolds() {
+        return kayOpenHolds() > 0;
+    }
+
+    /**
+     * For kay.
+     *
+     * @param prepare from a booking
+     * @param world of this call
+     * @return true
+     */
+    @Internal
+    @Receive
+    default boolean kayPrepare(Prepare prepare, World world) {
+        new Participation(this, world).prepare(prepare);
+        return true;
+    }
+
+    /**
+     * For kay.
+     *
+     * @param settle from a booking
+     * @param world of this call
+     * @return true
+     */
+    @Internal
+    @Receive
+    default boolean kaySettle(Settle settle, World world) {
+        new Participation(this, world).settle(settle);
+        return true;
+    }
+
+    /**
+     * For kay.
+     *
+     * @param world of this call
+     */
+    @Internal
+    @OnAlarm("kayHoldCheck")
+    default void kayCheck(World world) {
+        new Participation(this, world).checkOverdue();
+    }
+
+    /**
+     * For kay.
+     *
+     * @param checked about a booking
+     * @param world of this call
+     */
+    @Internal
+    @Receive
+    default void kayChecked(Checked checked, World world) {
+        new Participation(this, world).checked(checked);
+    }
 }

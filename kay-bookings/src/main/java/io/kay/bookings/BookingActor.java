@@ -1,0 +1,557 @@
+package io.kay.bookings;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import io.kay.Actor;
+import io.kay.Alarm;
+import io.kay.Answer;
+import io.kay.Fate;
+import io.kay.Id;
+import io.kay.IdList;
+import io.kay.KeyedSpawning;
+import io.kay.Message;
+import io.kay.NoSuchInstanceException;
+import io.kay.Question;
+import io.kay.RecordList;
+import io.kay.RefusedException;
+import io.kay.Reply;
+import io.kay.TextList;
+import io.kay.World;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.annotation.OnAlarm;
+import io.kay.annotation.Receive;
+import io.kay.annotation.Spawn;
+import io.kay.bookings.Booking.State;
+import io.kay.bookings.Declined.Kind;
+import io.kay.bookings.protocol.Coordinator;
+import io.kay.bookings.protocol.Participant;
+import io.kay.bookings.protocol.Participant.Prepare;
+import io.kay.bookings.protocol.Participant.Settle;
+import io.kay.bookings.protocol.Participant.Thrown;
+import io.kay.bookings.protocol.Participant.Wanted;
+import io.kay.failure.FailurePolicy;
+import io.kay.failure.HandlerFailedException;
+import io.kay.failure.OnFailure;
+
+/**
+ * One booking. It collects a vote for each part, decides once, and collects an acknowledgement for each part.
+ *
+ * <pre>
+ *              state     decision   the alarm
+ * voting       PENDING   PENDING    asks again, and at last declines
+ * held         HELD      HELD       is the deadline
+ * settling     PENDING   final      asks again
+ * over         final     final      ends the instance
+ * </pre>
+ *
+ * <p>Votes and acknowledgements are messages, which commits deliver once and in order. A failed reply only says why none
+ * will come. It may be lost, so the alarm repeats each question until there is one or the other.
+ */
+@ActorType(name = BookingActor.NAME)
+@OnFailure(FailurePolicy.UNDO)
+abstract class BookingActor implements Actor<BookingActor>, Coordinator {
+
+    static final String NAME = "KayBooking";
+
+    private static final long FIRST_PAUSE_MILLIS = 1_000;
+    /** The period of the alarm. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration GRACE = Duration.ofMinutes(1);
+    /** While a booking is stuck, its callers time out and try again. The oldest are dropped. */
+    private static final int MAX_CALLERS = 1_000;
+    private static final String MISSING = "It does not exist";
+    private static final String SILENT = "It has not answered in time";
+
+    record Open(@Key String request) implements KeyedSpawning<BookingActor> {}
+
+    /** A booker sends it, and hears by messages. Other callers ask, with no booker. */
+    record Book(Plan plan, Id<Booker> booker) implements Question<BookingActor, Outcome> {}
+
+    record Decide(boolean confirm, Id<Booker> booker) implements Question<BookingActor, Outcome> {}
+
+    record Find() implements Question<BookingActor, Optional<Booking>> {}
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Outcome(Booking booking, byte[] refusal) {}
+
+    /** The reply to a {@link Prepare}, or else a {@link Settle}, has failed. */
+    record Hint(int part, boolean preparing, Kind kind, Thrown thrown) implements Message<BookingActor> {
+
+        static Hint of(int part, boolean preparing, Throwable failure) {
+            if (failure instanceof RefusedException refusal && refusal.reason() instanceof Thrown thrown) {
+                return new Hint(part, preparing, thrown.failed() ? Kind.FAILED : Kind.REFUSED, thrown);
+            }
+            Kind kind = switch (failure) {
+                case NoSuchInstanceException _, IllegalArgumentException _ -> Kind.MISSING;
+                case RefusedException _, HandlerFailedException _ -> Kind.FAILED;
+                default -> Kind.NO_ANSWER;
+            };
+            return new Hint(part, preparing, kind,
+                    new Thrown("", 0, true, Texts.shortened(failure.toString()), StoredRefusal.NONE));
+        }
+    }
+
+    enum Step {
+        ASKED, GRANTED, DONE
+    }
+
+    /** Its instance is none until it has voted, if it is addressed by key. Its holds end before the index {@code to}. */
+    record Part(Id<Participant> instance, Step step, int from, int to) {
+
+        Part at(Step next) {
+            return new Part(instance, next, from, to);
+        }
+    }
+
+    record Item(long item, long amount) {}
+
+    record Caller(Answer<Outcome> answer) {}
+
+    private final BookingSettings settings;
+    private final Addresses keys;
+
+    BookingActor(BookingSettings settings, Addresses keys) {
+        this.settings = settings;
+        this.keys = keys;
+    }
+
+    @Key
+    abstract String request();
+
+    abstract State state();
+
+    abstract void state(State value);
+
+    abstract State decision();
+
+    abstract void decision(State value);
+
+    abstract UUID digest();
+
+    abstract void digest(UUID value);
+
+    /** Zero to confirm as soon as all have voted. */
+    abstract long holdMillis();
+
+    abstract void holdMillis(long value);
+
+    abstract Instant deadline();
+
+    abstract void deadline(Instant value);
+
+    abstract RecordList<Part> parts();
+
+    /** For each part; empty for one that is addressed by id. */
+    abstract TextList addresses();
+
+    /** For each hold, until the votes are in. */
+    abstract RecordList<Item> items();
+
+    abstract TextList owners();
+
+    /** The parts whose vote or acknowledgement is missing. */
+    abstract int awaited();
+
+    abstract void awaited(int value);
+
+    /** The sum of the pauses so far. Unlike the clock, it leaves out the time for which this domain was down. */
+    abstract int waitedMillis();
+
+    abstract void waitedMillis(int value);
+
+    abstract RecordList<Caller> callers();
+
+    abstract IdList<Booker> bookers();
+
+    abstract Declined declined();
+
+    abstract void declined(Declined value);
+
+    abstract byte[] refusal();
+
+    abstract void refusal(byte[] value);
+
+    /** What clients may see of why it is stuck or incomplete. */
+    abstract String problem();
+
+    abstract void problem(String value);
+
+    /** The exception behind the problem, for operators. */
+    abstract String failure();
+
+    abstract void failure(String value);
+
+    abstract Alarm alarm();
+
+    // Callers
+
+    @Spawn
+    void open(Open open) {
+        pause();
+    }
+
+    /** Whether it has been born, but has not been told what to book. */
+    private boolean isBlank() {
+        return decision() == State.PENDING && parts().isEmpty();
+    }
+
+    @Receive
+    void book(Book book, Answer<Outcome> answer, World world) {
+        if (isBlank()) {
+            enlist(book.booker(), answer, world);
+            begin(book.plan(), world);
+        } else if (digest().equals(book.plan().digest())) {
+            expireIfDue(world);
+            enlist(book.booker(), answer, world);
+        } else {
+            turnAway(Kind.CONFLICT, "The request id of this booking was used with other holds; use a new one",
+                    book.booker(), answer, world);
+        }
+    }
+
+    @Receive
+    Fate decide(Decide decide, Answer<Outcome> answer, World world) {
+        if (isBlank()) {
+            turnAway(Kind.MISSING, new UnknownBooking(request()).toString(), decide.booker(), answer, world);
+            return Fate.DIE;
+        }
+        expireIfDue(world);
+        if (decision() == State.HELD) {
+            settle(decide.confirm() ? State.CONFIRMED : State.RELEASED, world);
+        } else if (decision() == State.PENDING && decide.confirm()) {
+            holdMillis(0);
+        } else if (decision() == State.PENDING && holdMillis() > 0) {
+            settle(State.RELEASED, world);
+        }
+        enlist(decide.booker(), answer, world);
+        return Fate.LIVE;
+    }
+
+    @Receive
+    Optional<Booking> find(Find find) {
+        return isBlank() ? Optional.empty() : Optional.of(booking());
+    }
+
+    /** Tells a caller the outcome, now or when there is one. A booker that is known has been told, or will be. */
+    private void enlist(Id<Booker> booker, Answer<Outcome> answer, World world) {
+        if (!booker.isNone()) {
+            if (!bookers().contains(booker)) {
+                bookers().add(booker);
+                if (state() != State.PENDING) {
+                    world.send(booker, booking());
+                }
+            }
+        } else if (state() != State.PENDING) {
+            world.answer(answer, new Outcome(booking(), refusal()));
+        } else {
+            if (callers().size() == MAX_CALLERS) {
+                var _ = callers().removeAt(0);
+            }
+            callers().add(new Caller(answer));
+        }
+    }
+
+    private void turnAway(Kind kind, String why, Id<Booker> booker, Answer<Outcome> answer, World world) {
+        var booking = new Booking(request(), State.DECLINED, Instant.EPOCH, Optional.of(new Declined("", 0, why, kind)), "");
+        if (booker.isNone()) {
+            world.answer(answer, new Outcome(booking, StoredRefusal.NONE));
+        } else {
+            world.send(booker, booking);
+        }
+    }
+
+    private Booking booking() {
+        return new Booking(request(), state(), deadline(),
+                state() == State.DECLINED ? Optional.of(declined()) : Optional.empty(), problem());
+    }
+
+    private void announce(State reached, World world) {
+        state(reached);
+        Outcome outcome = new Outcome(booking(), refusal());
+        callers().forEach(caller -> world.answer(caller.answer(), outcome));
+        callers().clear();
+        bookers().forEach(booker -> world.send(booker, outcome.booking()));
+    }
+
+    // Voting
+
+    private void begin(Plan plan, World world) {
+        digest(plan.digest());
+        holdMillis(plan.holdFor().toMillis());
+        for (Plan.Target target : plan.targets()) {
+            int from = items().size();
+            for (Wanted hold : target.holds()) {
+                items().add(new Item(hold.item(), hold.amount()));
+                owners().add(hold.owner());
+            }
+            parts().add(new Part(target.id(), Step.ASKED, from, items().size()));
+            addresses().add(target.address());
+            prepare(parts().size() - 1, target.holds(), world);
+        }
+        awaited(parts().size());
+    }
+
+    private void prepare(int part, List<Wanted> holds, World world) {
+        Duration overdueAfter = settings.voteTimeout().plusMillis(holdMillis()).plus(GRACE);
+        ask(part, new Prepare(Id.of(id()), part, request(), holds, overdueAfter, waitedMillis() > 0), world);
+    }
+
+    private List<Wanted> holdsOf(Part part) {
+        List<Wanted> holds = new ArrayList<>();
+        for (int i = part.from(); i < part.to(); i++) {
+            Item item = items().get(i);
+            holds.add(new Wanted(item.item(), item.amount(), owners().get(i)));
+        }
+        return holds;
+    }
+
+    private void ask(int part, Question<Participant, Boolean> question, World world) {
+        boolean preparing = question instanceof Prepare;
+        Id<Participant> instance = parts().get(part).instance();
+        try {
+            Reply<Boolean> reply = instance.isNone() ? world.ask(keys.read(addresses().get(part)), question, LONGEST_PAUSE)
+                    : world.ask(instance, question, LONGEST_PAUSE);
+            reply.orElseSend(id(), failure -> Hint.of(part, preparing, failure));
+        } catch (IllegalArgumentException impossibleAddress) {
+            world.send(id(), Hint.of(part, preparing, impossibleAddress));
+        }
+    }
+
+    @Receive
+    void granted(Granted granted, World world) {
+        int index = granted.part();
+        if (isOver() || parts().get(index).step() != Step.ASKED) {
+            // The vote is late, or a repeated question has reached the next instance with the key.
+            world.ask(granted.by(), new Settle(Id.of(id()), index, false, false))
+                    .orElseSend(id(), failure -> Hint.of(index, true, failure));
+            return;
+        }
+        Part part = parts().get(index);
+        parts().set(index, new Part(granted.by(), Step.GRANTED, part.from(), part.to()));
+        if (decision() == State.PENDING) {
+            awaited(awaited() - 1);
+            if (isUnanimous()) {
+                allGranted(world);
+            }
+        }
+    }
+
+    private boolean isUnanimous() {
+        return awaited() == 0;
+    }
+
+    private void allGranted(World world) {
+        waitedMillis(0);
+        if (holdMillis() == 0) {
+            settle(State.CONFIRMED, world);
+            return;
+        }
+        conclude(State.HELD);
+        deadline(world.now().plusMillis(holdMillis()));
+        alarm().at(deadline());
+        announce(State.HELD, world);
+    }
+
+    @Receive
+    void hinted(Hint hint, World world) {
+        if (isOver()) {
+            return;
+        }
+        Part part = parts().get(hint.part());
+        if (hint.preparing()) {
+            if (decision() == State.PENDING && part.step() == Step.ASKED && isFinal(hint)) {
+                if (waitedMillis() == 0) { // it was asked once, so it holds nothing
+                    parts().set(hint.part(), part.at(Step.DONE));
+                }
+                decline(hint.part(), hint.kind(), hint.thrown(), world);
+            }
+        } else if (part.step() != Step.DONE && hint.kind() == Kind.MISSING) {
+            settled(new Settled(hint.part(), false), world);
+        } else if (part.step() != Step.DONE) {
+            stuck(hint);
+        }
+    }
+
+    /** Whether the question has failed for good, and not only its reply. */
+    private static boolean isFinal(Hint hint) {
+        return hint.kind() != Kind.NO_ANSWER;
+    }
+
+    private void decline(int part, Kind kind, Thrown thrown, World world) {
+        long item = thrown.actor().isEmpty() ? items().get(parts().get(part).from()).item() : thrown.item();
+        String why = switch (kind) {
+            case REFUSED -> thrown.text();
+            case MISSING -> MISSING;
+            case NO_ANSWER -> SILENT;
+            case FAILED, CONFLICT -> "It has failed";
+        };
+        declined(new Declined(name(part, thrown.actor()), item, why, kind));
+        refusal(thrown.refusal());
+        settle(State.DECLINED, world);
+    }
+
+    private String name(int part, String type) {
+        String address = addresses().get(part);
+        return address.isEmpty() ? (type.isEmpty() ? "Instance" : type) + " " + parts().get(part).instance()
+                : Texts.shortened(address);
+    }
+
+    // Settling
+
+    private void expireIfDue(World world) {
+        if (decision() == State.HELD && !world.now().isBefore(deadline())) {
+            settle(State.EXPIRED, world);
+        }
+    }
+
+    private void conclude(State decided) {
+        decision(decided);
+        items().clear();
+        owners().clear();
+    }
+
+    /** A part that has not voted is released too. Its release follows the question that may still be granted. */
+    private void settle(State decided, World world) {
+        conclude(decided);
+        state(State.PENDING);
+        askToSettle(world);
+    }
+
+    private void askToSettle(World world) {
+        awaited(0);
+        for (int i = 0; i < parts().size(); i++) {
+            Part part = parts().get(i);
+            if (part.step() != Step.DONE) {
+                sendDecision(i, world);
+                if (part.step() == Step.ASKED && isVotingOver()) {
+                    parts().set(i, part.at(Step.DONE)); // callers do not wait for one that may never answer
+                } else {
+                    awaited(awaited() + 1);
+                }
+            }
+        }
+        if (awaited() == 0) {
+            finish(world);
+        } else {
+            pause();
+        }
+    }
+
+    private void sendDecision(int part, World world) {
+        ask(part, new Settle(Id.of(id()), part, isConfirming(), true), world);
+    }
+
+    private boolean isConfirming() {
+        return decision() == State.CONFIRMED || decision() == State.INCOMPLETE;
+    }
+
+    @Receive
+    void settled(Settled settled, World world) {
+        int index = settled.part();
+        if (isOver() || parts().get(index).step() == Step.DONE) {
+            return;
+        }
+        parts().set(index, parts().get(index).at(Step.DONE));
+        if (isConfirming() && !settled.found()) {
+            decision(State.INCOMPLETE);
+            declined(new Declined(name(index, ""), 0, MISSING, Kind.MISSING));
+        }
+        awaited(awaited() - 1);
+        if (awaited() == 0) {
+            finish(world);
+        }
+    }
+
+    private void stuck(Hint hint) {
+        String verb = isConfirming() ? "confirm" : "release";
+        problem(name(hint.part(), hint.thrown().actor())
+                + (hint.kind() == Kind.NO_ANSWER ? " does not answer the request to " : " fails to ") + verb);
+        failure(hint.thrown().text());
+        if (hint.kind() == Kind.NO_ANSWER) { // an instance logs its own exceptions
+            BookingLog.warn("stuck", title() + " is stuck, and goes on trying: " + problem() + ": " + failure(), null);
+        }
+        settings.listener().accept(booking());
+    }
+
+    private void finish(World world) {
+        parts().clear();
+        addresses().clear();
+        failure("");
+        problem(decision() == State.INCOMPLETE ? declined().by() + " has ended before it could confirm" : "");
+        alarm().after(settings.keep());
+        announce(decision(), world);
+        if (state() == State.INCOMPLETE) {
+            BookingLog.warn("incomplete", title() + " is incomplete: " + problem()
+                    + ". Let no instance die while it hasOpenHolds()", null);
+        }
+        settings.listener().accept(booking());
+    }
+
+    private String title() {
+        return "The booking " + Texts.quoted(request());
+    }
+
+    private boolean isOver() {
+        return state() != State.PENDING && state() != State.HELD;
+    }
+
+    @Receive
+    boolean isOver(IsOver question) {
+        return isOver();
+    }
+
+    // Time
+
+    /** It repeats, so that it is pulled back when a clock that was far ahead is corrected. */
+    @OnAlarm(value = "alarm", every = "30s")
+    Fate wake(World world) {
+        if (isOver() || isBlank()) {
+            return Fate.DIE;
+        }
+        if (decision() == State.HELD) {
+            alarm().at(deadline());
+            expireIfDue(world);
+            return Fate.LIVE;
+        }
+        waitedMillis((int) Math.min(Integer.MAX_VALUE, waitedMillis() + pauseMillis()));
+        if (decision() == State.PENDING) {
+            askForVotes(world);
+        } else {
+            askToSettle(world);
+        }
+        return Fate.LIVE;
+    }
+
+    private void askForVotes(World world) {
+        for (int i = 0; i < parts().size(); i++) {
+            Part part = parts().get(i);
+            if (part.step() == Step.ASKED && isVotingOver()) {
+                decline(i, Kind.NO_ANSWER, new Thrown("", 0, true, "", StoredRefusal.NONE), world);
+                return;
+            } else if (part.step() == Step.ASKED) {
+                prepare(i, holdsOf(part), world);
+            }
+        }
+        pause();
+    }
+
+    private boolean isVotingOver() {
+        return waitedMillis() >= settings.voteTimeout().toMillis();
+    }
+
+    private void pause() {
+        alarm().after(Duration.ofMillis(pauseMillis()));
+    }
+
+    /** Each pause is as long as all before it, and one ends with the time for votes. */
+    private long pauseMillis() {
+        long doubled = Math.clamp(waitedMillis(), FIRST_PAUSE_MILLIS, LONGEST_PAUSE.toMillis());
+        return isVotingOver() ? doubled : Math.min(doubled, settings.voteTimeout().toMillis() - waitedMillis());
+    }
+}

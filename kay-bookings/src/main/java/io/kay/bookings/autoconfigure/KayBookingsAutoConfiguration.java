@@ -1,0 +1,102 @@
+package io.kay.bookings.autoconfigure;
+
+import java.util.EnumSet;
+import java.util.Locale;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+
+import io.kay.ActorSystem;
+import io.kay.bookings.Booker;
+import io.kay.bookings.Booking.State;
+import io.kay.bookings.BookingSettings;
+import io.kay.bookings.Bookings;
+import io.kay.bookings.Holdable;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
+import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+
+/** Provides {@link Bookings}, and adds their actor type if the application has something to book. */
+@AutoConfiguration(after = KayAutoConfiguration.class)
+@EnableConfigurationProperties(KayBookingsProperties.class)
+public final class KayBookingsAutoConfiguration {
+
+    KayBookingsAutoConfiguration() {}
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    Bookings kayBookings(ActorSystem system) {
+        return Bookings.of(system);
+    }
+
+    @Bean
+    BookingCounts kayBookingCounts() {
+        return new BookingCounts();
+    }
+
+    /** It comes late, as other customizers may add actor types. */
+    @Bean
+    @Order(Ordered.LOWEST_PRECEDENCE - 1)
+    ActorSystemBuilderCustomizer kayBookingType(KayBookingsProperties properties, BookingCounts counts,
+            Environment environment) {
+        return builder -> {
+            if (books(builder)) {
+                requireCommitsInCluster(environment);
+                BookingSettings.defaults()
+                        .withVoteTimeout(properties.voteTimeout())
+                        .withKeep(properties.keep())
+                        .withListener(counts::add)
+                        .addTo(builder);
+            }
+        };
+    }
+
+    private static boolean books(ActorSystemBuilder builder) {
+        return builder.actorTypes()
+                .stream()
+                .anyMatch(type -> Holdable.class.isAssignableFrom(type.type()) || Booker.class.isAssignableFrom(type.type()));
+    }
+
+    private static void requireCommitsInCluster(Environment environment) {
+        // Spring Boot gives each test slice a property with the name of its bootstrapper.
+        boolean simulated = environment.containsProperty("io.kay.spring.boot.test.KayTestContextBootstrapper");
+        if (!simulated && environment.getProperty("kay.cluster.enabled", Boolean.class, false)
+                && !environment.getProperty("kay.commits.enabled", Boolean.class, false)) {
+            throw new FailureAnalyzedException(
+                    "Bookings in a cluster need commits, or the crash of one pod would leave bookings half done.",
+                    "Set kay.commits.enabled=true, and kay.snapshot.directory or a store in PostgreSQL.");
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static final class Meters {
+
+        @Bean
+        MeterBinder kayBookingMeters(BookingCounts counts) {
+            return registry -> {
+                for (State state : EnumSet.complementOf(EnumSet.of(State.PENDING, State.HELD))) {
+                    FunctionCounter.builder("kay.bookings.ended", counts, counted -> (double) counted.of(state))
+                            .description("Bookings that have ended")
+                            .tag("outcome", state.name().toLowerCase(Locale.ROOT))
+                            .register(registry);
+                }
+                FunctionCounter.builder("kay.bookings.retries", counts, counted -> (double) counted.of(State.PENDING))
+                        .description("Attempts to confirm or release that have failed, and are repeated")
+                        .register(registry);
+            };
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.kay.bookings.protocol;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+import io.kay.Alarm;
+import io.kay.Id;
+import io.kay.Message;
+import io.kay.Question;
+import io.kay.RecordList;
+import io.kay.TextList;
+import io.kay.annotation.ActorTrait;
+import io.kay.failure.Refusal;
+
+/**
+ * An instance, as a booking sees it. A <em>part</em> of a booking is all that it wants of one address.
+ *
+ * <p>The booking asks, as only the handler of a question can be rolled back under both failure policies. The answers say
+ * nothing, as a crash loses them: the instance sends what counts to the {@link Coordinator}.
+ */
+@ActorTrait
+public interface Participant {
+
+    /** One hold of a part. */
+    record Wanted(long item, long amount, String owner) {}
+
+    /**
+     * Asks for all holds of a part, or none.
+     *
+     * @param overdueAfter when a sound booking has long confirmed or released them
+     * @param repeated whether the instance may have granted them already
+     */
+    record Prepare(Id<Coordinator> booking, int part, String request, List<Wanted> holds, Duration overdueAfter,
+            boolean repeated) implements Question<Participant, Boolean> {}
+
+    /** Confirms or releases the holds of a part, if they are open. */
+    record Settle(Id<Coordinator> booking, int part, boolean confirm, boolean acknowledge)
+            implements Question<Participant, Boolean> {}
+
+    /** What the instance has learnt about the booking of an overdue part. */
+    record Checked(Id<Coordinator> booking, int part, boolean over) implements Message<Participant> {}
+
+    /**
+     * A method of the application has thrown.
+     *
+     * @param actor the name of the actor type
+     * @param failed whether it was anything but a refusal; then clients must not see the text
+     * @param refusal the application's own record, if it can be stored
+     */
+    @Refusal
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Thrown(String actor, long item, boolean failed, String text, byte[] refusal) {
+
+        @Override
+        public String toString() {
+            return actor + " has not granted, confirmed or released a hold";
+        }
+    }
+
+    /** A hold in the state of its instance. It is closed if its booking is none. */
+    record Entry(Id<Coordinator> booking, int part, long item, long amount, Instant overdue, short requestLength) {}
+
+    /** In the order in which they were granted. */
+    RecordList<Entry> kayHolds();
+
+    /** For each entry its request id, a space and its owner. */
+    TextList kayHoldTexts();
+
+    /** The number of entries that are not closed. */
+    int kayOpenHolds();
+
+    void kayOpenHolds(int value);
+
+    /** It is set while a hold is open. It fires once, as only such an alarm keeps an instance from idle expiry. */
+    Alarm kayHoldCheck();
+}

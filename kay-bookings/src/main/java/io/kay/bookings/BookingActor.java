@@ -327,9 +327,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     void granted(Granted granted, World world) {
         int index = granted.part();
         if (isOver() || parts().get(index).step() != Step.ASKED) {
-            // The vote is late, or a repeated question has reached the next instance with the key.
-            world.ask(granted.by(), new Settle(Id.of(id()), index, false, false))
-                    .orElseSend(id(), failure -> Hint.of(index, true, failure));
+            releaseStray(granted, world);
             return;
         }
         Part part = parts().get(index);
@@ -340,6 +338,16 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
                 allGranted(world);
             }
         }
+    }
+
+    /**
+     * The vote is late, or a repeated question has reached the next instance with the key. If this release fails, the
+     * instance asks again when the hold is overdue.
+     */
+    private void releaseStray(Granted granted, World world) {
+        int part = granted.part();
+        world.ask(granted.by(), new Settle(Id.of(id()), part, false, false))
+                .orElseSend(id(), failure -> Hint.of(part, true, failure));
     }
 
     private boolean isUnanimous() {
@@ -443,7 +451,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         }
     }
 
-    private void sendDecision(int part, World world) {
+    void sendDecision(int part, World world) {
         ask(part, new Settle(Id.of(id()), part, isConfirming(), true), world);
     }
 

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
@@ -80,18 +79,9 @@ public final class BookingSettings {
                     return type.cast(BookingSettings.this);
                 }
                 // The system is being built, so the builder has all types by now.
-                builder.actorTypes().forEach(BookingSettings::requireHandler);
                 return type.cast(new Addresses(builder.actorTypes()));
             }
         });
-    }
-
-    private static void requireHandler(ActorTypeDefinition<?> type) {
-        if (Booker.class.isAssignableFrom(type.type())
-                && type.handled().stream().noneMatch(codec -> codec.type() == Booking.class)) {
-            throw new IllegalStateException(type.name() + " is a Booker, but would not hear how its bookings end;"
-                    + " add a handler: @Receive void booked(Booking booking, World world)");
-        }
     }
 
     Duration voteTimeout() {

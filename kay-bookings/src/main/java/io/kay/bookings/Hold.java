@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.LimitExceededException;
 
 /**
  * What a booking wants of one instance, such as a seat of a section or money from a wallet. It is immutable. The
@@ -87,12 +88,12 @@ public final class Hold {
      * {@return this hold with another owner}
      *
      * @param value for whom it is wanted, in at most {@value #MAX_OWNER} characters
-     * @throws IllegalArgumentException if it is longer
+     * @throws LimitExceededException if it is longer
      */
     public Hold withOwner(String value) {
         Objects.requireNonNull(value, "The owner of a hold is null; leave out withOwner if there is none");
         if (value.length() > MAX_OWNER) {
-            throw new IllegalArgumentException("The owner of a hold has " + value.length() + " characters; use at most "
+            throw new LimitExceededException("The owner of a hold has " + value.length() + " characters; use at most "
                     + MAX_OWNER + ", such as a customer's number");
         }
         return new Hold(address, item, amount, value, request);

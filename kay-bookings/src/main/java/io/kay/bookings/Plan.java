@@ -14,6 +14,7 @@ import java.util.UUID;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.LimitExceededException;
 import io.kay.bookings.protocol.Participant;
 import io.kay.bookings.protocol.Participant.Wanted;
 
@@ -42,13 +43,14 @@ record Plan(List<Target> targets, Duration holdFor, UUID digest) {
         return of(holds, duration);
     }
 
+    /** Clients bring request ids and holds, and HTTP answers a {@link LimitExceededException} with status 400. */
     static String checked(String request) {
         Objects.requireNonNull(request, "The request id is null; give each booking its own, such as a UUID");
         if (request.isBlank()) {
-            throw new IllegalArgumentException("The request id is blank; give each booking its own, such as a UUID");
+            throw new LimitExceededException("The request id is blank; give each booking its own, such as a UUID");
         }
         if (request.length() > Bookings.MAX_REQUEST) {
-            throw new IllegalArgumentException("The request id has " + request.length() + " characters; use at most "
+            throw new LimitExceededException("The request id has " + request.length() + " characters; use at most "
                     + Bookings.MAX_REQUEST + ", such as a UUID");
         }
         return request;
@@ -57,7 +59,7 @@ record Plan(List<Target> targets, Duration holdFor, UUID digest) {
     private static Plan of(List<Hold> holds, Duration holdFor) {
         Objects.requireNonNull(holds, "The list of holds is null; give at least one hold");
         if (holds.isEmpty() || holds.size() > Bookings.MAX_HOLDS) {
-            throw new IllegalArgumentException("The booking has " + holds.size() + " holds; use 1 to "
+            throw new LimitExceededException("The booking has " + holds.size() + " holds; use 1 to "
                     + Bookings.MAX_HOLDS + ", with an amount for many of one thing");
         }
         Map<Object, Target> targets = new LinkedHashMap<>();

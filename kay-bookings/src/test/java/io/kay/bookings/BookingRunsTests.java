@@ -1,0 +1,33 @@
+package io.kay.bookings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Set;
+
+import org.junit.jupiter.api.Test;
+
+import io.kay.bookings.BookingRun.Seen;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
+
+/** Bookings keep their promises in seeded runs with crashes and moves. */
+class BookingRunsTests {
+
+    @Test
+    void eachBookingIsDoneWhollyOrNotAtAll() {
+        Seeds.of(BookingRunsTests.class, 2, 8, 300).forEach(BookingRun::run);
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void theRunsComeAcrossEachKindOfTrouble() throws IOException {
+        Set<Seen> missing = EnumSet.allOf(Seen.class);
+        for (long seed = 0; seed < 30 && !missing.isEmpty(); seed++) {
+            missing.removeAll(BookingRun.run(seed));
+        }
+        assertThat(missing).isEmpty();
+    }
+}

@@ -1,0 +1,118 @@
+package io.kay.simulation;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.SnapshotSettings;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.file.Disk;
+import io.kay.link.DomainIdentity;
+
+/** Simulated domains with commits that crash, stop and resume on any machine. It needs this package for their disks. */
+public final class CrashingDomains implements AutoCloseable {
+
+    private final Simulation simulation;
+    private final Consumer<ActorSystemBuilder> application;
+    private final Path root;
+    private final List<Domain> domains = new ArrayList<>();
+    private long starts;
+
+    public final class Domain {
+
+        private final int number = domains.size();
+        private final Path directory = root.resolve("domain-" + number);
+        private final SimulatedDisk disk = new SimulatedDisk(directory, simulation.schedule().decisions(), _ -> false);
+        private @Nullable SteppedExecution execution;
+        private @Nullable Engine engine;
+        private int incarnation = 1;
+
+        public Engine engine() {
+            return Objects.requireNonNull(engine);
+        }
+
+        public boolean isUp() {
+            return engine != null;
+        }
+
+        private Engine build() {
+            try {
+                Files.createDirectories(directory);
+                disk.attach();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            execution = simulation.newExecution(disk);
+            ActorSystemBuilder builder = new ActorSystemBuilder().workers(2)
+                    .chunkBytes(4 << 10)
+                    .domain(new DomainIdentity(number, incarnation, ++starts << 20, Map.of()))
+                    .snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false))
+                    .commits(true)
+                    .execution(execution);
+            application.accept(builder);
+            engine = builder.build();
+            return engine;
+        }
+
+        /** Loses all that was not flushed. */
+        public void crash() {
+            disk.detach();
+            disk.losePower(0);
+            Objects.requireNonNull(execution).halt();
+            incarnation++;
+            release();
+            domains.stream().filter(Domain::isUp).forEach(other -> other.engine().endpoint().interrupted(number));
+        }
+
+        /** With a last snapshot, as for a move. */
+        public void stop() {
+            engine().snapshots().orElseThrow().requireLast();
+            release();
+        }
+
+        private void release() {
+            Engine ended = engine();
+            engine = null;
+            ended.close();
+            simulation.remove(Objects.requireNonNull(execution));
+        }
+
+        public void resume(int machine) {
+            Engine built = build();
+            simulation.network().resume(machine, built.endpoint(), built.streams());
+            built.start();
+        }
+    }
+
+    public CrashingDomains(Simulation simulation, int count, Consumer<ActorSystemBuilder> application) throws IOException {
+        this.simulation = simulation;
+        this.application = application;
+        this.root = Files.createTempDirectory("kay-domains").toRealPath();
+        for (int i = 0; i < count; i++) {
+            Domain domain = new Domain();
+            domains.add(domain);
+            Engine built = domain.build();
+            simulation.network().join(built.endpoint(), built.streams());
+            built.start();
+        }
+    }
+
+    public List<Domain> all() {
+        return domains;
+    }
+
+    @Override
+    public void close() throws IOException {
+        domains.stream().filter(Domain::isUp).forEach(Domain::crash);
+        Disk.REAL.deleteTree(root);
+    }
+}

@@ -481,7 +481,8 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         problem(name(hint.part(), hint.thrown().actor())
                 + (hint.kind() == Kind.NO_ANSWER ? " does not answer the request to " : " fails to ") + verb);
         failure(hint.thrown().text());
-        if (hint.kind() == Kind.NO_ANSWER) { // an instance logs its own exceptions
+        // An instance logs its own exceptions, and each move of a domain loses a few replies.
+        if (hint.thrown().actor().isEmpty() && waitedMillis() >= LONGEST_PAUSE.toMillis()) {
             BookingLog.warn("stuck", title() + " is stuck, and goes on trying: " + problem() + ": " + failure(), null);
         }
         settings.listener().accept(booking());
@@ -540,6 +541,8 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         for (int i = 0; i < parts().size(); i++) {
             Part part = parts().get(i);
             if (part.step() == Step.ASKED && isVotingOver()) {
+                BookingLog.warn("silent", title() + " is declined, as " + name(i, "")
+                        + " has not answered within kay.bookings.vote-timeout", null);
                 decline(i, Kind.NO_ANSWER, new Thrown("", 0, true, "", StoredRefusal.NONE), world);
                 return;
             } else if (part.step() == Step.ASKED) {

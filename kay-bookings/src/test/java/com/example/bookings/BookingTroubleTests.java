@@ -14,6 +14,10 @@ import io.kay.bookings.BookingSettings;
 import io.kay.bookings.Bookings;
 import io.kay.bookings.Declined;
 import io.kay.bookings.Hold;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.simulation.MachineClock;
+import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 import java.time.Duration;
 import java.util.Collections;
@@ -69,6 +73,37 @@ class BookingTroubleTests {
             }
         }
         throw new AssertionError("No key lives on the first machine");
+    }
+
+    @Test
+    void retriesGoOnWhenAClockThatWasFarAheadIsCorrected() {
+        Simulation simulation = Simulation.inOrder();
+        MachineClock clock = new MachineClock(simulation);
+        ActorSystemBuilder builder = new ActorSystemBuilder().workers(1).actorType(Wallet.class);
+        Bookings.addTo(builder);
+        try (Engine system = clock.drive(builder).start()) {
+            Bookings bookings = Bookings.of(system);
+            Id<Wallet> wallet = system.spawn(new Wallet.Open(0));
+            system.send(wallet, new Wallet.Break("confirm"));
+            pass(simulation, Duration.ofSeconds(1));
+            clock.wrongBy(Duration.ofDays(365));
+            pass(simulation, Duration.ofSeconds(2));
+            var _ = bookings.allOrNone("r", List.of(Hold.of(wallet)));
+            pass(simulation, Duration.ofSeconds(70));
+
+            clock.wrongBy(Duration.ZERO);
+            system.send(wallet, new Wallet.Break(""));
+            pass(simulation, Duration.ofMinutes(2));
+            assertThat(bookings.find("r").join()).map(Booking::state).contains(Booking.State.CONFIRMED);
+        }
+    }
+
+    private static void pass(Simulation simulation, Duration time) {
+        long end = simulation.time() + time.toNanos();
+        boolean goesOn = true;
+        while (goesOn) {
+            goesOn = simulation.step() || simulation.moveToTimer(end);
+        }
     }
 
     @Test

@@ -269,7 +269,10 @@ final class BookingRun implements Market.Mishaps, AutoCloseable {
                 .as("the money adds up")
                 .isEqualTo(DOMAINS * Purse.START);
         checkBuyers(outcomes);
-        running().forEach(domain -> assertThat(domain.engine().panics()).isEmpty());
+        for (Domain domain : domains.all()) {
+            assertThat(domain.engine().panics()).isEmpty();
+            assertThat(domain.engine().parked().list(1).join()).isEmpty();
+        }
     }
 
     private void checkOutcome(Booking booking) {

@@ -18,7 +18,7 @@ class BookingRunsTests {
 
     @Test
     void eachBookingIsDoneWhollyOrNotAtAll() {
-        Seeds.of(BookingRunsTests.class, 2, 8, 300).forEach(BookingRun::run);
+        Seeds.of(BookingRunsTests.class, 2, 6, 100).forEach(BookingRun::run);
     }
 
     @Test

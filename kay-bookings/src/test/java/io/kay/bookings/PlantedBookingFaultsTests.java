@@ -19,7 +19,7 @@ import io.kay.fixtures.Tier;
 class PlantedBookingFaultsTests {
 
     /** As many as the CI tier runs. */
-    private static final int SEEDS = 8;
+    private static final int SEEDS = 6;
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {

@@ -72,7 +72,8 @@ final class Addresses {
     private static KeyDefinition keyOf(ActorTypeDefinition<?> type) {
         KeyDefinition key = type.key();
         if (key == null) {
-            throw new IllegalArgumentException("A hold addresses " + type.name() + " by a key, but it has none; use an id");
+            throw new IllegalArgumentException(
+                    "A hold addresses " + type.name() + " by a key, but it has none; use an id");
         }
         return key;
     }
@@ -88,7 +89,8 @@ final class Addresses {
         Class<?> keyType = keyOf(type).type();
         String key = address.substring(space + 1);
         return new KeyAddress<>((Class<Participant>) type.type(),
-                keyType.isRecord() ? record(keyType, Arrays.asList(key.split(",", -1)).iterator()) : value(keyType, key));
+                keyType.isRecord() ? record(keyType, Arrays.asList(key.split(",", -1)).iterator())
+                        : value(keyType, key));
     }
 
     private static Object record(Class<?> type, Iterator<String> parts) {

@@ -88,8 +88,8 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
                 return new Hint(part, preparing, thrown.failed() ? Kind.FAILED : Kind.REFUSED, thrown);
             }
             Kind kind = switch (failure) {
-                case NoSuchInstanceException _, IllegalArgumentException _ -> Kind.MISSING;
-                case RefusedException _, HandlerFailedException _ -> Kind.FAILED;
+                case NoSuchInstanceException _,IllegalArgumentException _ -> Kind.MISSING;
+                case RefusedException _,HandlerFailedException _ -> Kind.FAILED;
                 default -> Kind.NO_ANSWER;
             };
             return new Hint(part, preparing, kind,
@@ -102,10 +102,10 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     }
 
     /** Its instance is none until it has voted, if it is addressed by key. Its holds end before the index {@code to}. */
-    record Part(Id<Participant> instance, Step step, int from, int to) {
+    record Part(Id<Participant> instance, Step step, int attempt, int from, int to) {
 
         Part at(Step next) {
-            return new Part(instance, next, from, to);
+            return new Part(instance, next, attempt, from, to);
         }
     }
 
@@ -258,7 +258,8 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     }
 
     private void turnAway(Kind kind, String why, Id<Booker> booker, Answer<Outcome> answer, World world) {
-        var booking = new Booking(request(), State.DECLINED, Instant.EPOCH, Optional.of(new Declined("", 0, why, kind)), "");
+        var booking =
+                new Booking(request(), State.DECLINED, Instant.EPOCH, Optional.of(new Declined("", 0, why, kind)), "");
         if (booker.isNone()) {
             world.answer(answer, new Outcome(booking, StoredRefusal.NONE));
         } else {
@@ -290,7 +291,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
                 items().add(new Item(hold.item(), hold.amount()));
                 owners().add(hold.owner());
             }
-            parts().add(new Part(target.id(), Step.ASKED, from, items().size()));
+            parts().add(new Part(target.id(), Step.ASKED, 0, from, items().size()));
             addresses().add(target.address());
             prepare(parts().size() - 1, target.holds(), world);
         }
@@ -299,7 +300,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     private void prepare(int part, List<Wanted> holds, World world) {
         Duration overdueAfter = settings.voteTimeout().plusMillis(holdMillis()).plus(GRACE);
-        ask(part, new Prepare(Id.of(id()), part, request(), holds, overdueAfter, waitedMillis() > 0), world);
+        ask(part, new Prepare(Id.of(id()), part, request(), holds, overdueAfter, waitedMillis()), world);
     }
 
     private List<Wanted> holdsOf(Part part) {
@@ -315,8 +316,9 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         boolean preparing = question instanceof Prepare;
         Id<Participant> instance = parts().get(part).instance();
         try {
-            Reply<Boolean> reply = instance.isNone() ? world.ask(keys.read(addresses().get(part)), question, LONGEST_PAUSE)
-                    : world.ask(instance, question, LONGEST_PAUSE);
+            Reply<Boolean> reply =
+                    instance.isNone() ? world.ask(keys.read(addresses().get(part)), question, LONGEST_PAUSE)
+                            : world.ask(instance, question, LONGEST_PAUSE);
             reply.orElseSend(id(), failure -> Hint.of(part, preparing, failure));
         } catch (IllegalArgumentException impossibleAddress) {
             world.send(id(), Hint.of(part, preparing, impossibleAddress));
@@ -331,7 +333,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
             return;
         }
         Part part = parts().get(index);
-        parts().set(index, new Part(granted.by(), Step.GRANTED, part.from(), part.to()));
+        parts().set(index, new Part(granted.by(), Step.GRANTED, granted.attempt(), part.from(), part.to()));
         if (decision() == State.PENDING) {
             awaited(awaited() - 1);
             if (isUnanimous()) {
@@ -346,7 +348,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
      */
     private void releaseStray(Granted granted, World world) {
         int part = granted.part();
-        world.ask(granted.by(), new Settle(Id.of(id()), part, false, false))
+        world.ask(granted.by(), new Settle(Id.of(id()), part, granted.attempt(), false, false))
                 .orElseSend(id(), failure -> Hint.of(part, true, failure));
     }
 
@@ -452,7 +454,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     }
 
     void sendDecision(int part, World world) {
-        ask(part, new Settle(Id.of(id()), part, isConfirming(), true), world);
+        ask(part, new Settle(Id.of(id()), part, parts().get(part).attempt(), isConfirming(), true), world);
     }
 
     private boolean isConfirming() {

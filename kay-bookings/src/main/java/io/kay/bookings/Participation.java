@@ -38,20 +38,20 @@ final class Participation {
     }
 
     void prepare(Prepare prepare) {
-        if (prepare.repeated() && open.first(prepare.booking(), prepare.part()) >= 0) {
+        if (prepare.attempt() > 0 && open.first(prepare.booking(), prepare.part()) >= 0) {
             return; // the vote is on its way
         }
         Instant overdue = world.now().plus(prepare.overdueAfter());
         for (Wanted wanted : prepare.holds()) {
             Hold hold = new Hold(open.id(), wanted.item(), wanted.amount(), wanted.owner(), prepare.request());
             grant(hold);
-            open.add(prepare.booking(), prepare.part(), hold, overdue);
+            open.add(prepare.booking(), prepare.part(), prepare.attempt(), hold, overdue);
         }
         Alarm check = instance.kayHoldCheck();
         if (!check.isSet() || overdue.isBefore(check.due())) {
             check.at(overdue);
         }
-        world.send(prepare.booking(), new Coordinator.Granted(prepare.part(), open.id()));
+        world.send(prepare.booking(), new Coordinator.Granted(prepare.part(), prepare.attempt(), open.id()));
     }
 
     private void grant(Hold hold) {
@@ -70,15 +70,16 @@ final class Participation {
 
     void settle(Settle settle) {
         int first = open.first(settle.booking(), settle.part());
+        boolean found = first >= 0 && open.attempt(first) == settle.attempt();
         for (int i = first; i >= 0 && open.isOf(i, settle.booking(), settle.part()); i++) {
-            end(open.close(i), settle.confirm());
+            end(open.close(i), settle.confirm() && found);
         }
         open.compact();
         if (!instance.hasOpenHolds()) {
             instance.kayHoldCheck().cancel();
         }
         if (settle.acknowledge()) {
-            world.send(settle.booking(), new Coordinator.Settled(settle.part(), first >= 0));
+            world.send(settle.booking(), new Coordinator.Settled(settle.part(), found));
         }
     }
 
@@ -140,7 +141,7 @@ final class Participation {
         if (checked.over()) {
             Id<Participant> self = open.id();
             // If the release fails, the next check repeats it.
-            world.ask(self, new Settle(checked.booking(), checked.part(), false, false))
+            world.ask(self, new Settle(checked.booking(), checked.part(), 0, false, false))
                     .orElseSend(self, new Checked(checked.booking(), checked.part(), false));
         }
     }

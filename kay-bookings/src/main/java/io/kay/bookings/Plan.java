@@ -96,14 +96,15 @@ record Plan(List<Target> targets, Duration holdFor, UUID digest) {
 
     private static byte[] bytes(Target target, Wanted hold) {
         int chars = target.address.length() + hold.owner().length();
-        ByteBuffer bytes = ByteBuffer.allocate(3 * Long.BYTES + 2 * Integer.BYTES + chars * Character.BYTES)
+        byte[] bytes = new byte[3 * Long.BYTES + 2 * Integer.BYTES + chars * Character.BYTES];
+        ByteBuffer buffer = ByteBuffer.wrap(bytes)
                 .putLong(target.id.bits())
                 .putLong(hold.item())
                 .putLong(hold.amount())
                 .putInt(target.address.length())
                 .putInt(hold.owner().length());
-        bytes.asCharBuffer().put(target.address).put(hold.owner());
-        return bytes.array();
+        buffer.asCharBuffer().put(target.address).put(hold.owner());
+        return bytes;
     }
 
     private static MessageDigest sha256() {

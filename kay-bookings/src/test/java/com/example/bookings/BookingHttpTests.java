@@ -3,12 +3,9 @@ package com.example.bookings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kay.ActorSystem;
-import io.kay.Id;
-import io.kay.bookings.Bookings;
-import io.kay.bookings.Hold;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+
+import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -17,9 +14,15 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.web.context.WebApplicationContext;
 
+import io.kay.ActorSystem;
+import io.kay.Id;
+import io.kay.bookings.Bookings;
+import io.kay.bookings.Hold;
+
 /** What clients and operators see. */
-@SpringBootTest(properties = {"management.endpoints.web.exposure.include=kay", "management.endpoint.kay.show-values=always",
-        "kay.ask.timeout=1m"})
+@SpringBootTest(
+        properties = {"management.endpoints.web.exposure.include=kay", "management.endpoint.kay.show-values=always",
+                "kay.ask.timeout=1m"})
 @DirtiesContext
 class BookingHttpTests {
 
@@ -61,7 +64,8 @@ class BookingHttpTests {
         var booked = bookings.allOrNone("stuck", List.of(Hold.of(wallet)));
         await().until(() -> meters.get("kay.bookings.retries").functionCounter().count() > 0);
 
-        assertThat(http.get().uri("/actuator/kay/types/KayBooking/find").param("where", "state = PENDING")).hasStatus(200)
+        assertThat(http.get().uri("/actuator/kay/types/KayBooking/find").param("where", "state = PENDING"))
+                .hasStatus(200)
                 .bodyText()
                 .contains("stuck", "fails to confirm", Wallet.SECRET);
         assertThat(bookings.find("stuck").join().orElseThrow().toString()).doesNotContain(Wallet.SECRET);

@@ -2,14 +2,16 @@ package com.example.bookings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
 import io.kay.bookings.Booking;
 import io.kay.bookings.Bookings;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
 
 @KayTest(properties = "kay.bookings.keep=1h")
 class BookingSliceTests {

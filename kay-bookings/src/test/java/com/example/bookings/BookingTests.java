@@ -4,6 +4,18 @@ import static com.example.bookings.Section.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
@@ -18,16 +30,6 @@ import io.kay.bookings.PartlyConfirmed;
 import io.kay.bookings.UnknownBooking;
 import io.kay.failure.FailurePolicy;
 import io.kay.test.ActorTestKit;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cases of docs/bookings.md. */
 @ParameterizedClass
@@ -163,7 +165,8 @@ class BookingTests {
 
         assertThat(bookings.allOrNone("r", twoSeats("ada").reversed()).join()).isEqualTo(calls.getFirst().join());
         assertThat(refusal(bookings.allOrNone("r", twoSeats("bob")))).isInstanceOf(RequestConflictException.class);
-        assertThat(refusal(bookings.hold("r", twoSeats("ada"), TEN_MINUTES))).isInstanceOf(RequestConflictException.class);
+        assertThat(refusal(bookings.hold("r", twoSeats("ada"), TEN_MINUTES)))
+                .isInstanceOf(RequestConflictException.class);
         assertAdaHasTheSeats();
         kay.advance(Duration.ofHours(2));
         assertThat(bookings.find("r").join()).isEmpty();
@@ -280,7 +283,9 @@ class BookingTests {
     @Test
     void manyOpenHoldsEndInAnyOrder() {
         IntStream.range(0, 40)
-                .forEach(i -> bookings.hold("r" + i, List.of(seat("A", i, "żo ë" + i), seat("A", -1 - i, "")), TEN_MINUTES).join());
+                .forEach(i -> bookings
+                        .hold("r" + i, List.of(seat("A", i, "żo ë" + i), seat("A", -1 - i, "")), TEN_MINUTES)
+                        .join());
         IntStream.range(0, 38).forEach(i -> bookings.confirm("r" + i * 7 % 40).join());
 
         assertThat(kay.ask(Section.named("A"), new Section.Held()))

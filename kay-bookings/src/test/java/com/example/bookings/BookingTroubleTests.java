@@ -7,6 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.bookings.Booking;
@@ -19,13 +28,6 @@ import io.kay.engine.Engine;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Instances that do not answer, limits, and bad input. */
 class BookingTroubleTests {
@@ -52,7 +54,8 @@ class BookingTroubleTests {
             assertThat(bookings.find(request).join()).map(Booking::state).contains(Booking.State.PENDING);
             kay.advance(Duration.ofSeconds(1));
             assertThat(bookings.find(request).join().flatMap(Booking::declined))
-                    .contains(new Declined("Instance " + wallet, 0, "It has not answered in time", Declined.Kind.NO_ANSWER));
+                    .contains(new Declined("Instance " + wallet, 0, "It has not answered in time",
+                            Declined.Kind.NO_ANSWER));
 
             kay.advance(Duration.ofSeconds(5));
             kay.network().heal();
@@ -115,7 +118,8 @@ class BookingTroubleTests {
                 bookings.hold("r" + i, Collections.nCopies(1000, credit), Duration.ofMinutes(1)).join();
             }
 
-            assertThatThrownBy(bookings.allOrNone("more", List.of(credit))::join).hasMessageContaining("Too many holds");
+            assertThatThrownBy(bookings.allOrNone("more", List.of(credit))::join)
+                    .hasMessageContaining("Too many holds");
             bookings.release("r0").join();
             assertThat(bookings.allOrNone("again", List.of(credit)).join().state()).isEqualTo(Booking.State.CONFIRMED);
         }
@@ -135,7 +139,8 @@ class BookingTroubleTests {
             refused(() -> Hold.of(Id.<Wallet>none()), "is none");
             refused(() -> Hold.of(kay.system().all(Wallet.class)), "all instances");
             refused(() -> Hold.of((KeyAddress) new KeyAddress<>(Order.class, "x")), "let it implement Holdable");
-            refused(() -> bookings.allOrNone("r", List.of(Hold.of(new KeyAddress<>(Section.class, 7)))), "give it a String");
+            refused(() -> bookings.allOrNone("r", List.of(Hold.of(new KeyAddress<>(Section.class, 7)))),
+                    "give it a String");
             refused(() -> bookings.allOrNone("r", List.of(Hold.of(new KeyAddress<>(Wallet.class, 7)))), "use an id");
             refused(() -> bookings.hold("r", SEAT, Duration.ZERO), "duration is PT0S; use 1 ms to 365 days");
             refused(() -> bookings.hold("r", SEAT, Duration.ofSeconds(Long.MAX_VALUE)), "use 1 ms to 365 days");

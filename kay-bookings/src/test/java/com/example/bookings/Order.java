@@ -1,5 +1,8 @@
 package com.example.bookings;
 
+import java.time.Duration;
+import java.util.List;
+
 import io.kay.Actor;
 import io.kay.Message;
 import io.kay.Question;
@@ -12,8 +15,6 @@ import io.kay.annotation.Spawn;
 import io.kay.bookings.Booker;
 import io.kay.bookings.Booking;
 import io.kay.bookings.Hold;
-import java.time.Duration;
-import java.util.List;
 
 /** Books from its handlers, and notes what it hears. */
 @ActorType
@@ -62,7 +63,8 @@ public abstract class Order implements Actor<Order>, Booker {
 
     @Receive
     void booked(Booking booking) {
-        heard().add(booking.request() + " " + booking.state() + booking.declined().map(no -> " " + no.kind()).orElse(""));
+        heard().add(
+                booking.request() + " " + booking.state() + booking.declined().map(no -> " " + no.kind()).orElse(""));
     }
 
     @Receive

@@ -1,5 +1,8 @@
 package com.example.bookings;
 
+import java.util.List;
+import java.util.Map;
+
 import io.kay.Actor;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
@@ -15,8 +18,6 @@ import io.kay.annotation.Spawn;
 import io.kay.bookings.Hold;
 import io.kay.bookings.Holdable;
 import io.kay.failure.Refusal;
-import java.util.List;
-import java.util.Map;
 
 /** Seats with their owners. A seat that is only held has an empty one. */
 @ActorType

@@ -174,7 +174,10 @@ final class BookingRun implements Market.Mishaps, AutoCloseable {
     }
 
     private void resumeAll() {
-        domains.all().stream().filter(domain -> !domain.isUp()).forEach(domain -> domain.resume(random.nextInt(DOMAINS)));
+        domains.all()
+                .stream()
+                .filter(domain -> !domain.isUp())
+                .forEach(domain -> domain.resume(random.nextInt(DOMAINS)));
     }
 
     private void book() {
@@ -312,7 +315,8 @@ final class BookingRun implements Market.Mishaps, AutoCloseable {
     }
 
     private void checkBuyers(Map<String, State> outcomes) {
-        List<String> heard = buyers.stream().flatMap(buyer -> engine().ask(buyer, new Buyer.Heard()).join().stream()).toList();
+        List<String> heard =
+                buyers.stream().flatMap(buyer -> engine().ask(buyer, new Buyer.Heard()).join().stream()).toList();
         for (String request : requests.keySet()) {
             if (request.startsWith("b")) {
                 State outcome = outcomes.get(request);

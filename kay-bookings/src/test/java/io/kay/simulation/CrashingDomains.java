@@ -93,7 +93,8 @@ public final class CrashingDomains implements AutoCloseable {
         }
     }
 
-    public CrashingDomains(Simulation simulation, int count, Consumer<ActorSystemBuilder> application) throws IOException {
+    public CrashingDomains(Simulation simulation, int count, Consumer<ActorSystemBuilder> application)
+            throws IOException {
         this.simulation = simulation;
         this.application = application;
         this.root = Files.createTempDirectory("kay-domains").toRealPath();

@@ -66,7 +66,8 @@ public final class KayBookingsAutoConfiguration {
     private static boolean books(ActorSystemBuilder builder) {
         return builder.actorTypes()
                 .stream()
-                .anyMatch(type -> Holdable.class.isAssignableFrom(type.type()) || Booker.class.isAssignableFrom(type.type()));
+                .anyMatch(type -> Holdable.class.isAssignableFrom(type.type())
+                        || Booker.class.isAssignableFrom(type.type()));
     }
 
     private static void requireCommitsInCluster(Environment environment) {

@@ -10,12 +10,12 @@ import io.kay.annotation.ActorTrait;
 public interface Coordinator {
 
     /** The vote for a part. It is sent once each time that the holds are granted. */
-    record Granted(int part, Id<Participant> by) implements Message<Coordinator> {}
+    record Granted(int part, int attempt, Id<Participant> by) implements Message<Coordinator> {}
 
     /**
      * The acknowledgement for a part.
      *
-     * @param found whether its holds were open
+     * @param found whether the holds of that attempt were open
      */
     record Settled(int part, boolean found) implements Message<Coordinator> {}
 

@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.kay.Alarm;
 import io.kay.Id;
+import io.kay.IntList;
 import io.kay.Message;
 import io.kay.Question;
 import io.kay.RecordList;
@@ -29,13 +30,18 @@ public interface Participant {
      * Asks for all holds of a part, or none.
      *
      * @param overdueAfter when a sound booking has long confirmed or released them
-     * @param repeated whether the instance may have granted them already
+     * @param attempt zero at first, and greater with each repetition
      */
     record Prepare(Id<Coordinator> booking, int part, String request, List<Wanted> holds, Duration overdueAfter,
-            boolean repeated) implements Question<Participant, Boolean> {}
+            int attempt) implements Question<Participant, Boolean> {}
 
-    /** Confirms or releases the holds of a part, if they are open. */
-    record Settle(Id<Coordinator> booking, int part, boolean confirm, boolean acknowledge)
+    /**
+     * Confirms or releases the holds of a part, if they are open.
+     *
+     * @param attempt the one whose holds may be confirmed. This goes by id, so it can overtake a repeated {@link Prepare}
+     *     by key. What that one is granted must not be confirmed when this is repeated too
+     */
+    record Settle(Id<Coordinator> booking, int part, int attempt, boolean confirm, boolean acknowledge)
             implements Question<Participant, Boolean> {}
 
     /** What the instance has learnt about the booking of an overdue part. */
@@ -59,13 +65,17 @@ public interface Participant {
     }
 
     /** A hold in the state of its instance. It is closed if its booking is none. */
-    record Entry(Id<Coordinator> booking, int part, long item, long amount, Instant overdue, short requestLength) {}
+    record Entry(Id<Coordinator> booking, int part, int attempt, long item, long amount, Instant overdue,
+            short requestLength) {}
 
     /** In the order in which they were granted. */
     RecordList<Entry> kayHolds();
 
     /** For each entry its request id, a space and its owner. */
     TextList kayHoldTexts();
+
+    /** A hash table that finds the first entry of a part. It is empty while the entries are few. */
+    IntList kayHoldIndex();
 
     /** The number of entries that are not closed. */
     int kayOpenHolds();

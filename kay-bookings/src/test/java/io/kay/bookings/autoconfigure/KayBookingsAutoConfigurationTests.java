@@ -34,10 +34,12 @@ class KayBookingsAutoConfigurationTests {
     @Test
     void aClusterNeedsCommits() {
         runner.withPropertyValues("kay.cluster.enabled=true")
-                .run(context -> assertThatThrownBy(() -> customized(context, new ActorSystemBuilder().actorType(Section.class)))
+                .run(context -> assertThatThrownBy(
+                        () -> customized(context, new ActorSystemBuilder().actorType(Section.class)))
                         .hasMessageContaining("Bookings in a cluster need commits"));
         runner.withPropertyValues("kay.cluster.enabled=true", "kay.commits.enabled=true")
-                .run(context -> assertThat(customized(context, new ActorSystemBuilder().actorType(Section.class)).actorTypes())
+                .run(context -> assertThat(
+                        customized(context, new ActorSystemBuilder().actorType(Section.class)).actorTypes())
                         .map(ActorTypeDefinition::name)
                         .containsExactly("Section", "KayBooking"));
     }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.api.Internal;
+import io.kay.index.Explanation;
 import io.kay.query.QuerySource.Scope;
 
 /**
@@ -199,6 +200,12 @@ public final class Query<A> {
     /** {@return the number of matches} */
     public CompletableFuture<Long> count() {
         return derived(groups(List.of(), List.of()), all -> all.getFirst().count());
+    }
+
+    /** {@return whether it uses an index, and how many instances it reads} It runs the query as {@link #count()} does. */
+    public CompletableFuture<Explanation> explain() {
+        return new Query<>(source, new Scope(Condition.always(), scope.domain(), scope.inspecting(), scope.timeout()),
+                selected, order, skip, limit).count().thenCombine(count(), (all, found) -> new Explanation(false, all, found));
     }
 
     /** {@return the rows, and the number of all matches} */

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.index.Explanation;
 import io.kay.query.Group;
 import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
@@ -59,5 +60,10 @@ final class DeferredQueries implements QuerySource {
     @Override
     public CompletableFuture<List<Group>> groups(Scope scope, List<String> by, List<String> of) {
         return rows().groups(scope, by, of);
+    }
+
+    @Override
+    public CompletableFuture<Explanation> explain(Scope scope) {
+        return rows().explain(scope);
     }
 }

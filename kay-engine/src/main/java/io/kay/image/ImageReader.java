@@ -243,7 +243,8 @@ public final class ImageReader {
             messages.answers().convert(partition.store(), type.name());
             open.open(partition, messages, blocks, report);
             partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
-            if (partition.turn().alarms().indexLoaded()) {
+            boolean buildsIndexes = partition.store().indexes().loaded();
+            if (partition.turn().alarms().indexLoaded() || buildsIndexes) {
                 busy.add(partition);
             }
         }

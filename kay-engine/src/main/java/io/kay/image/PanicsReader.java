@@ -72,7 +72,7 @@ final class PanicsReader {
     private void rollBack(InstanceStore store, long id, StateBefore.@Nullable Image before) {
         int row = store.find(id);
         if (before != null && row != InstanceStore.NONE && rolledBack.add(id)) {
-            store.touch(row);
+            store.touchForRollback(row);
             before.restore(store.chunk(row), store.offset(row), store.tails());
         }
     }

@@ -204,8 +204,7 @@ public final class Query<A> {
 
     /** {@return whether it uses an index, and how many instances it reads} It runs the query as {@link #count()} does. */
     public CompletableFuture<Explanation> explain() {
-        return new Query<>(source, new Scope(Condition.always(), scope.domain(), scope.inspecting(), scope.timeout()),
-                selected, order, skip, limit).count().thenCombine(count(), (all, found) -> new Explanation(false, all, found));
+        return source.explain(scope);
     }
 
     /** {@return the rows, and the number of all matches} */

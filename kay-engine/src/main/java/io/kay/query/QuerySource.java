@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.api.Internal;
+import io.kay.index.Explanation;
 
 /** For kay: runs the queries of one actor type. Any thread. */
 @Internal
@@ -70,6 +71,13 @@ public interface QuerySource {
      * @param of the fields to summarise
      */
     CompletableFuture<List<Group>> groups(Scope scope, List<String> by, List<String> of);
+
+    /**
+     * {@return how the matches are found, after counting them}
+     *
+     * @param scope which instances
+     */
+    CompletableFuture<Explanation> explain(Scope scope);
 
     /**
      * Which instances a query reads, and how.

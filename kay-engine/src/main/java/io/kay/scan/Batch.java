@@ -20,11 +20,20 @@ final class Batch {
     private static final int COMPONENT_BYTES = 128;
 
     /** For the values of one column, within one step. */
-    final long[] scratch = new long[ROWS];
+    long[] scratch;
     MemorySegment chunk;
     Tails tails;
     /** Must have room for a growing value before that becomes an object; null if none does. */
     @Nullable HeapAccount heap;
+
+    Batch() {
+        this(ROWS);
+    }
+
+    /** For fewer rows at a time. */
+    Batch(int rows) {
+        scratch = new long[rows];
+    }
 
     /** The value of a field of a row, as in a result. */
     @Nullable

@@ -173,7 +173,7 @@ final class GroupSink extends Sink {
     }
 
     @Override
-    void absorb(Sink other) {
+    void absorbTuples(Sink other) {
         GroupSink from = (GroupSink) other;
         heap.takeOver(from.heap);
         for (List<Map.Entry<Key, Totals>> left = from.removeAll(); !left.isEmpty();) {

@@ -1,5 +1,7 @@
 package io.kay.scan;
 
+import io.kay.index.Explanation;
+
 /**
  * What one domain has found, or several.
  *
@@ -7,4 +9,9 @@ package io.kay.scan;
  * @param found the rows or groups
  * @param next for a walk, the {@code SlotCursor} where it goes on
  */
-record Partial(long total, Sink found, long next) {}
+record Partial(long total, Sink found, long next) {
+
+    Explanation explanation() {
+        return new Explanation(!found.scanned, found.rowsRead, total);
+    }
+}

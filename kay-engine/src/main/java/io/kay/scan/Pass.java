@@ -19,6 +19,7 @@ import io.kay.lifecycle.DutyCycle;
 import io.kay.route.Mailbox;
 import io.kay.route.Operation;
 import io.kay.route.RegisteredType;
+import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.turn.Partition;
 
@@ -28,6 +29,8 @@ import io.kay.turn.Partition;
  * <p>First a marker goes through each inbox, so that earlier messages are handled. Then one reader for each worker
  * takes partition after partition. It reads in slices, one in each turn, and ends one early when a message waits. The
  * result leaves when the commits of all that was read are durable. A plan that inspects needs no markers and no commits.
+ *
+ * <p>If the condition has a {@link Lookup}, each partition decides for itself whether to read its candidates or all rows.
  *
  * @param <S> the sink of one reader
  * @param <R> the result
@@ -44,6 +47,8 @@ final class Pass<S extends BatchSink, R> {
     /** Ends a slice in a simulation too, where no time passes. No batch is faster. */
     private static final long BATCH_NANOS = 250;
     private static final int FIRST_BATCH = 32;
+    /** After so many turns in which the indexes of a partition have not caught up with its writes, it is scanned. */
+    private static final int MOST_WAITS = 32;
     private static final Duration START_POLL = Duration.ofMillis(20);
 
     private final QueryHost host;
@@ -54,6 +59,7 @@ final class Pass<S extends BatchSink, R> {
     private final PassJob<S, R> job;
     private final @Nullable List<Long> ids;
     private final Map<Partition, List<Long>> idsByPartition = new HashMap<>();
+    private final @Nullable Lookup lookup;
     private final SlotCursor from;
     private final List<Partition> partitions;
     private final List<Reader> readers = new ArrayList<>();
@@ -80,6 +86,7 @@ final class Pass<S extends BatchSink, R> {
                 idsByPartition.computeIfAbsent(home, _ -> new ArrayList<>()).add(id);
             }
         }
+        this.lookup = ids == null ? Lookups.of(type, filters.schema(), plan.scope().where()) : null;
         List<Partition> all = host.partitions.of(type);
         boolean walks = plan.kind() == Plan.Kind.WALK;
         this.from = walks && !plan.after().isEmpty()
@@ -209,9 +216,12 @@ final class Pass<S extends BatchSink, R> {
         private final Filter filter;
         /** Volatile: any thread sets it to null when the pass ends. */
         private volatile @Nullable S sink;
-        private final Batch batch = new Batch();
-        private final int[] rows = new int[Batch.ROWS];
+        // Both grow for a scan. The other sources bring few rows at a time.
+        private final Batch batch = new Batch(FIRST_BATCH);
+        private int[] rows = new int[FIRST_BATCH];
         private @Nullable RowSource source;
+        /** Turns that it has waited for the indexes of this partition. */
+        private int waits;
         private int batchRows = FIRST_BATCH;
         private long matches;
         private long waitingSince;
@@ -230,6 +240,7 @@ final class Pass<S extends BatchSink, R> {
             }
             int index = taken.getAndIncrement();
             source = null;
+            waits = 0;
             if (index < partitions.size()) {
                 schedule(partitions.get(index));
             }
@@ -250,15 +261,17 @@ final class Pass<S extends BatchSink, R> {
 
         private void run(Partition partition) {
             try {
-                if (source == null) {
-                    source = open(partition);
-                }
-                if (sink == null || result.isDone()) {
-                    source.close();
+                S found = sink;
+                if (found == null || result.isDone()) {
+                    closeSource();
                     return;
                 }
                 attempt.lease.requireOpen();
-                if (slice(source, pausedRows(partition), partition)) {
+                PausedRows paused = pausedRows(partition);
+                if (source == null) {
+                    source = open(partition, paused, found);
+                }
+                if (source == null || slice(source, paused, found, partition)) {
                     host.courtesy.afterSlice(partition.turn().runner());
                     schedule(partition);
                 } else {
@@ -266,10 +279,14 @@ final class Pass<S extends BatchSink, R> {
                 }
             } catch (Throwable thrown) { // any of them: a query must not panic the system
                 dropSinks();
-                if (source != null) {
-                    source.close();
-                }
+                closeSource();
                 failAfterTurn(partition, thrown);
+            }
+        }
+
+        private void closeSource() {
+            if (source != null) {
+                source.close();
             }
         }
 
@@ -281,13 +298,28 @@ final class Pass<S extends BatchSink, R> {
             }
         }
 
-        private RowSource open(Partition partition) {
-            if (plan.kind() == Plan.Kind.WALK) {
-                return new RowSource.Walk(partition.store(), from.slot(), host.budget.pageBytes());
+        /** Null if it waits for an index to catch up. */
+        private @Nullable RowSource open(Partition partition, PausedRows paused, S found) {
+            InstanceStore store = partition.store();
+            if (ids != null) {
+                return new RowSource.Listed(store, Objects.requireNonNull(idsByPartition.get(partition)));
             }
-            return ids != null
-                    ? new RowSource.Listed(partition.store(), Objects.requireNonNull(idsByPartition.get(partition)))
-                    : new RowSource.Sweep(partition.store(), newestFirst());
+            if (lookup != null && lookup.catchUp(store) && waits++ < MOST_WAITS) {
+                return null;
+            }
+            int[] candidates = lookup == null ? null : lookup.rows(store, paused.ids());
+            found.scanned |= candidates == null;
+            if (plan.kind() == Plan.Kind.WALK) {
+                return new RowSource.Walk(store, from.slot(), host.budget.pageBytes(), candidates);
+            }
+            if (candidates != null) {
+                return RowSource.Listed.inRows(store, candidates);
+            }
+            if (rows.length < Batch.ROWS) {
+                batch.scratch = new long[Batch.ROWS];
+                rows = new int[Batch.ROWS];
+            }
+            return new RowSource.Sweep(store, newestFirst());
         }
 
         /** Enough to fill the sink also if only some match. */
@@ -308,11 +340,7 @@ final class Pass<S extends BatchSink, R> {
         }
 
         /** Returns whether rows are left. */
-        private boolean slice(RowSource unread, PausedRows paused, Partition partition) {
-            S found = sink;
-            if (found == null) {
-                return true;
-            }
+        private boolean slice(RowSource unread, PausedRows paused, S found, Partition partition) {
             long start = host.time.nanoTime();
             DutyCycle cycle = job.dutyCycle();
             long share = cycle != null ? PACED_SLICE_NANOS
@@ -340,6 +368,7 @@ final class Pass<S extends BatchSink, R> {
                 }
                 count = paused.takeOut(batch, rows, count);
                 do {
+                    found.rowsRead += count;
                     int matching = filter.select(batch, rows, count);
                     matches += matching;
                     unread.matched(batch, rows, matching);

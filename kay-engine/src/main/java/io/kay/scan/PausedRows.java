@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 
 import io.kay.PanickedException;
 import io.kay.panic.PanicCase;
@@ -47,6 +48,11 @@ final class PausedRows {
             }
         }
         return new PausedRows(byId);
+    }
+
+    /** An index knows these by what their rows have now, so a lookup has to read all of them. */
+    Set<Long> ids() {
+        return byId.keySet();
     }
 
     /** Takes the paused instances out of a batch, and returns how many rows are left. A failed birth stays out. */

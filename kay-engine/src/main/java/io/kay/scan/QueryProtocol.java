@@ -33,10 +33,12 @@ import io.kay.query.QuerySource.Scope;
 @SuppressWarnings("unchecked") // each reader stands beside its writer
 final class QueryProtocol {
 
-    /** A change of the bytes needs a new name, except for more values at the end of a request, which are ignored. */
+    /** A change of the bytes needs a new name, except for more values at the end of a list, which are ignored. */
     static final String SERVICE = "query/1";
 
     private static final int TERMS_INDEX = 10;
+    /** The values of a response that has found something. Machines of an earlier version omit the last two. */
+    private static final int FOUND_VALUES = 6;
 
     /**
      * How much heap the other domain may take.
@@ -107,17 +109,19 @@ final class QueryProtocol {
 
     /** Empties the sink as it goes. */
     static byte[] response(Partial part, ValueBytes out) {
-        out.beginList(4);
+        out.beginList(FOUND_VALUES);
         out.write("found");
         out.write(part.total());
         out.beginList(part.found().size());
         part.found().drain(out::write);
         out.write(part.next());
+        out.write(part.found().rowsRead);
+        out.write(part.found().scanned);
         return out.toArray();
     }
 
     static byte[] nothingFound() {
-        return ValueBytes.of(List.of("found", 0L, List.of(), AnswerPage.END));
+        return ValueBytes.of(List.of("found", 0L, List.of(), AnswerPage.END, 0L, false));
     }
 
     static byte[] response(Throwable failure) {
@@ -134,7 +138,7 @@ final class QueryProtocol {
     /** What a domain has found; throws its failure. The sink counts each tuple before the next is read. */
     static Partial partial(int domain, byte[] bytes, Sink sink) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        var _ = ValueBytes.enterList(in);
+        boolean explains = ValueBytes.enterList(in) >= FOUND_VALUES;
         if (!"found".equals(ValueBytes.read(in))) {
             throw failure(domain, ValueBytes.read(bytes));
         }
@@ -142,7 +146,10 @@ final class QueryProtocol {
         for (int left = ValueBytes.enterList(in); left > 0; left--) {
             sink.add((List<@Nullable Object>) Objects.requireNonNull(ValueBytes.read(in)));
         }
-        return new Partial(total, sink, (Long) Objects.requireNonNull(ValueBytes.read(in)));
+        long next = (Long) Objects.requireNonNull(ValueBytes.read(in));
+        sink.rowsRead = explains ? (Long) Objects.requireNonNull(ValueBytes.read(in)) : total;
+        sink.scanned = !explains || Objects.equals(ValueBytes.read(in), true);
+        return new Partial(total, sink, next);
     }
 
     private static RuntimeException failure(int domain, List<?> response) {

@@ -1,7 +1,11 @@
 package io.kay.scan;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
@@ -79,6 +83,15 @@ abstract class RowSource {
             this.ids = ids.iterator();
         }
 
+        /** The instances that are in some rows now. They may move before they are read. */
+        static Listed inRows(InstanceStore store, int[] rows) {
+            List<Long> ids = new ArrayList<>(rows.length);
+            for (int row : rows) {
+                ids.add(store.id(row));
+            }
+            return new Listed(store, ids);
+        }
+
         @Override
         int next(Batch batch, int[] rows, int most) {
             if (!ids.hasNext()) {
@@ -98,14 +111,20 @@ abstract class RowSource {
         private static final int STEP = 32;
 
         private final long pageBytes;
+        /** The only slots to read, ascending; null for all. */
+        private final int @Nullable [] candidates;
         private int slot;
         private int matches;
         private long bytes;
         private final List<StateField> growing;
         private boolean atEnd;
 
-        Walk(InstanceStore store, int slot, long mostBytes) {
+        /** Without the rows of candidates, it reads all. */
+        Walk(InstanceStore store, int slot, long mostBytes, int @Nullable [] candidateRows) {
             super(store);
+            this.candidates =
+                    candidateRows == null ? null
+                            : Arrays.stream(candidateRows).map(store::slotOfRow).sorted().toArray();
             this.pageBytes = Math.min(PAGE_BYTES, mostBytes);
             this.slot = slot;
             this.growing = store.layout()
@@ -117,11 +136,12 @@ abstract class RowSource {
 
         @Override
         int next(Batch batch, int[] rows, int most) {
+            slot = nextToRead();
             atEnd = slot >= store.slotLimit();
             if (atEnd || matches >= PAGE_ROWS || bytes >= pageBytes) {
                 return END;
             }
-            int end = Math.min(store.slotLimit(), slot + Math.min(most, STEP));
+            int end = Math.min(store.slotLimit(), slot + (candidates == null ? Math.min(most, STEP) : 1));
             int count = 0;
             for (long read = 0; slot < end && read < pageBytes; slot++) {
                 int row = store.rowOfSlot(slot);
@@ -138,6 +158,14 @@ abstract class RowSource {
                 read += bytes(batch, rows[count - 1]);
             }
             return count;
+        }
+
+        private int nextToRead() {
+            if (candidates == null) {
+                return slot;
+            }
+            int found = Arrays.binarySearch(candidates, slot);
+            return found >= 0 ? slot : ~found < candidates.length ? candidates[~found] : store.slotLimit();
         }
 
         @Override

@@ -28,7 +28,13 @@ abstract class Sink extends BatchSink {
     abstract void add(List<@Nullable Object> tuple);
 
     /** Takes all that a sink like this one has, without a copy of the whole. That one is not used again. */
-    abstract void absorb(Sink other);
+    final void absorb(Sink other) {
+        rowsRead += other.rowsRead;
+        scanned |= other.scanned;
+        absorbTuples(other);
+    }
+
+    abstract void absorbTuples(Sink other);
 
     /** The number of tuples that {@link #drain} will give. */
     abstract int size();

@@ -76,7 +76,7 @@ final class TopSink extends Sink {
     }
 
     @Override
-    void absorb(Sink other) {
+    void absorbTuples(Sink other) {
         TopSink top = (TopSink) other;
         top.stopReading();
         merged.addAll(top.merged);

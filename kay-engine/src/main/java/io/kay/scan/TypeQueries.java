@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.AnswerPage;
 import io.kay.Id;
+import io.kay.index.Explanation;
 import io.kay.link.DomainCalls;
 import io.kay.query.Group;
 import io.kay.query.Ordering;
@@ -87,6 +88,12 @@ final class TypeQueries implements QuerySource {
                 by.stream().<Ordering<?>>map(field -> new Ordering<>(field, false)).toList(), of, List.of(), 0);
         return start(scope, attempt -> run(attempt, plan).thenApply(all -> ((GroupSink) all.found()).groups()),
                 "add a condition, or group by a field with fewer or shorter values");
+    }
+
+    @Override
+    public CompletableFuture<Explanation> explain(Scope scope) {
+        Plan plan = new Plan(Plan.Kind.GROUPS, scope, List.of(), List.of(), List.of(), 0);
+        return start(scope, attempt -> run(attempt, plan).thenApply(Partial::explanation), "give queries more heap");
     }
 
     private <T> CompletableFuture<T> start(Scope scope, QueryRun.Work<T> work, String advice) {

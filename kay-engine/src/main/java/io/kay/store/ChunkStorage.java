@@ -156,7 +156,7 @@ public final class ChunkStorage implements AutoCloseable {
 
     /** Whether it shares a budget in which so many more bytes would leave instances less than 1/32 to grow. */
     public boolean isBudgetNearlyFull(long bytes) {
-        return share != null && share.heldWithOthers() + bytes > machineLimit() / 32 * 23;
+        return share != null && share.heldWithOthers() + bytes > nearlyFull(machineLimit());
     }
 
     /**
@@ -247,6 +247,26 @@ public final class ChunkStorage implements AutoCloseable {
     /** Like {@link #allocate(long)}, for instances and timers: leaves room for messages and copies. */
     public MemorySegment allocateForInstances(long bytes) {
         return allocate(bytes, true);
+    }
+
+    /**
+     * Like {@link #allocateForInstances}, but leaves the instances some room to grow. A system works without its indexes,
+     * so this refusal does not count as one of the limit.
+     */
+    MemorySegment allocateForIndex(long bytes) {
+        if (free(bytes).isEmpty()) {
+            long needed = Math.max(bytes, LARGE_BYTES);
+            long held = allocatedBytes.get() - reservedBytes.get() - copyBytes.get();
+            if (isBudgetNearlyFull(needed)
+                    || ((share == null || share.hasOwnLimit()) && held + needed > nearlyFull(limit()))) {
+                throw noRoom(bytes, machineBytes(), machineLimit(), ", and indexes leave the last 28 % to others");
+            }
+        }
+        return allocateForInstances(bytes);
+    }
+
+    private static long nearlyFull(long limit) {
+        return limit / 32 * 23;
     }
 
     private MemorySegment allocate(long bytes, boolean sparing) {

@@ -47,6 +47,7 @@ public final class InstanceStore implements Rows {
     /** Null if the type has no key. */
     private final @Nullable KeyedRows keys;
     private final AlarmIndex alarms;
+    private final FieldIndexes indexes;
     /** Whether all unused bytes of rows and tails are zero; see {@link Leftovers}. */
     boolean cleared = true;
 
@@ -78,6 +79,17 @@ public final class InstanceStore implements Rows {
      */
     public InstanceStore(ChunkStorage storage, StateLayout layout, int partitionBits, SlotReservations reservations,
             @Nullable KeyFormat keyFormat) {
+        this(storage, layout, partitionBits, reservations, keyFormat, "", List.of());
+    }
+
+    /**
+     * An empty store of instances that may have keys and indexes.
+     *
+     * @param type the name of their type, for the log
+     * @param indexed the names of the fields with an index
+     */
+    public InstanceStore(ChunkStorage storage, StateLayout layout, int partitionBits, SlotReservations reservations,
+            @Nullable KeyFormat keyFormat, String type, List<String> indexed) {
         this.layout = layout;
         this.columnar = layout.columnar();
         this.ahead = columnar ? 0 : Math.min(layout.stride(), CACHE_LINE) - Long.BYTES;
@@ -89,6 +101,10 @@ public final class InstanceStore implements Rows {
         this.alarms = new AlarmIndex(layout, this);
         this.grows = !layout.growing().isEmpty();
         this.keys = keyFormat == null ? null : new KeyedRows(this, keyFormat, new KeyIndex(storage), partitionBits);
+        this.indexes = new FieldIndexes(indexed.stream()
+                .map(name -> new FieldIndex(type, KeyFormat.fields(layout, name).getFirst(), this, this::count, tails,
+                        storage))
+                .toList());
     }
 
     /** The layout of the state in a row. */
@@ -104,6 +120,11 @@ public final class InstanceStore implements Rows {
     /** Where alarms may be due. Whoever overwrites a whole row must have it {@linkplain AlarmIndex#include included}. */
     public AlarmIndex alarms() {
         return alarms;
+    }
+
+    /** The indexes of fields; possibly none. Any thread. */
+    public FieldIndexes indexes() {
+        return indexes;
     }
 
     /** Has each row shown to a reader before it is {@linkplain #remove removed}. */
@@ -168,9 +189,10 @@ public final class InstanceStore implements Rows {
         return deaths;
     }
 
-    /** Bytes taken by rows, slots and growing values. */
+    /** Bytes taken by rows, slots, growing values and indexes. */
     public long bytes() {
-        return rows.bytes() + slots.bytes() + (grows ? tails.bytes() : 0) + (keys == null ? 0 : keys.bytes());
+        return rows.bytes() + slots.bytes() + (grows ? tails.bytes() : 0) + (keys == null ? 0 : keys.bytes())
+                + indexes.bytes();
     }
 
     @Override
@@ -200,6 +222,12 @@ public final class InstanceStore implements Rows {
                 changes.touched.add(row);
             }
         }
+    }
+
+    /** As {@link #touch}, for a row that is about to get an earlier or a blank state, without its setters. */
+    public void touchForRollback(int row) {
+        touch(row);
+        indexes.markRolledBack(row);
     }
 
     /**
@@ -321,6 +349,11 @@ public final class InstanceStore implements Rows {
         return Math.max(NONE, slots.get(localSlot) - 1);
     }
 
+    /** The slot, within this partition, of the instance in a row. */
+    public int slotOfRow(int row) {
+        return localSlot(id(row));
+    }
+
     /** What the {@link SlotMap} has for a slot of this partition. */
     int slotEntry(int localSlot) {
         return slots.get(localSlot);
@@ -343,6 +376,7 @@ public final class InstanceStore implements Rows {
         chunk.set(RowAccess.LONG, offset + StateLayout.ID_OFFSET, id);
         slots.set(localSlot(id), row + 1);
         count = row + 1;
+        indexes.markBorn(row);
         return row;
     }
 
@@ -367,6 +401,7 @@ public final class InstanceStore implements Rows {
             copy(rows.chunk(last), offset(last), rows.chunk(row), offset(row));
             slots.set(localSlot(id(row)), row + 1);
             alarms.include(row);
+            indexes.markMoved(row);
         }
         slots.set(localSlot(id), -Id.version(id));
         count = last;

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.commit.CommitOutput;
+import io.kay.index.IndexMarks;
 import io.kay.state.SlottedPage;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
@@ -26,7 +27,7 @@ import io.kay.state.Tails;
  * <p>A reference holds the class number, starting with 1, in the upper six bits, and the place within the class in the
  * others.
  */
-final class TailStore extends Tails {
+final class TailStore extends Tails implements IndexMarks {
 
     private static final Logger LOG = LoggerFactory.getLogger(TailStore.class);
 
@@ -112,6 +113,11 @@ final class TailStore extends Tails {
     @Override
     protected void touchRow(MemorySegment chunk, long row) {
         instances.touchLate(StateReader.id(chunk, row));
+    }
+
+    @Override
+    public void beforeIndexedWrite(int index, MemorySegment chunk, long row) {
+        instances.indexes().markWritten(index, instances.rowOfSlot(instances.localSlot(chunk, row)));
     }
 
     @Override

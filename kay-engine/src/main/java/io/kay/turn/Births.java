@@ -62,7 +62,7 @@ final class Births {
         boolean unborn = store.unborn(id);
         int row = unborn ? InstanceStore.NONE : store.find(id);
         if (row != InstanceStore.NONE) { // a retry after a panic: the row was left for essential messages
-            store.touch(row);
+            store.touchForRollback(row);
             RowImage.blank(store.layout()).restore(store.chunk(row), store.offset(row), store.tails());
         } else if (!unborn) { // a retry, but an essential message has ended the instance
             turn.counters().dead++;

@@ -120,7 +120,7 @@ final class PanicResolution {
                 .toList();
         turn.forget(resolved.evidence());
         later.forEach(other -> turn.forget(other.evidence()));
-        store.touch(row);
+        store.touchForRollback(row);
         before.image().restore(store.chunk(row), store.offset(row), tails);
         if (fired != AlarmRules.NONE) {
             turn.alarms().rules().advance(fired, store.chunk(row), store.offset(row), turn.dispatcher());

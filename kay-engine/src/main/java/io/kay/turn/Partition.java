@@ -15,6 +15,7 @@ import io.kay.door.Durability;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
 import io.kay.inbox.RetainedBlock;
+import io.kay.index.IndexedType;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -81,8 +82,9 @@ public final class Partition implements Asker {
     private boolean untidy;
     /** Whether a turn has waited for the JIT's preparation. */
     private boolean prepared;
-    /** These spare the turns of other partitions the work for alarms, for timers and for the journal's clock. */
+    /** These spare the turns of other partitions the work for alarms, indexes, timers and the journal's clock. */
     private final boolean hasAlarms;
+    private final boolean hasIndexes;
     private boolean setsTimers;
     private boolean recorded;
 
@@ -95,8 +97,11 @@ public final class Partition implements Asker {
         this.durability = services.sender().durability();
         BlockPool blocks = routing.blocks();
         RegisteredType<?> type = mailbox.type();
+        List<String> indexed = IndexedType.fieldsOf(type.definition());
         this.store = new InstanceStore(services.storage(), type.definition().layout(),
-                Integer.numberOfTrailingZeros(type.mailboxes().size()), type.reservations(), type.keyFormat());
+                Integer.numberOfTrailingZeros(type.mailboxes().size()), type.reservations(), type.keyFormat(),
+                type.name(), indexed);
+        this.hasIndexes = !indexed.isEmpty();
         this.counters = mailbox.counters();
         this.turn = new TurnState(mailbox, store, routing, time, new PartitionTime(timers.ticks()),
                 services.sender().gate());
@@ -239,6 +244,9 @@ public final class Partition implements Asker {
         }
         if (handled == 0 && gate.isUnderWay()) {
             runner.waits();
+        }
+        if (hasIndexes) { // after the clock is read, as this is not what the messages took
+            untidy |= store.indexes().tidy(handled);
         }
         counters.turnNanos += nanos;
         counters.publish(store.count(), store.bytes() + requests.bytes());

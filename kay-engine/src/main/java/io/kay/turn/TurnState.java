@@ -315,7 +315,7 @@ public final class TurnState {
             Tails tails = store.tails();
             StateBefore before = keepBefore(changed);
             tails.forget(before);
-            store.touch(changed);
+            store.touchForRollback(changed);
             before.image().restore(store.chunk(changed), store.offset(changed), tails);
         }
     }

@@ -18,10 +18,11 @@ import com.palantir.javapoet.ClassName;
  * @param key what users call an instance by
  * @param handlers spawnings first; an index here is a handler number
  * @param alarms an index here is the number of an alarm
+ * @param indexed the names of the properties with an index
  */
 record ActorModel(TypeElement type, String label, int partitions, boolean leavesIdOpen, ExecutableElement constructor,
         List<TypeElement> traits, RowLayout rows, Optional<String> inBrowser, Optional<String> fromBrowser,
-        Optional<KeyModel> key, List<Handler> handlers, List<AlarmModel> alarms) {
+        Optional<KeyModel> key, List<Handler> handlers, List<AlarmModel> alarms, List<String> indexed) {
 
     ClassName name() {
         return ClassName.get(type);

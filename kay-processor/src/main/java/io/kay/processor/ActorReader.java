@@ -59,6 +59,7 @@ final class ActorReader {
         Optional<KeyModel> key = keys.read(members, state, handled);
         List<AlarmModel> alarms = new ArrayList<>(new AlarmReader(mirrors, diagnostics, sources).read(members, state));
         new RequestReader(mirrors, diagnostics).check(type, handled, alarms);
+        List<String> indexed = new IndexReader(mirrors, diagnostics, sources).read(type, members, state);
         if (diagnostics.count() > before) {
             return Optional.empty();
         }
@@ -73,7 +74,7 @@ final class ActorReader {
         return rows(type, state, hidden).map(rows -> new ActorModel(type, label(type), partitions,
                 members.leavesIdOpen(), constructors.getFirst(), mirrors.traits(type), rows,
                 mirrors.authority(type, Names.IN_BROWSER),
-                mirrors.authority(type, Names.FROM_BROWSER), key, handled, alarms));
+                mirrors.authority(type, Names.FROM_BROWSER), key, handled, alarms, indexed));
     }
 
     private static String kind(TypeElement type) {

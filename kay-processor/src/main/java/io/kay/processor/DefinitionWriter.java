@@ -64,6 +64,7 @@ final class DefinitionWriter {
             definition.addType(key.write());
         });
         new AlarmWriter(actor, undo).addToDefinition(definition);
+        new IndexWriter(actor).addToDefinition(definition);
         buffers.addToDefinition(definition);
         RequestWriter.addToDefinition(definition, actor.handlers());
         limits.method(actor).ifPresent(definition::addMethod);

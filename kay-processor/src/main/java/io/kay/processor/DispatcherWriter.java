@@ -106,6 +106,7 @@ final class DispatcherWriter {
         if (actor.rows().grows()) {
             constructor.addStatement("self.tails = tails");
         }
+        new IndexWriter(actor).construct(constructor);
         buffers.construct(constructor);
         return constructor.build();
     }

@@ -28,6 +28,7 @@ final class Names {
     static final ClassName FORMERLY = ClassName.get("io.kay.annotation", "Formerly");
     static final ClassName FROM_BROWSER = ClassName.get("io.kay.annotation", "FromBrowser");
     static final ClassName IN_BROWSER = ClassName.get("io.kay.annotation", "InBrowser");
+    static final ClassName INDEX = ClassName.get("io.kay.index", "Index");
     static final ClassName KEY = ClassName.get("io.kay.annotation", "Key");
     static final ClassName LATEST = ClassName.get("io.kay.annotation", "Latest");
     static final ClassName MAX_LENGTH = ClassName.get("io.kay.annotation", "MaxLength");

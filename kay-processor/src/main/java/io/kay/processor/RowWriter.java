@@ -29,12 +29,14 @@ final class RowWriter {
     private final RowCode rowCode;
     private final UndoCode undo;
     private final AlarmWriter alarms;
+    private final IndexWriter indexes;
 
     RowWriter(Mirrors mirrors, ActorModel actor, ElementCodecs elements, UndoCode undo) {
         this.mirrors = mirrors;
         this.actor = actor;
         this.undo = undo;
         this.alarms = new AlarmWriter(actor, undo);
+        this.indexes = new IndexWriter(actor);
         this.qualifier = TypeQualifier.forSubclass(actor.type(), mirrors);
         this.rowCode = new RowCode(actor.rows(), Names.display(actor.type()), elements);
     }
@@ -74,6 +76,7 @@ final class RowWriter {
             row.addField(Names.TAILS, "tails");
         }
         alarms.addToRow(row);
+        indexes.addToRow(row);
         buffers.addToRow(row);
         return row.build();
     }
@@ -146,6 +149,7 @@ final class RowWriter {
         return overriding(method).addParameter(property.shape().type(), "value")
                 .addStatement(requireHere())
                 .addCode(checks.build())
+                .addCode(indexes.mark(property))
                 .addCode(undo.save(property.name()))
                 .addCode(writes.build())
                 .build();

@@ -31,7 +31,8 @@ final class Compiler {
     private static final Path ENGINE_SOURCES = Path.of("..", "kay-engine", "src", "main", "java");
     private static final List<String> CONTRACT =
             List.of("io/kay", "io/kay/annotation", "io/kay/api", "io/kay/guard", "io/kay/state",
-                    "io/kay/message", "io/kay/dispatch", "io/kay/query", "io/kay/upgrade", "io/kay/failure");
+                    "io/kay/message", "io/kay/dispatch", "io/kay/query", "io/kay/index", "io/kay/upgrade",
+                    "io/kay/failure");
 
     /** All warnings but one: that there are annotations which no processor keeps from the others. */
     static final String ALL_WARNINGS = "-Xlint:all,-processing";

@@ -37,6 +37,14 @@ class EmittedJavaTest {
                     + "|code\\.add\\(|(Method|Type|Field|Annotation)Spec\\s*\\.(\\w*[bB]uilder)\\(");
     private static final int LEFT_OUT = 1000;
 
+    private static final String INDEXED = """
+            package p;
+            @io.kay.annotation.ActorType abstract class Order implements io.kay.Actor<Order> {
+                @io.kay.index.Index abstract int state();
+                abstract void state(int value);
+            }
+            """;
+
     @TempDir static Path temp = Path.of("set by JUnit");
 
     private static List<String> generated = List.of();
@@ -49,6 +57,7 @@ class EmittedJavaTest {
         for (Compiler.Outcome outcome : List.of(
                 new Compiler(temp).compile(javaFiles(RESOURCES.resolve("golden/sources"))),
                 new Compiler(temp).compile(javaFiles(RESOURCES.resolve("example"))),
+                new Compiler(temp).compile(Map.of("p/Order.java", INDEXED)),
                 PageProgramWriterTest.compilePage(temp))) {
             assertThat(outcome.errors()).isEmpty();
             javaFiles(outcome.classes()).values().forEach(file -> files.add(withoutSpace(file)));

@@ -1,0 +1,19 @@
+package io.kay.index;
+
+import java.lang.foreign.MemorySegment;
+
+import io.kay.api.Internal;
+
+/** For kay: what the {@code Tails} of a partition are too, so that generated setters can tell its indexes. Owner only. */
+@Internal
+public interface IndexMarks {
+
+    /**
+     * Announces that a handler is about to change an indexed field.
+     *
+     * @param index its place in {@link IndexedType#indexedFields}
+     * @param chunk the chunk with the row
+     * @param row offset of the row in it
+     */
+    void beforeIndexedWrite(int index, MemorySegment chunk, long row);
+}

@@ -1,0 +1,22 @@
+package io.kay.index;
+
+import java.util.List;
+
+import io.kay.api.Internal;
+
+/** For kay: what the generated definition of an actor type is too, if the type has an {@link Index}. */
+@Internal
+public interface IndexedType {
+
+    /** {@return the names of the indexed fields, with records taken apart} An index is known by its place here. */
+    List<String> indexedFields();
+
+    /**
+     * {@return the {@link #indexedFields} of any actor type; possibly none}
+     *
+     * @param definition its generated definition
+     */
+    static List<String> fieldsOf(Object definition) {
+        return definition instanceof IndexedType indexed ? indexed.indexedFields() : List.of();
+    }
+}

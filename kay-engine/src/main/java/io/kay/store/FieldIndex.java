@@ -1,0 +1,195 @@
+package io.kay.store;
+
+import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.state.FieldAccess;
+import io.kay.state.FieldKind;
+import io.kay.state.Rows;
+import io.kay.state.StateField;
+import io.kay.state.Tails;
+
+/**
+ * Finds the rows of one partition by the {@link ValueHash} of a field. It is derived from the rows, and in no snapshot.
+ * Whoever changes the field only marks its row, as a handler writes to a copy and may be rolled back. The index catches
+ * up between handlers. Owner only, unless a method says otherwise.
+ */
+public final class FieldIndex {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FieldIndex.class);
+
+    /** Fewer rows are left to the next lookup, so a few instances that change often cost nothing. */
+    private static final int FEW_ROWS = 64;
+    /** What a lookup indexes in one turn. It must be more than the end of a turn leaves. */
+    private static final int LOOKUP_ROWS = 256;
+    /** With more rows to index, a query scans instead of waiting. */
+    private static final int MANY_ROWS = 16_384;
+    /** So many bytes of a text take about as long as a row. */
+    private static final int ROW_BYTES = 256;
+    /** Without memory, at most so many queries scan between two attempts. An attempt costs about as much as these. */
+    private static final int MOST_SCANS = 64;
+
+    private final String type;
+    private final StateField field;
+    private final Rows rows;
+    private final IntSupplier rowCount;
+    private final Tails tails;
+    private final IndexTable table;
+    /** Rows of the table whose hashes may be wrong. Those beyond the table need no mark. */
+    private final MarkedRows marked = new MarkedRows();
+
+    /** Above 0 while it has no memory: the queries that scan before it tries again. */
+    private int scansLeft;
+    /** What that began with; 0 if it has been complete since. */
+    private int scans;
+
+    // Volatile: written at the end of a turn, read by any thread.
+    private volatile long shownBytes;
+    private volatile boolean shownReady = true;
+
+    FieldIndex(String type, StateField field, Rows rows, IntSupplier rowCount, Tails tails, ChunkStorage storage) {
+        this.type = type;
+        this.field = field;
+        this.rows = rows;
+        this.rowCount = rowCount;
+        this.tails = tails;
+        this.table = new IndexTable(storage);
+    }
+
+    void mark(int row) {
+        if (row < table.size()) {
+            marked.add(row);
+        }
+    }
+
+    /** The rows that have to be indexed or removed. */
+    private int backlog() {
+        return marked.count() + Math.abs(rowCount.getAsInt() - table.size());
+    }
+
+    private boolean isReady() {
+        return scansLeft == 0 && backlog() <= MANY_ROWS;
+    }
+
+    private boolean isDue() {
+        return scansLeft == 0 && (backlog() >= FEW_ROWS || (rowCount.getAsInt() == 0 && table.size() > 0));
+    }
+
+    /** Indexes up to a number of rows, if many wait. Returns whether it wants another turn. */
+    boolean tidy(int most) {
+        if (most > 0 && isDue()) {
+            update(most);
+        }
+        if (shownBytes != bytes() || shownReady != isReady()) {
+            shownBytes = bytes();
+            shownReady = isReady();
+        }
+        return isDue();
+    }
+
+    /** Indexes some rows for a query. Returns whether that should wait for a later turn, instead of scanning. */
+    public boolean catchUp() {
+        if (scansLeft > 0) {
+            scansLeft--;
+        } else if (isReady() && !isCurrent()) {
+            update(LOOKUP_ROWS);
+        }
+        return isReady() && !isCurrent();
+    }
+
+    /** Whether it has the values that the rows have. {@link #count} and {@link #rows} require that. */
+    public boolean isCurrent() {
+        return backlog() == 0;
+    }
+
+    /** The number of rows with a hash. */
+    public int count(int hash) {
+        return table.count(hash);
+    }
+
+    /** Gives the rows with a hash, in no order. */
+    public void rows(int hash, IntConsumer found) {
+        table.rows(hash, found);
+    }
+
+    private void update(int most) {
+        try {
+            index(rowCount.getAsInt(), most);
+            scans = isCurrent() ? 0 : scans;
+        } catch (OutOfMemoryError e) {
+            giveUp(e);
+        }
+    }
+
+    private void index(int count, int most) {
+        if (count < table.size() - count) { // to begin anew is less work
+            clear();
+        }
+        int work = 0;
+        for (; work < most && table.size() > count; work++) {
+            table.removeLast();
+        }
+        while (work < most && marked.count() > 0) {
+            int row = marked.take();
+            work++;
+            if (row < table.size()) {
+                table.set(row, hash(row));
+                work += extraWork(row);
+            }
+        }
+        for (int row = table.size(); work < most && row < count; row++) {
+            table.append(hash(row));
+            work += 1 + extraWork(row);
+        }
+        marked.fit(table.size());
+    }
+
+    private int hash(int row) {
+        return ValueHash.ofRow(field, tails, rows.chunk(row), rows.offset(row));
+    }
+
+    private int extraWork(int row) {
+        return (field.kind() == FieldKind.TEXT ? field.size()
+                : field.hasTail() ? Math.max(0, FieldAccess.count(tails, rows.chunk(row), rows.offset(row), field))
+                        : 0)
+                / ROW_BYTES;
+    }
+
+    private void clear() {
+        marked.clear();
+        table.clear();
+    }
+
+    /** A part of an index is of no use, and the instances may need its memory. */
+    private void giveUp(OutOfMemoryError reason) {
+        boolean first = scans == 0;
+        scans = Math.clamp(2L * scans, 1, MOST_SCANS);
+        scansLeft = scans;
+        try {
+            clear();
+            if (first) {
+                LOG.warn("A partition of {} has no memory for its index of {}, so queries scan it until there is some."
+                        + " {}", type, field.name(), reason.getMessage());
+            }
+        } catch (OutOfMemoryError _) {
+            // The heap is full too. The table is empty all the same.
+        }
+    }
+
+    long bytes() {
+        return table.bytes();
+    }
+
+    /** Its bytes outside the heap, at the end of the last turn. Any thread. */
+    public long shownBytes() {
+        return shownBytes;
+    }
+
+    /** Whether a query would have used it at the end of the last turn. Any thread. */
+    public boolean shownReady() {
+        return shownReady;
+    }
+}

@@ -1,0 +1,105 @@
+package io.kay.processor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.util.ElementFilter;
+
+/** Finds the state that has {@code @Index}, and reports where an index cannot work. */
+final class IndexReader {
+
+    private final Mirrors mirrors;
+    private final Diagnostics diagnostics;
+    private final Sources sources;
+
+    IndexReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
+        this.mirrors = mirrors;
+        this.diagnostics = diagnostics;
+        this.sources = sources;
+    }
+
+    /** Reports {@code @Index} on what can be no state, in any class. */
+    void checkPlacement(TypeElement type) {
+        for (ExecutableElement method : marked(type)) {
+            String name = method.getSimpleName().toString();
+            if (mirrors.isRecord(type)) {
+                diagnostics.error(type, Members.path(method) + ": @Index does not go into a record; annotate the getter"
+                        + " of the actor type that returns the " + type.getSimpleName()
+                        + ", which indexes each component");
+            } else if (method.getReturnType().getKind() == TypeKind.VOID && method.getParameters().size() == 1
+                    && method.getModifiers().contains(Modifier.ABSTRACT)) {
+                diagnostics.error(method,
+                        Members.path(method) + ": @Index marks the getter, not the setter; move it to "
+                                + name + "()");
+            } else if (!Members.isGetter(method)) {
+                diagnostics.error(method, Members.path(method) + ": only state can have an index, so @Index marks an"
+                        + " abstract getter; keep the value in a field of the state, and annotate that");
+            }
+        }
+    }
+
+    private List<ExecutableElement> marked(TypeElement type) {
+        return ElementFilter.methodsIn(type.getEnclosedElements())
+                .stream()
+                .filter(method -> mirrors.has(method, Names.INDEX))
+                .toList();
+    }
+
+    /** The names of the properties that the actor type itself or a supertype marks. */
+    List<String> read(TypeElement type, Members members, List<Property> state) {
+        List<String> indexed = new ArrayList<>();
+        for (TypeElement declaring : mirrors.hierarchy(type)) {
+            for (ExecutableElement getter : marked(declaring)) {
+                String name = getter.getSimpleName().toString();
+                if (Members.isGetter(getter) && !indexed.contains(name)) {
+                    indexed.add(name);
+                    whyNot(type, members, state, name).ifPresent(why -> diagnostics
+                            .error(sources.reportable(getter, type), Members.path(getter) + ": " + why));
+                }
+            }
+        }
+        return indexed;
+    }
+
+    private Optional<String> whyNot(TypeElement type, Members members, List<Property> state, String name) {
+        if (mirrors.has(type, Names.IN_BROWSER)) {
+            return Optional.of(Names.display(type) + " lives in pages, which no query reads; remove @Index");
+        }
+        if (members.abstractMethods().stream().noneMatch(method -> method.getSimpleName().contentEquals(name))) {
+            return Optional.of("only state can have an index, and this is none in " + Names.display(type)
+                    + "; remove @Index, or leave the getter abstract and declare its setter");
+        }
+        // State with another mistake is no property, and has been reported.
+        return state.stream().filter(each -> each.name().equals(name)).findFirst().flatMap(IndexReader::whyNot);
+    }
+
+    private static Optional<String> whyNot(Property property) {
+        // A query finds a key without parts by itself. The components of another may have indexes.
+        if (property.isKey() && !(property.shape() instanceof Shape.Composite)) {
+            return Optional.of("queries find instances by their key without an index; remove @Index");
+        }
+        if (property.isAlarm()) {
+            return Optional.of("an alarm cannot have an index; remove @Index, or keep the time in an Instant too and"
+                    + " annotate that");
+        }
+        return isComparable(property.shape()) ? Optional.empty()
+                : Optional.of("an index needs one value that queries can compare, not a list, map, byte[], Answer or"
+                        + " External; remove @Index, or keep the value to look up in a field or an actor type of its"
+                        + " own");
+    }
+
+    private static boolean isComparable(Shape shape) {
+        return switch (shape) {
+            case Shape.Primitive _,Shape.Text _,Shape.Decimal _,Shape.Address _,Shape.Enumeration _ -> true;
+            case Shape.Value value -> !value.value().equals(JdkValue.ANSWER);
+            case Shape.Composite record ->
+                record.components().stream().allMatch(component -> isComparable(component.shape()));
+            case Shape.Growing _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ -> false;
+        };
+    }
+}

@@ -24,6 +24,8 @@ import io.kay.SlowCall;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Ingress;
+import io.kay.index.IndexView;
+import io.kay.index.IndexedType;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
@@ -38,6 +40,7 @@ import io.kay.scan.BackgroundScan;
 import io.kay.scan.HeapBudget;
 import io.kay.scan.HeapSize;
 import io.kay.store.ChunkStorage;
+import io.kay.store.FieldIndex;
 import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.store.SlotScan;
@@ -170,6 +173,20 @@ public final class Inspection {
     /** The number of calls since the start, in turns of an actor type, that exceeded {@code kay.slow-handler}. */
     long slowCalls(ActorTypeDefinition<?> type) {
         return slowCalls.count(type.name());
+    }
+
+    List<IndexView> indexes(ActorTypeDefinition<?> type) {
+        List<IndexView> views = new ArrayList<>();
+        for (String field : IndexedType.fieldsOf(type)) {
+            List<FieldIndex> parts = partitions.all()
+                    .stream()
+                    .filter(partition -> partition.type().name().equals(type.name()))
+                    .map(partition -> partition.store().indexes().get(views.size()))
+                    .toList();
+            views.add(new IndexView(field, parts.stream().mapToLong(FieldIndex::shownBytes).sum(),
+                    parts.stream().allMatch(FieldIndex::shownReady)));
+        }
+        return List.copyOf(views);
     }
 
     /** The number of calls of an actor type since the start that have failed and are undone. */

@@ -21,6 +21,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Durations;
 import io.kay.guard.Spelling;
+import io.kay.index.IndexView;
 import io.kay.inspect.TypeView.Counters;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.persistence.Snapshots;
@@ -204,6 +205,15 @@ public final class Inspector {
      */
     public long failures(String type) {
         return definition(type).map(shown.get()::failures).orElse(0L);
+    }
+
+    /**
+     * {@return the indexes of an actor type; none for an unknown type}
+     *
+     * @param type name of the actor type
+     */
+    public List<IndexView> indexes(String type) {
+        return definition(type).map(shown.get()::indexes).orElse(List.of());
     }
 
     /** {@return the workers} */

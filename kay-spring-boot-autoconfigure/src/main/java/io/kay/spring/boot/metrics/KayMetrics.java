@@ -1,7 +1,9 @@
 package io.kay.spring.boot.metrics;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.DoubleStream;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -11,6 +13,7 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
+import io.kay.index.IndexView;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.TypeView;
 import io.kay.inspect.TypeView.Counters;
@@ -153,6 +156,29 @@ public final class KayMetrics implements MeterBinder {
                     .description("Turns of the workers")
                     .tag("type", type)
                     .register(registry);
+            inspector.indexes(type).forEach(index -> registerIndex(index.field()));
+        }
+
+        private void registerIndex(String field) {
+            Gauge.builder("kay.index.bytes", inspector, _ -> ofIndex(field, IndexView::bytes).sum())
+                    .description("Off-heap memory of an index; part of kay.store.bytes")
+                    .baseUnit(BaseUnits.BYTES)
+                    .tags("type", type, "field", field)
+                    .register(registry);
+            Gauge.builder("kay.index.ready", inspector,
+                    _ -> ofIndex(field, index -> index.ready() ? 1 : 0).min().orElse(1))
+                    .description("1 if queries can use an index, 0 while they scan some of its instances")
+                    .tags("type", type, "field", field)
+                    .register(registry);
+        }
+
+        private DoubleStream ofIndex(String field, ToDoubleFunction<IndexView> figure) {
+            return systems.each(one -> one.indexes(type)
+                    .stream()
+                    .filter(index -> index.field().equals(field))
+                    .mapToDouble(figure)
+                    .findFirst()
+                    .orElse(Double.NaN));
         }
 
         private Gauge.Builder<Inspector> gauge(String name, String description, ToLongFunction<Counters> value) {

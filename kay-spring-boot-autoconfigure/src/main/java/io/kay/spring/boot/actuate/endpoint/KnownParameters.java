@@ -20,7 +20,7 @@ final class KnownParameters {
 
     static void require(DataTarget.Route route, Collection<String> given) {
         require(given, withSeconds(switch (route) {
-            case FIND -> List.of("where", "order", "fields", "offset", "limit", "shared");
+            case FIND -> List.of("where", "order", "fields", "offset", "limit", "shared", "explain");
             case GROUPS -> List.of("where", "sum", "order", "limit", "shared");
             case COLUMN -> List.of("where", "from", "to", "trim", "shared");
             case COLUMN_EVENTS -> List.of("where", "from", "to", "trim", "interval");

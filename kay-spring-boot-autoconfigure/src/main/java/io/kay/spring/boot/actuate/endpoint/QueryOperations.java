@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 
 import io.kay.Id;
+import io.kay.index.Explanation;
 import io.kay.query.Group;
 import io.kay.query.Matches;
 import io.kay.query.Query;
@@ -28,8 +29,8 @@ import io.kay.text.QueryText;
 record QueryOperations(InstanceOperations instances, List<DomainClient> domains, DataTarget target,
         Parameters parameters) {
 
-    /** Some matches, and the number of all. */
-    record Found(String type, long count, List<InstanceDescriptor> instances) {}
+    /** Some matches, the number of all, and on request how they are found. */
+    record Found(String type, long count, List<InstanceDescriptor> instances, @Nullable Explanation explanation) {}
 
     /** The first groups by one field, with the figures of another, and the number of all groups. */
     record Groups(String type, @Nullable String by, @Nullable String field, int total, List<Figures> groups) {}
@@ -55,12 +56,13 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
         Query<?> query = rows(0).skip(parameters.number("offset", 0, MAX_OFFSET, 0))
                 .limit(parameters.number("limit", 0, KayEndpoint.MAX_LIMIT, KayEndpoint.DEFAULT_LIMIT));
         Map<Integer, Set<String>> masks = requireShown(compared(query));
+        Explanation explanation = parameters.flag("explain", false) ? await(query.explain(), 0) : null;
         Matches<?> matches = await(query.page(), 0);
         return new Found(target.type(), matches.total(), matches.rows()
                 .stream()
                 .map(row -> new InstanceDescriptor(row.id().toString(),
                         new Row<>(row.id(), row.fields(), sanitize(instances.sanitizer(), row, masks)).state()))
-                .toList());
+                .toList(), explanation);
     }
 
     Groups groups() {

@@ -110,6 +110,15 @@ class DataRoutesTests {
     }
 
     @Test
+    void findExplainsOnRequest() throws Exception {
+        assertThat(kay.text("types/Safe/find?where=weight > 8&explain=true"))
+                .contains("\"explanation\":{\"usedIndex\":false,\"rowsRead\":11,\"matches\":2}");
+        assertThat(kay.text("types/Safe/find?where=id = " + safes.getFirst() + "&explain=true"))
+                .contains("\"explanation\":{\"usedIndex\":true,\"rowsRead\":1,\"matches\":1}");
+        assertThat(kay.text("types/Safe/find?where=weight > 8")).doesNotContain("explanation");
+    }
+
+    @Test
     void groupsHaveTheirFigures() throws Exception {
         assertThat(kay.json("types/Safe/groups/door?sum=weight&where=weight < 5").get("groups"))
                 .map(group -> group.get("key").asString() + Stream.of("count", "sum", "mean", "min", "max")

@@ -12,6 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.api.Internal;
@@ -235,6 +237,25 @@ public final class Query<A> {
     public <R extends Record> CompletableFuture<List<R>> list(Class<R> record) {
         Projection<R> projection = Projection.of(schema(), record);
         return derived(select(projection.fields()).list(), rows -> rows.stream().map(projection::read).toList());
+    }
+
+    /** {@return the keys of its order} */
+    @Internal
+    public List<Ordering<?>> order() {
+        return order;
+    }
+
+    /**
+     * {@return the rows that follow a place in an order}
+     *
+     * @param keys replace its own order
+     * @param after a checked value for each key, then an id; empty for the first rows
+     */
+    @Internal
+    @SuppressWarnings("unchecked") // the source is that of this type
+    public CompletableFuture<List<Row<A>>> listAfter(List<Ordering<?>> keys, List<@Nullable Object> after) {
+        return derived(source.range(scope, selected, keys, after, skip, limit, true),
+                page -> page.rows().stream().map(row -> (Row<A>) row).toList());
     }
 
     /** {@return the ids of the rows} */

@@ -20,6 +20,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.data.annotation.QueryAnnotation;
 import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.ScrollPosition;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.repository.query.parser.Part;
 import org.springframework.data.repository.query.parser.PartTree;
@@ -41,7 +42,8 @@ import io.kay.state.FieldKind;
 /** The condition and the order that the name and the parameters of a method mean. Immutable. */
 final class DerivedQuery<A> {
 
-    private static final List<Class<?>> SPECIAL = List.of(Pageable.class, Sort.class, Limit.class, Class.class);
+    private static final List<Class<?>> SPECIAL =
+            List.of(Pageable.class, ScrollPosition.class, Sort.class, Limit.class, Class.class);
 
     /** Keys that are looked up at once. More could fill the inboxes. */
     private static final int LOOKUPS = 256;
@@ -80,8 +82,8 @@ final class DerivedQuery<A> {
                 .toList();
         int needed = tree.getParts().stream().mapToInt(Part::getNumberOfArguments).sum();
         if (values.size() != needed) {
-            throw new IllegalArgumentException("It has " + values.size() + " parameters besides Pageable, Sort, Limit"
-                    + " and Class; declare the " + needed + " that its name needs");
+            throw new IllegalArgumentException("It has " + values.size() + " parameters besides Pageable, Sort, Limit,"
+                    + " ScrollPosition and Class; declare the " + needed + " that its name needs");
         }
         byKeys = needed == 1 && isLookupOfMany(tree.getParts().toList(), values.getFirst(), isFindAllById(method));
         byKey = needed == 1 && !byKeys && isLookup(tree.getParts().toList(), values.getFirst().toClass());
@@ -147,6 +149,10 @@ final class DerivedQuery<A> {
         return ordered.schema();
     }
 
+    MethodNames names() {
+        return names;
+    }
+
     PartTree tree() {
         return tree;
     }
@@ -175,7 +181,7 @@ final class DerivedQuery<A> {
 
     private IllegalArgumentException nullArgument() {
         return new IllegalArgumentException("An argument of " + name + " is null, which only Is and Not of an alarm or"
-                + " an id accept; give a value, Pageable.unpaged() or Sort.unsorted()");
+                + " an id accept; give a value, Pageable.unpaged(), Sort.unsorted() or ScrollPosition.keyset()");
     }
 
     /** The query for a call. It is there at once, unless a key must be looked up. */

@@ -20,8 +20,10 @@ import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.Page;
 import org.springframework.data.domain.PageImpl;
 import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.ScrollPosition;
 import org.springframework.data.domain.Slice;
 import org.springframework.data.domain.SliceImpl;
+import org.springframework.data.domain.Window;
 import org.springframework.data.util.Streamable;
 import org.springframework.util.ClassUtils;
 
@@ -36,7 +38,7 @@ final class RepositoryMethod<A> {
     private static final String MONO = "reactor.core.publisher.Mono";
     private static final String FLUX = "reactor.core.publisher.Flux";
     private static final Set<Class<?>> MANY = Set.of(List.class, Collection.class, Iterable.class, Set.class,
-            Streamable.class, Page.class, Slice.class);
+            Streamable.class, Page.class, Slice.class, Window.class);
     private static final Set<Class<?>> FUTURES = Set.of(CompletableFuture.class, CompletionStage.class, Future.class);
 
     private final DerivedQuery<A> derived;
@@ -63,6 +65,10 @@ final class RepositoryMethod<A> {
         }
         require(!Slice.class.isAssignableFrom(result) || derived.takes(Pageable.class),
                 "It returns a " + result.getSimpleName() + "; add a Pageable parameter");
+        require(result != Window.class || derived.takes(ScrollPosition.class) || derived.takes(Pageable.class),
+                "It returns a Window; add a ScrollPosition parameter");
+        require(result == Window.class || !derived.takes(ScrollPosition.class),
+                "It takes a ScrollPosition; return a Window, or a CompletableFuture or Mono of one");
     }
 
     private static void require(boolean holds, String otherwise) {
@@ -142,9 +148,19 @@ final class RepositoryMethod<A> {
                 return query.count().thenApply(count -> count > 0);
             } else if (derived.tree().isCountProjection()) {
                 return query.count().thenApply(count -> result == Long.class ? count : (Object) Math.toIntExact(count));
+            } else if (result == Window.class) {
+                return window(query);
             }
             return MANY.contains(result) ? rows(query).page().thenApply(this::many)
                     : rows(query).limit(Math.min(limit, 2)).page().thenApply(this::one);
+        }
+
+        /** {@code Top} and {@code Limit} are the size of each window, and do not end the scrolling. */
+        private CompletableFuture<Object> window(Query<A> query) {
+            ScrollPosition position = DerivedQuery.argument(arguments, ScrollPosition.class)
+                    .orElseGet(() -> pageable.isPaged() ? pageable.toScrollPosition() : ScrollPosition.offset());
+            return new Windows<>(query, derived.names(), mapper(), Math.min(most, max(pageable.toLimit())))
+                    .at(position);
         }
 
         private Object many(Matches<A> found) {

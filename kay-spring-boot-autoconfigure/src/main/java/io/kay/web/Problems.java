@@ -37,6 +37,7 @@ import io.kay.SnapshotException;
 import io.kay.UnknownMessageException;
 import io.kay.failure.HandlerFailedException;
 import io.kay.query.InvalidQueryException;
+import io.kay.scroll.InvalidPositionException;
 
 /**
  * Maps kay's exceptions to problem details for clients. Exception messages are not sent: they may name classes, code
@@ -61,6 +62,7 @@ final class Problems {
                 problem(HttpStatus.BAD_REQUEST, refusal.field() == null ? "The query is not valid."
                         : "The query is not valid for the field '" + refusal.field() + "'."
                                 + (refusal.nearest() == null ? "" : " Did you mean '" + refusal.nearest() + "'?"));
+            case InvalidPositionException refusal -> invalid(refusal);
             case LimitExceededException refusal -> invalid(refusal);
             case IdempotencyKeyException refusal -> refusal.getBody();
             case BindingResult binding -> refusedAddress(binding);

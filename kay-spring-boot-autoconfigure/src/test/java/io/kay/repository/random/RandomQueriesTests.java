@@ -77,7 +77,7 @@ class RandomQueriesTests {
     }
 
     /** Some die, so that the order of rows is not that of the ids. */
-    private static <A> List<Entry> fill(Random random, ActorTestKit kit, Function<Data, KeyedSpawning<A>> birth,
+    static <A> List<Entry> fill(Random random, ActorTestKit kit, Function<Data, KeyedSpawning<A>> birth,
             Message<A> drop) {
         Model model = new Model(random);
         List<Entry> entries = new ArrayList<>();
@@ -136,7 +136,7 @@ class RandomQueriesTests {
         }
     }
 
-    private static Comparator<Entry> comparator(List<? extends Ordering<?>> order) {
+    static Comparator<Entry> comparator(List<? extends Ordering<?>> order) {
         Comparator<Entry> all = (_, _) -> 0;
         for (Ordering<?> key : order) {
             Comparator<Entry> next = (one, other) -> Model.compare(one.value(key.field()), other.value(key.field()));

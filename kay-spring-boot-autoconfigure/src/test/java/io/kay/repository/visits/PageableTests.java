@@ -16,13 +16,17 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.Sort;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 import io.kay.ActorSystem;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.repository.visits.Visits.Named;
+import io.kay.scroll.PositionTokens;
+import io.kay.scroll.WindowModel;
 
 @FromTier(Tier.CI)
 class PageableTests {
@@ -42,12 +46,17 @@ class PageableTests {
         CompletableFuture<List<Named>> page(Pageable page) {
             return CompletableFuture.supplyAsync(() -> visits.findAll(page, Named.class).getContent());
         }
+
+        @GetMapping("/windows")
+        CompletableFuture<WindowModel<Named>> window(@RequestParam(required = false) String after, Sort sort) {
+            return visits.findTop3By(PositionTokens.parse(after), sort).thenApply(WindowModel::of);
+        }
     }
 
     /** The last case has Spring Boot's own support, whose property must hold. */
     @ParameterizedTest
     @CsvSource({"servlet, false, size", "reactive, false, size", "servlet, true, rows"})
-    void aControllerTakesAPageable(String stack, boolean withModule, String size) throws Exception {
+    void aControllerTakesAPageableOrAPosition(String stack, boolean withModule, String size) throws Exception {
         List<String> excluded = ImportCandidates.load(AutoConfiguration.class, null)
                 .getCandidates()
                 .stream()
@@ -65,7 +74,20 @@ class PageableTests {
             assertThat(get(base + "page=1&sort=seen,desc&" + size + "=2"))
                     .isEqualTo("200 [{\"name\":\"first\"},{\"name\":\"before\"}]");
             assertThat(get(base + "sort=prize")).startsWith("400").contains("Did you mean 'price'?");
+            assertScrolls(base.replace("/visits", "/windows"));
         }
+    }
+
+    private static void assertScrolls(String base) throws Exception {
+        String first = get(base + "sort=seen");
+        assertThat(first)
+                .startsWith("200 {\"content\":[{\"name\":\"before\"},{\"name\":\"first\"},{\"name\":\"last\"}]");
+        String next = first.replaceAll(".*\"next\":\"([\\w-]+)\"}", "$1");
+
+        assertThat(get(base + "sort=seen&after=" + next))
+                .isEqualTo("200 {\"content\":[{\"name\":\"af%er\"}],\"next\":null}");
+        assertThat(get(base + "sort=seen,desc&after=" + next)).startsWith("400").contains("another order");
+        assertThat(get(base + "sort=seen&after=" + next.substring(0, 30))).startsWith("400").contains("is damaged");
     }
 
     private static String get(String uri) throws Exception {

@@ -3,8 +3,12 @@ package io.kay.repository.visits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.ScrollPosition;
+import org.springframework.data.domain.Sort;
+import org.springframework.data.domain.Window;
 
 import io.kay.repository.KayRepository;
 
@@ -29,4 +33,6 @@ interface Visits extends KayRepository<Visit, String> {
     long countByAddress_City(String city);
 
     long countByAddressCity(String city);
+
+    CompletableFuture<Window<Named>> findTop3By(ScrollPosition position, Sort sort);
 }

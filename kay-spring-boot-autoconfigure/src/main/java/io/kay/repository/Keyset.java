@@ -1,0 +1,116 @@
+package io.kay.repository;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.domain.KeysetScrollPosition;
+import org.springframework.data.domain.ScrollPosition;
+
+import io.kay.query.Condition;
+import io.kay.query.Condition.Comparison;
+import io.kay.query.FieldPath;
+import io.kay.query.Operator;
+import io.kay.query.Ordering;
+import io.kay.query.QuerySchema;
+import io.kay.query.Row;
+import io.kay.scroll.InvalidPositionException;
+import io.kay.state.FieldKind;
+
+/** An order without ties, and the translation between its rows and Spring Data's keyset positions. Immutable. */
+final class Keyset {
+
+    /** Without this key, a position for {@code price desc} would silently fit {@code price asc} too. */
+    private static final String ORDER = "#order";
+
+    private final QuerySchema schema;
+    private final MethodNames names;
+    private final List<Ordering<?>> order;
+    private final String id;
+    private final String fingerprint;
+
+    Keyset(QuerySchema schema, MethodNames names, List<Ordering<?>> sorted) {
+        this.schema = schema;
+        this.names = names;
+        this.id = schema.path(QuerySchema.ID.name()).equals(QuerySchema.ID) ? QuerySchema.ID.name()
+                : QuerySchema.INSTANCE_ID;
+        this.order = new ArrayList<>(sorted);
+        if (!fields().contains(id)) {
+            order.add(new Ordering<>(id, false));
+        }
+        this.fingerprint = Integer.toHexString(order.stream()
+                .map(key -> key.field() + (key.descending() ? " desc" : ""))
+                .collect(Collectors.joining(", ", schema.type() + " by ", ""))
+                .hashCode());
+    }
+
+    List<String> fields() {
+        return order.stream().map(Ordering::field).toList();
+    }
+
+    /** The order in which rows are read. Backward, the nearest come first too. */
+    List<Ordering<?>> order(boolean backward) {
+        return order.stream()
+                .<Ordering<?>>map(key -> new Ordering<>(key.field(), key.descending() != backward))
+                .toList();
+    }
+
+    /** The position of a row in which all {@link #fields} are selected. */
+    @SuppressWarnings("NullAway") // an alarm that is not set is null, which Spring Data takes but does not declare
+    KeysetScrollPosition positionOf(Row<?> row, ScrollPosition.Direction direction) {
+        Map<String, @Nullable Object> keys = new LinkedHashMap<>();
+        fields().forEach(field -> keys.put(field, row.get(field)));
+        keys.put(ORDER, fingerprint);
+        return ScrollPosition.of(keys, direction);
+    }
+
+    /** The values after which the engine goes on. They may come from a client, so each is checked against its field. */
+    List<@Nullable Object> after(KeysetScrollPosition position) {
+        if (position.isInitial()) {
+            return List.of();
+        }
+        if (!fingerprint.equals(position.getKeys().getOrDefault(ORDER, fingerprint))) {
+            throw new InvalidPositionException("The position belongs to another order or another list; keep the order"
+                    + " while scrolling, or start at the beginning");
+        }
+        Map<String, @Nullable Object> keys = new HashMap<>();
+        position.getKeys().forEach((property, value) -> keys.put(names.field(property), value));
+        List<@Nullable Object> values = new ArrayList<>();
+        for (String field : fields()) {
+            if (!keys.containsKey(field)) {
+                throw unfit("no", field);
+            }
+            values.add(converted(schema.path(field), keys.get(field)));
+        }
+        values.add(values.get(fields().indexOf(id))); // the engine ends each order with the id
+        return values;
+    }
+
+    private @Nullable Object converted(FieldPath field, @Nullable Object value) {
+        if (value == null) {
+            if (field.kind() != FieldKind.ALARM) {
+                throw unfit("no", field.name());
+            }
+            return null;
+        }
+        try {
+            if (field.kind() == FieldKind.DECIMAL) { // a field holds larger exponents than a condition may have
+                return new BigDecimal(value.toString());
+            }
+            Condition<?> checked = schema.checked(Condition.of(field.name(), Operator.AT_LEAST, value));
+            return ((Comparison<?>) checked).values().getFirst();
+        } catch (IllegalArgumentException _) { // its message lists constants that the client may not know
+            throw unfit("a wrong", field.name());
+        }
+    }
+
+    private static InvalidPositionException unfit(String what, String field) {
+        return new InvalidPositionException("The position has " + what + " value for '" + field + "'; take it from a"
+                + " window of the same query, or start at the beginning");
+    }
+}

@@ -34,9 +34,9 @@ class CrashTests {
     private static final Pattern MAIL = Pattern.compile("Mail (\\S+) to customer-");
 
     private final Map<String, Integer> offered = new ConcurrentHashMap<>();
-    private final Queue<Customer> buyers = new ConcurrentLinkedQueue<>();
+    private final Queue<Shopper> buyers = new ConcurrentLinkedQueue<>();
     /** They race for the last pieces of a product. */
-    private final Queue<Customer> rivals = new ConcurrentLinkedQueue<>();
+    private final Queue<Shopper> rivals = new ConcurrentLinkedQueue<>();
     private final AtomicInteger visits = new AtomicInteger();
     private final StringBuilder earlierLogs = new StringBuilder();
     private volatile boolean open = true;
@@ -96,7 +96,7 @@ class CrashTests {
         return MAIL.matcher(earlierLogs + shop.log()).results().map(mail -> mail.group(1)).distinct().count();
     }
 
-    private static void assertNotContradicted(Collection<Customer> customers) {
+    private static void assertNotContradicted(Collection<Shopper> customers) {
         assertThat(customers).allSatisfy(customer -> {
             assertThat(customer.contradicted()).isEmpty();
             assertThat(customer.balance()).as(customer.name).isEqualTo(customer.deposited - customer.paid);
@@ -143,7 +143,7 @@ class CrashTests {
     private void buy(int client, boolean toppingUp) {
         boolean rival = client % 2 == 0;
         for (int number = 0; open; number++) {
-            Customer customer = new Customer(shop, "customer-" + client + "-" + number);
+            Shopper customer = new Shopper(shop, "customer-" + client + "-" + number);
             (rival ? rivals : buyers).add(customer);
             for (int visit = 0; visit < 4; visit++) {
                 customer.visit(rival ? offer("rare-" + visits.get() / 20, 8) : offer("pear", 1_000_000));
@@ -172,11 +172,11 @@ class CrashTests {
                 .sum();
     }
 
-    private static long spent(Collection<Customer> customers) {
+    private static long spent(Collection<Shopper> customers) {
         return customers.stream().mapToLong(customer -> customer.deposited - customer.balance()).sum();
     }
 
-    private static int requests(Collection<Customer> customers) {
+    private static int requests(Collection<Shopper> customers) {
         return customers.stream().mapToInt(customer -> customer.requests.size()).sum();
     }
 }

@@ -18,8 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
-import com.example.shop.Customer.Request;
 import com.example.shop.ShopProcess.Outcome;
+import com.example.shop.Shopper.Request;
 import tools.jackson.databind.JsonNode;
 
 /** Customers who race for scarce products on all pods, and the books that follow from what they were told. */

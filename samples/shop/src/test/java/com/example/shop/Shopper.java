@@ -9,7 +9,7 @@ import java.util.Random;
 import com.example.shop.ShopProcess.Outcome;
 
 /** Shops at random, and remembers what the shop said to each request. */
-final class Customer {
+final class Shopper {
 
     record Request(String path, String key, String json, Outcome outcome) {}
 
@@ -22,7 +22,7 @@ final class Customer {
     private final ShopProcess shop;
     private final Random random;
 
-    Customer(ShopProcess shop, String name) {
+    Shopper(ShopProcess shop, String name) {
         this.shop = shop;
         this.name = name;
         this.random = new Random(name.hashCode());

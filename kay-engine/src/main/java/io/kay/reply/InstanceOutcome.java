@@ -32,7 +32,7 @@ public record InstanceOutcome(Id<?> id, String text) {
     }
 
     /** The counterpart of {@link #describe}, for the class of a question or birth. */
-    static RefusedException refusal(byte[] description, Class<?> asked) {
+    public static RefusedException refusal(byte[] description, Class<?> asked) {
         byte[] reason = Arrays.copyOfRange(description, Long.BYTES, description.length);
         return EncodedMessage.open(description).getLong(0) == CONFLICT
                 ? new RequestConflictException(EncodedRefusal.text(reason))

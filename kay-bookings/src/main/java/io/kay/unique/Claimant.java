@@ -1,0 +1,92 @@
+package io.kay.unique;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Answer;
+import io.kay.RefusedException;
+import io.kay.World;
+import io.kay.annotation.ActorTrait;
+
+/**
+ * The trait of an actor type whose instances own {@link Unique} values. Implement {@link #claimed}, and call the other
+ * methods in your handlers. The changes of one instance take effect in the order of these calls, after the handler.
+ */
+@ActorTrait
+public interface Claimant extends Owner {
+
+    /**
+     * The instance has a new value, in place of its former one: keep it in the state. If this throws, the former stays.
+     *
+     * @param name the name of the {@link Unique}
+     * @param value as it was typed, without white space around it; empty if the value was freed
+     * @param world as for a handler
+     * @throws RefusedException to refuse the change
+     */
+    void claimed(String name, String value, World world);
+
+    /**
+     * A change has not taken place, and the former value stays. By default this does nothing.
+     *
+     * @param name the name of the {@link Unique}
+     * @param value what was wanted
+     * @param why its reason is a {@link Taken}, an {@link InvalidValue} or that of {@link #claimed}; else it has only a text
+     * @param world as for a handler
+     */
+    default void notClaimed(String name, String value, RefusedException why, World world) {}
+
+    /**
+     * Claims a value, in a {@code @Spawn} handler. If that fails, the instance dies. Spawn it by {@link Claims#trySpawn}
+     * to learn the outcome.
+     *
+     * @param unique the kind of value
+     * @param value in any spelling
+     * @param world of the handler
+     * @throws RefusedException with an {@link InvalidValue}, which refuses the birth
+     */
+    default void claimOrDie(Unique<?> unique, @Nullable String value, World world) {
+        new Changes(this, world).claimOrDie(unique, value);
+    }
+
+    /**
+     * Claims a value, in place of the one that the instance has. {@link #claimed} or {@link #notClaimed} follows.
+     *
+     * @param unique the kind of value
+     * @param value in any spelling
+     * @param world of the handler
+     */
+    default void claim(Unique<?> unique, @Nullable String value, World world) {
+        claim(unique, value, Answer.none(), world);
+    }
+
+    /**
+     * Claims a value, and answers a question with the outcome.
+     *
+     * @param unique the kind of value
+     * @param value in any spelling
+     * @param answer gets the value that the instance keeps, or the refusal
+     * @param world of the handler
+     */
+    default void claim(Unique<?> unique, @Nullable String value, Answer<String> answer, World world) {
+        new Changes(this, world).claim(unique, value, answer);
+    }
+
+    /**
+     * Gives up a value. {@link #claimed} follows, with an empty text.
+     *
+     * @param unique the kind of value
+     * @param world of the handler
+     */
+    default void free(Unique<?> unique, World world) {
+        new Changes(this, world).free(unique);
+    }
+
+    /**
+     * Gives up all values at once and refuses the changes that wait, without a call of {@link #claimed}. It is for a
+     * handler that returns {@code Fate.DIE}. A death frees the values anyway, but their claims would take days to go.
+     *
+     * @param world of the handler
+     */
+    default void freeAll(World world) {
+        new Changes(this, world).freeAll();
+    }
+}

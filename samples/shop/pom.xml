@@ -64,6 +64,10 @@
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-webmvc</artifactId>
         </dependency>
+        <dependency>
+            <groupId>org.springframework.data</groupId>
+            <artifactId>spring-data-commons</artifactId>
+        </dependency>
         <!-- Has the table of revenue, unless the Spring profile "pods" names PostgreSQL. -->
         <dependency>
             <groupId>com.h2database</groupId>
@@ -97,8 +101,14 @@
         </dependency>
         <dependency>
             <groupId>io.kay</groupId>
-            <artifactId>kay-test</artifactId>
+            <artifactId>kay-spring-boot-starter-test</artifactId>
             <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>org.mockito</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <!-- UpgradeTests compiles the second version. -->

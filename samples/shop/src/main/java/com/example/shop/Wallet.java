@@ -58,6 +58,7 @@ public abstract class Wallet implements Actor<Wallet>, TaskPublisher {
         }
         balance(balance() - total);
         pay.lines().forEach(line -> world.send(line.product(), new Product.Sell(line.count())));
+        world.spawn(new Order.Place(customer(), pay.lines(), total));
         world.publish(new Paid(customer(), pay.lines(), total));
         world.answer(pay.answer(), new Receipt(pay.lines(), total, balance()));
     }

@@ -24,7 +24,7 @@ class CartTests {
     private static final Cart.Open CART = new Cart.Open("ann");
     private static final Wallet.Open WALLET = new Wallet.Open("ann");
 
-    private final ActorTestKitBuilder shop = ActorTestKit.of(Cart.class, Product.class, Wallet.class)
+    private final ActorTestKitBuilder shop = ActorTestKit.of(Cart.class, Order.class, Product.class, Wallet.class)
             .failurePolicy(FailurePolicy.UNDO)
             .dependency(Duration.class, Duration.ofMinutes(30));
 
@@ -70,6 +70,7 @@ class CartTests {
             kay.run();
             assertThat(kay.ask(WALLET, new Wallet.Read())).isEqualTo(350);
             assertStock(kay, pear, 7, 0, 3);
+            assertThat(kay.count(Order.class)).isOne();
             assertThat(kay.published()).containsExactly(new Wallet.Paid("ann", first.join().lines(), 150));
         });
     }
@@ -84,6 +85,7 @@ class CartTests {
 
             assertRefused(kay, new Cart.Checkout("pay"), new Wallet.TooLittle(0, 150));
             assertThat(kay.published()).isEmpty();
+            assertThat(kay.count(Order.class)).isZero();
             assertThat(kay.ask(CART, new Cart.Checkout("pay again")).paid()).isEqualTo(150);
             assertRefused(kay, new Cart.Checkout("and again"), new Cart.EmptyCart());
         });

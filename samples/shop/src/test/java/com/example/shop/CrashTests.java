@@ -100,6 +100,7 @@ class CrashTests {
         assertThat(customers).allSatisfy(customer -> {
             assertThat(customer.contradicted()).isEmpty();
             assertThat(customer.balance()).as(customer.name).isEqualTo(customer.deposited - customer.paid);
+            assertThat(customer.ordered()).as("orders of %s", customer.name).isEqualTo(customer.paid);
         });
     }
 

@@ -109,6 +109,12 @@ final class ShopProcess implements Shop, AutoCloseable {
                 .POST(HttpRequest.BodyPublishers.ofString(json)));
     }
 
+    Outcome put(String path, String json) {
+        return call(path, HttpRequest.newBuilder()
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(json)));
+    }
+
     private Outcome call(String path, HttpRequest.Builder request) {
         return EVENTUALLY.ignoreExceptionsInstanceOf(IOException.class).until(() -> {
             String server = address;

@@ -45,6 +45,15 @@ final class Shopper {
         return shop.get("/wallets/" + name).asLong();
     }
 
+    /** The sum of the newest window, which has all orders of a few visits. */
+    long ordered() {
+        return shop.get("/customers/" + name + "/orders")
+                .get("content")
+                .valueStream()
+                .mapToLong(order -> order.get("cents").asLong())
+                .sum();
+    }
+
     /** Repeats all requests, and returns those that have another outcome now. */
     List<Request> contradicted() {
         return requests.stream()

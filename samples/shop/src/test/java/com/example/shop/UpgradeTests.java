@@ -18,7 +18,7 @@ class UpgradeTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theSecondVersionHasTheCartsRequestsAndTimerOfTheFirst(boolean killed, @TempDir Path folder)
+    void theSecondVersionHasTheCartsRequestsCustomersAndTimerOfTheFirst(boolean killed, @TempDir Path folder)
             throws IOException {
         try (ShopProcess shop = new ShopProcess(folder)) {
             shop.start();
@@ -26,6 +26,8 @@ class UpgradeTests {
             shop.post("/products", "1", "{\"sku\": \"pear\", \"cents\": 50, \"stock\": 10}");
             shop.post("/wallets/ann/deposits", "2", "{\"cents\": 500}");
             Outcome added = shop.post("/carts/ann/items?sku=pear&count=3", "3", "");
+            Regulars regulars = new Regulars(shop);
+            regulars.registerAndBuy();
             if (killed) {
                 shop.kill();
             } else {
@@ -46,6 +48,8 @@ class UpgradeTests {
             assertThat(shop.get("/products/pear/revenue").asLong()).isEqualTo(150);
             assertThat(shop.log()).contains("count is now called pieces");
             assertThat(shop.get("/actuator/kay/timers").toString()).containsOnlyOnce("\"restock\"");
+            regulars.assertOrdersGoOn();
+            regulars.assertAddressesHold();
         }
     }
 }

@@ -95,7 +95,8 @@ final class Changes {
 
     void request(Wish wish, Answer<String> answer) {
         if (queue.size() >= MAX_WAITING) {
-            RefusedException busy = new RefusedException(MAX_WAITING + " changes of unique values wait; try again later");
+            RefusedException busy =
+                    new RefusedException(MAX_WAITING + " changes of unique values wait; try again later");
             refuse(answer, busy);
             owner.notClaimed(wish.name(), wish.value(), busy, world);
             return;

@@ -46,7 +46,8 @@ final class Checks {
     static Instant next(Id<Owner> owner, int weeks, Instant now) {
         long period = weeks * WEEK_SECONDS;
         long phase = new SplittableRandom(owner.bits()).nextLong(period);
-        return Instant.ofEpochSecond(now.getEpochSecond() + period - Math.floorMod(now.getEpochSecond() - phase, period));
+        return Instant
+                .ofEpochSecond(now.getEpochSecond() + period - Math.floorMod(now.getEpochSecond() - phase, period));
     }
 
     static Verdict ofAnswer(Standing standing) {

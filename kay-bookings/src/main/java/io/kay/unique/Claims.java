@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
+import io.kay.KayException;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.NoSuchInstanceException;
@@ -75,7 +76,28 @@ public final class Claims {
     }
 
     private <A extends Claimant> CompletableFuture<Id<A>> report(Id<A> id) {
-        return system.get().ask(id, new Request(Changes.REPORT)).thenApply(_ -> id);
+        try {
+            return system.get().ask(id, new Request(Changes.REPORT)).handle((_, failure) -> {
+                if (failure != null) {
+                    throw afterBirth(failure);
+                }
+                return id;
+            });
+        } catch (KayException failure) {
+            throw afterBirth(failure);
+        }
+    }
+
+    /** Unless the instance is dead, it goes on to claim its values, although the question for that was not done. */
+    private static CompletionException afterBirth(Throwable failure) {
+        Throwable cause = unwrap(failure);
+        boolean dead = cause instanceof RefusedException || cause instanceof NoSuchInstanceException;
+        return new CompletionException(
+                !dead && cause instanceof KayException ours ? KayException.inDoubt(ours) : cause);
+    }
+
+    private static Throwable unwrap(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     /**
@@ -145,18 +167,21 @@ public final class Claims {
     @CheckReturnValue("it changes nothing")
     public <A extends Claimant> CompletableFuture<Optional<Id<A>>> find(Unique<A> unique, @Nullable String value) {
         return ifValid(unique, value,
-                () -> system.get().ask(Claim.at(unique.key(value)), new Claim.Who()).thenCompose(this::<A>confirm)
+                () -> system.get()
+                        .ask(Claim.at(unique.key(value)), new Claim.Who())
+                        .thenCompose(this::<A>confirm)
                         .exceptionally(Claims::emptyIfNobody));
     }
 
     private <A> CompletableFuture<Optional<Id<A>>> confirm(Claim.Holder holder) {
         return system.get()
                 .ask(holder.owner(), new Owner.Has(holder.ticket(), false))
-                .thenApply(standing -> standing.has() ? Optional.of(new Id<>(holder.owner().bits())) : Optional.empty());
+                .thenApply(
+                        standing -> standing.has() ? Optional.of(new Id<>(holder.owner().bits())) : Optional.empty());
     }
 
     private static <T> Optional<T> emptyIfNobody(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = unwrap(failure);
         if (cause instanceof NoSuchInstanceException) {
             return Optional.empty();
         }

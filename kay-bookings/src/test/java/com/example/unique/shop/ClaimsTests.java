@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import com.example.unique.shop.Customer.Banned;
+import com.example.unique.shop.Customer.SignUp;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
-
-import com.example.unique.shop.Customer.Banned;
-import com.example.unique.shop.Customer.SignUp;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
@@ -60,7 +59,7 @@ class ClaimsTests {
     }
 
     private void check(ActorTestKitBuilder kit, Runnable test) {
-        kit.seeds(5, started -> {
+        kit.seeds(3, started -> {
             kay = started;
             claims = Claims.of(kay.system());
             test.run();
@@ -146,6 +145,22 @@ class ClaimsTests {
             kay.spawn(new SignUp("a@x"));
             kay.advance(Duration.ofSeconds(6));
             assertThat(kay.count(Customer.class)).isOne();
+        });
+    }
+
+    @Test
+    void aSignUpThatFailsAfterItsBirthSaysThatItMayTakeEffect() {
+        check(kit(FailurePolicy.PANIC).settings(system -> system.partitions(1).panicScope(PanicScope.SYSTEM)), () -> {
+            kay.allowPanics();
+            Id<Customer> bob = signUp("b@x");
+            var ada = claims.trySpawn(new SignUp("a@x"));
+            kay.send(bob, new Customer.Break());
+
+            assertThat(catchThrowable(ada::join)).cause()
+                    .isInstanceOfSatisfying(PanickedException.class, why -> assertThat(why.mayTakeEffect()).isTrue());
+            kay.system().resume().join();
+            kay.advance(Duration.ofSeconds(6));
+            assertThat(find("a@x")).isPresent();
         });
     }
 

@@ -6,10 +6,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
 import io.kay.api.Internal;
+import io.kay.bookings.autoconfigure.ClusterCommits;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
@@ -30,9 +32,10 @@ public final class KayUniqueAutoConfiguration {
     /** It comes last, as other customizers may add actor types. */
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE)
-    ActorSystemBuilderCustomizer kayClaimTypes() {
+    ActorSystemBuilderCustomizer kayClaimTypes(Environment environment) {
         return builder -> {
             if (builder.actorTypes().stream().anyMatch(type -> Claimant.class.isAssignableFrom(type.type()))) {
+                ClusterCommits.require(environment, "Unique values", "give a value two owners");
                 Claims.addTo(builder);
             }
         };

@@ -9,7 +9,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -53,7 +52,7 @@ public final class KayBookingsAutoConfiguration {
             Environment environment) {
         return builder -> {
             if (books(builder)) {
-                requireCommitsInCluster(environment);
+                ClusterCommits.require(environment, "Bookings", "leave bookings half done");
                 BookingSettings.defaults()
                         .withVoteTimeout(properties.voteTimeout())
                         .withKeep(properties.keep())
@@ -68,17 +67,6 @@ public final class KayBookingsAutoConfiguration {
                 .stream()
                 .anyMatch(type -> Holdable.class.isAssignableFrom(type.type())
                         || Booker.class.isAssignableFrom(type.type()));
-    }
-
-    private static void requireCommitsInCluster(Environment environment) {
-        // Spring Boot gives each test slice a property with the name of its bootstrapper.
-        boolean simulated = environment.containsProperty("io.kay.spring.boot.test.KayTestContextBootstrapper");
-        if (!simulated && environment.getProperty("kay.cluster.enabled", Boolean.class, false)
-                && !environment.getProperty("kay.commits.enabled", Boolean.class, false)) {
-            throw new FailureAnalyzedException(
-                    "Bookings in a cluster need commits, or the crash of one pod would leave bookings half done.",
-                    "Set kay.commits.enabled=true, and kay.snapshot.directory or a store in PostgreSQL.");
-        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -150,7 +150,7 @@ class ClaimsTests {
 
     @Test
     void aSignUpThatFailsAfterItsBirthSaysThatItMayTakeEffect() {
-        check(kit(FailurePolicy.PANIC).settings(system -> system.partitions(1).panicScope(PanicScope.SYSTEM)), () -> {
+        check(ActorTestKit.of(Customer.class).settings(system -> Claims.addTo(system.partitions(1))), () -> {
             kay.allowPanics();
             Id<Customer> bob = signUp("b@x");
             var ada = claims.trySpawn(new SignUp("a@x"));

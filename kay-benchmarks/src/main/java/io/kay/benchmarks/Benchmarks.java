@@ -23,6 +23,7 @@ import io.kay.benchmarks.harness.Table;
 import io.kay.benchmarks.idle.IdleTable;
 import io.kay.benchmarks.keys.KeyTable;
 import io.kay.benchmarks.link.LinkTable;
+import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.memory.AllocationTable;
 import io.kay.benchmarks.memory.BacklogTable;
 import io.kay.benchmarks.memory.MemoryTable;
@@ -55,6 +56,7 @@ public final class Benchmarks {
     private static final String ENDURANCE = "endurance";
     private static final String EVENTS = "events";
     private static final String JMH = "jmh";
+    private static final String LOOKUPS = "lookups";
     private static final String MODELS = "models";
     private static final String MOVE = "move";
     private static final String PODS = "pods";
@@ -92,7 +94,7 @@ public final class Benchmarks {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Say which table: " + tables().stream().map(Table::name).toList() + ", or " + ALL + ", or "
                                 + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + PODS + ", or " + EVENTS
-                                + ", or " + MODELS + ", or " + JMH + " and its own options"));
+                                + ", or " + LOOKUPS + ", or " + MODELS + ", or " + JMH + " and its own options"));
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -107,6 +109,8 @@ public final class Benchmarks {
         try {
             if (arguments.length > 0 && arguments[0].equals(MODELS)) {
                 AgentModels.run(Arrays.asList(arguments).subList(1, arguments.length));
+            } else if (arguments.length > 0 && arguments[0].equals(LOOKUPS)) {
+                System.out.println(LookupTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(SNAPSHOT)) {
                 SnapshotFigures.print(Arrays.asList(arguments).subList(1, arguments.length));
             } else if (arguments.length > 0 && arguments[0].equals(MOVE)) {

@@ -27,6 +27,7 @@ import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Table;
+import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.stores.PodTable;
 
@@ -112,6 +113,17 @@ class BenchmarksTest {
         assertThat(section).contains("| kay, 1 domain | singly |", "| kay, 8 domains | in batches |",
                 "| kay, 8 domains | none |", "| outbox table | in batches |", "| Spring Modulith | singly |")
                 .doesNotContain("NaN", "Infinity");
+    }
+
+    @Test
+    void lookupsAreMeasuredOnEachSideAndFindTheirCustomers() throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+
+        String section = LookupTable.measure(List.of("--count=256", "--rounds=20", "--warmups=1", "--repeats=1"));
+
+        assertThat(section).contains("| kay | 2,560 | by index | 64 |", "| kay | 256 | scan | 1 |",
+                "| PostgreSQL | 2,560 | by index | 1 |", "| kay, commits | 26 | ask by key | 1 |",
+                "| kay, commits, 8 domains | 26 | by index | 64 |", "\n| 2,560 | ", "| a number, by broadcast |");
     }
 
     private static List<String> metrics(Table table) {

@@ -19,7 +19,7 @@ import io.kay.jdbc.JdbcStore;
 import io.kay.jdbc.JdbcStoreSettings;
 
 /** A pod in this process, of a cluster with eight domains in PostgreSQL. It has the default workers and times. */
-record Pod(JdbcStore store, ClusteredSystem clustered) implements AutoCloseable {
+public record Pod(JdbcStore store, ClusteredSystem clustered) implements AutoCloseable {
 
     static final int DOMAINS = 8;
 
@@ -32,7 +32,7 @@ record Pod(JdbcStore store, ClusteredSystem clustered) implements AutoCloseable 
      * @param system names the application, and its schema
      * @param directory gets a directory for the pod's cache
      */
-    static Pod start(String url, String system, String name, Path directory, Class<?> type) {
+    public static Pod start(String url, String system, String name, Path directory, Class<?> type) {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(url);
         JdbcStore store = JdbcStore.open(source,
@@ -56,7 +56,7 @@ record Pod(JdbcStore store, ClusteredSystem clustered) implements AutoCloseable 
                 .commits(true);
     }
 
-    Engine front() {
+    public Engine front() {
         return clustered.system();
     }
 
@@ -66,7 +66,7 @@ record Pod(JdbcStore store, ClusteredSystem clustered) implements AutoCloseable 
     }
 
     /** Waits until the domains are spread evenly over so many pods. */
-    void awaitShare(int pods) throws InterruptedException {
+    public void awaitShare(int pods) throws InterruptedException {
         long start = System.nanoTime();
         while (!clustered.table().isSettled() || domains().size() != DOMAINS / pods) {
             if (System.nanoTime() - start > TIMEOUT.toNanos()) {

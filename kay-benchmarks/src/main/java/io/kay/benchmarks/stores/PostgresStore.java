@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.kay.fixtures.FreePorts;
 
@@ -32,8 +33,10 @@ record PostgresStore(Server server, String url) implements Store {
      * Starts a server.
      *
      * @param durable whether an update waits for the disk
+     * @param others settings such as {@code shared_buffers=2GB}, which replace the usual ones
      */
-    static PostgresStore open(Path directory, boolean durable) throws IOException, InterruptedException {
+    static PostgresStore open(Path directory, boolean durable, String... others)
+            throws IOException, InterruptedException {
         Path postgres = Program.POSTGRES.path().toRealPath(); // the others of its version are there
         String data = directory.resolve("data").toString();
         List<String> user = notRoot(directory);
@@ -45,7 +48,7 @@ record PostgresStore(Server server, String url) implements Store {
                 Integer.toString(port), "-k", "");
         List<String> settings = List.of("shared_buffers=512MB", "max_wal_size=8GB", "checkpoint_timeout=1h",
                 "synchronous_commit=" + (durable ? "on" : "off"));
-        settings.forEach(setting -> command.addAll(List.of("-c", setting)));
+        Stream.concat(settings.stream(), Stream.of(others)).forEach(setting -> command.addAll(List.of("-c", setting)));
         return new PostgresStore(Server.start(directory, "QUIT", command),
                 "jdbc:postgresql://" + Server.HOST + ":" + port + "/postgres?user=" + USER);
     }

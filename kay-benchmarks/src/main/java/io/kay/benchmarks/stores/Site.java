@@ -26,7 +26,7 @@ import io.kay.jdbc.JdbcStoreSettings;
 public final class Site implements Closeable {
 
     final Path directory = Files.createTempDirectory("kay-postgres");
-    final PostgresStore database = PostgresStore.open(directory, true);
+    final PostgresStore database;
     private final List<Runnable> closings = new ArrayList<>();
 
     /** A scenario that needs one. */
@@ -47,7 +47,9 @@ public final class Site implements Closeable {
         }
     }
 
-    public Site() throws IOException, InterruptedException, SQLException {
+    /** Starts the server, with settings such as {@code shared_buffers=2GB} in the place of the usual ones. */
+    public Site(String... settings) throws IOException, InterruptedException, SQLException {
+        database = PostgresStore.open(directory, true, settings);
         database.server().await(database::connection).close();
     }
 

@@ -1,8 +1,8 @@
 package io.kay.query;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -39,9 +39,9 @@ public sealed interface Condition<A> {
      * @param other the second one
      */
     default Condition<A> and(Condition<A> other) {
-        return new AllOf<>(Stream.of(this, other)
-                .flatMap(part -> part instanceof AllOf<A> all ? all.parts().stream() : Stream.of(part))
-                .toList());
+        List<Condition<A>> parts = new ArrayList<>(this instanceof AllOf<A> all ? all.parts() : List.of(this));
+        parts.addAll(other instanceof AllOf<A> all ? all.parts() : List.of(other));
+        return new AllOf<>(List.copyOf(parts));
     }
 
     /**
@@ -50,9 +50,9 @@ public sealed interface Condition<A> {
      * @param other the second one
      */
     default Condition<A> or(Condition<A> other) {
-        return new AnyOf<>(Stream.of(this, other)
-                .flatMap(part -> part instanceof AnyOf<A> any ? any.parts().stream() : Stream.of(part))
-                .toList());
+        List<Condition<A>> parts = new ArrayList<>(this instanceof AnyOf<A> any ? any.parts() : List.of(this));
+        parts.addAll(other instanceof AnyOf<A> any ? any.parts() : List.of(other));
+        return new AnyOf<>(List.copyOf(parts));
     }
 
     /** {@return the condition that exactly the other instances meet} */
@@ -82,8 +82,11 @@ public sealed interface Condition<A> {
 
         /** Refuses null. */
         public Comparison {
-            if (values.stream().anyMatch(Objects::isNull)) {
-                throw new InvalidQueryException(field + " is compared with null; give a value, or use isNull", field);
+            for (Object value : values) {
+                if (value == null) {
+                    throw new InvalidQueryException(field + " is compared with null; give a value, or use isNull",
+                            field);
+                }
             }
             values = List.copyOf(values);
         }

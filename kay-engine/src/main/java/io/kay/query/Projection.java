@@ -36,6 +36,7 @@ public final class Projection<R> {
     private final QuerySchema schema;
     private final Set<String> fields = new LinkedHashSet<>();
     private final Conversion conversion;
+    private final List<String> selected;
 
     /** Converts a row, or a value in it. */
     private interface Conversion {
@@ -46,6 +47,7 @@ public final class Projection<R> {
     private Projection(QuerySchema schema, String name, Type type) {
         this.schema = schema;
         this.conversion = conversion(name, type, null);
+        this.selected = List.copyOf(fields);
     }
 
     /**
@@ -56,8 +58,9 @@ public final class Projection<R> {
      * @param record its class
      * @throws InvalidQueryException if a component has no field, or a class that does not fit
      */
+    @SuppressWarnings("unchecked") // each is stored under its class
     public static <R> Projection<R> of(QuerySchema schema, Class<R> record) {
-        return new Projection<>(schema, "", record);
+        return (Projection<R>) schema.projections.computeIfAbsent(record, _ -> new Projection<>(schema, "", record));
     }
 
     /**
@@ -74,7 +77,7 @@ public final class Projection<R> {
 
     /** {@return the fields that a query must select} */
     public List<String> fields() {
-        return List.copyOf(fields);
+        return selected;
     }
 
     /**
@@ -147,8 +150,13 @@ public final class Projection<R> {
                 .toList();
         Constructor<?> constructor = constructor(type, components);
         return from -> {
+            @Nullable
+            Object[] arguments = new Object[parts.size()];
+            for (int i = 0; i < arguments.length; i++) {
+                arguments[i] = parts.get(i).of(from);
+            }
             try {
-                return constructor.newInstance(parts.stream().map(part -> part.of(from)).toArray());
+                return constructor.newInstance(arguments);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException("The constructor of " + type.getName() + " failed for an instance of "
                         + schema.type() + "; let it accept all stored values", e.getCause());

@@ -3,9 +3,11 @@ package io.kay.query;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -136,9 +138,11 @@ public final class Query<A> {
      * @param fields their names; that of a record stands for its components
      */
     public Query<A> select(List<String> fields) {
-        return new Query<>(source, scope,
-                fields.stream().flatMap(name -> schema().selected(name).stream()).distinct().toList(), order, skip,
-                limit);
+        Set<String> names = new LinkedHashSet<>();
+        for (String name : fields) {
+            names.addAll(schema().selected(name));
+        }
+        return new Query<>(source, scope, List.copyOf(names), order, skip, limit);
     }
 
     /**
@@ -236,7 +240,8 @@ public final class Query<A> {
      */
     public <R extends Record> CompletableFuture<List<R>> list(Class<R> record) {
         Projection<R> projection = Projection.of(schema(), record);
-        return derived(select(projection.fields()).list(), rows -> rows.stream().map(projection::read).toList());
+        return derived(source.range(scope, projection.fields(), order, List.of(), skip, limit, true),
+                page -> page.rows().stream().map(projection::read).toList());
     }
 
     /** {@return the keys of its order} */

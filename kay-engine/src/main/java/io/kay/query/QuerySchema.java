@@ -2,11 +2,13 @@ package io.kay.query;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,10 +39,16 @@ public final class QuerySchema {
 
     private static final int MAX_DEPTH = 100;
     private static final int MAX_SHOWN = 64;
+    private static final Set<Operator> OF_TEXTS =
+            Set.of(Operator.CONTAINS, Operator.EMPTY, Operator.LIKE, Operator.LIKE_IGNORING_CASE);
 
     private final String type;
     private final Map<String, FieldPath> paths = new LinkedHashMap<>();
-    private final List<String> stored = new ArrayList<>();
+    private final List<String> stored;
+    /** The stored fields inside each record, also inside a nested one. */
+    private final Map<String, List<String>> components = new HashMap<>();
+    /** Reflection takes longer than a lookup, so {@link Projection} keeps its work here. */
+    final Map<Class<?>, Projection<?>> projections = new ConcurrentHashMap<>();
 
     /**
      * The names of a type.
@@ -50,10 +58,17 @@ public final class QuerySchema {
     public QuerySchema(ActorTypeDefinition<?> definition) {
         type = definition.name();
         add(ID);
+        List<String> names = new ArrayList<>();
         for (StateField field : definition.layout().fields()) {
             if (!field.isHidden()) {
-                stored.add(field.name());
+                names.add(field.name());
                 describe(field);
+            }
+        }
+        stored = List.copyOf(names);
+        for (String name : stored) {
+            for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+                components.computeIfAbsent(name.substring(0, dot), _ -> new ArrayList<>()).add(name);
             }
         }
     }
@@ -113,7 +128,7 @@ public final class QuerySchema {
 
     /** {@return the names of the stored fields, with records taken apart} */
     public List<String> stored() {
-        return List.copyOf(stored);
+        return stored;
     }
 
     /**
@@ -176,11 +191,11 @@ public final class QuerySchema {
 
     /** The name of a record stands for its components. */
     List<String> selected(String name) {
-        List<String> components = stored.stream().filter(field -> field.startsWith(name + ".")).toList();
-        if (components.isEmpty() && path(name).isOfElements()) {
+        List<String> inside = components.get(name);
+        if (inside == null && path(name).isOfElements()) {
             throw new InvalidQueryException(name + " cannot be selected; select " + path(name).stored().name(), name);
         }
-        return components.isEmpty() ? List.of(name) : components;
+        return inside == null ? List.of(name) : List.copyOf(inside);
     }
 
     private String names(Predicate<FieldPath> which) {
@@ -203,12 +218,20 @@ public final class QuerySchema {
             throw new InvalidQueryException("The condition has more than " + MAX_DEPTH + " levels; nest it less", null);
         }
         return switch (condition) {
-            case AllOf<A> all -> new AllOf<>(all.parts().stream().map(part -> checked(part, depth + 1)).toList());
-            case AnyOf<A> any -> new AnyOf<>(any.parts().stream().map(part -> checked(part, depth + 1)).toList());
+            case AllOf<A> all -> new AllOf<>(checked(all.parts(), depth + 1));
+            case AnyOf<A> any -> new AnyOf<>(checked(any.parts(), depth + 1));
             case Not<A> not -> checked(not.part(), depth + 1).not();
             case Comparison<A>(String field, Operator operator, List<Object> values) ->
                 comparison(path(field), operator, values);
         };
+    }
+
+    private <A> List<Condition<A>> checked(List<Condition<A>> parts, int depth) {
+        List<Condition<A>> checked = new ArrayList<>(parts.size());
+        for (Condition<A> part : parts) {
+            checked.add(checked(part, depth));
+        }
+        return List.copyOf(checked);
     }
 
     private <A> Condition<A> comparison(FieldPath field, Operator operator, List<Object> values) {
@@ -236,14 +259,18 @@ public final class QuerySchema {
                         name);
             };
         }
-        if (!field.isText() && Set.of(Operator.CONTAINS, Operator.EMPTY, Operator.LIKE, Operator.LIKE_IGNORING_CASE)
-                .contains(operator)) {
+        if (!field.isText() && OF_TEXTS.contains(operator)) {
             throw new InvalidQueryException(
                     name + " is of kind " + field.kind() + ", not a text; use =, !=, <, <=, >, >=, between or in",
                     name);
         }
-        List<Object> converted = values.stream().map(value -> Literals.convert(field, value)).toList();
-        if (values.stream().anyMatch(value -> Literals.isDay(field, value))) {
+        List<Object> converted = new ArrayList<>(values.size());
+        boolean hasDay = false;
+        for (Object value : values) {
+            converted.add(Literals.convert(field, value));
+            hasDay |= Literals.isDay(field, value);
+        }
+        if (hasDay) {
             return byDays(field, operator, converted,
                     values.stream().map(value -> Literals.lastInstant(field, value)).toList());
         }

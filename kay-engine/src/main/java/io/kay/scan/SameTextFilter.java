@@ -1,7 +1,6 @@
 package io.kay.scan;
 
 import java.lang.foreign.MemorySegment;
-import java.util.stream.IntStream;
 
 import io.kay.state.FieldAccess;
 import io.kay.state.RowAccess;
@@ -39,10 +38,11 @@ final class SameTextFilter extends Filter {
         masks = new int[expected.length];
         MemorySegment.ofArray(expected).copyFrom(bytes);
         MemorySegment.ofArray(masks).asSlice(0, bytes.byteSize()).fill((byte) -1);
-        places = IntStream.range(0, expected.length)
-                .map(i -> i * Integer.BYTES)
-                .mapToLong(at -> field.hasTail() ? at : layout.distance(field.offset() + Integer.BYTES + at))
-                .toArray();
+        places = new long[expected.length];
+        for (int i = 0; i < places.length; i++) {
+            int at = i * Integer.BYTES;
+            places[i] = field.hasTail() ? at : layout.distance(field.offset() + Integer.BYTES + at);
+        }
     }
 
     @Override

@@ -13,15 +13,25 @@ import io.kay.query.QuerySchema;
 /** An order of tuples by their first values. */
 record SortKeys(List<FieldPath> fields, List<Boolean> descending) implements Comparator<List<@Nullable Object>> {
 
+    private static final SortKeys NONE = new SortKeys(List.of(), List.of());
+    private static final SortKeys BY_ID = NONE.then(QuerySchema.ID, false);
+
     static SortKeys of(QuerySchema schema, List<Ordering<?>> order) {
-        return new SortKeys(order.stream().map(key -> schema.single(key.field())).toList(),
-                order.stream().map(Ordering::descending).toList());
+        SortKeys keys = NONE;
+        for (Ordering<?> key : order) {
+            keys = keys.then(schema.single(key.field()), key.descending());
+        }
+        return keys;
     }
 
     /** The order in which no two instances are equal. */
     SortKeys thenById() {
-        return new SortKeys(Stream.concat(fields.stream(), Stream.of(QuerySchema.ID)).toList(),
-                Stream.concat(descending.stream(), Stream.of(false)).toList());
+        return fields.isEmpty() ? BY_ID : then(QuerySchema.ID, false);
+    }
+
+    private SortKeys then(FieldPath field, boolean descends) {
+        return new SortKeys(Stream.concat(fields.stream(), Stream.of(field)).toList(),
+                Stream.concat(descending.stream(), Stream.of(descends)).toList());
     }
 
     int size() {

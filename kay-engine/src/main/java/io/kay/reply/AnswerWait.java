@@ -50,6 +50,19 @@ final class AnswerWait {
         }
     }
 
+    /** Waits for a result to the end. A single thread spins first, and several sleep at once. */
+    <T> T join(CompletableFuture<T> result) {
+        boolean alone = waiting.getAndIncrement() == 0;
+        try {
+            if (alone && durability.maySpinForAnswer() && history.isPromising()) {
+                history.ended(spin(result));
+            }
+            return result.join();
+        } finally {
+            waiting.getAndDecrement();
+        }
+    }
+
     /** Returns whether the answer has come in time. */
     private boolean spin(CompletableFuture<?> answer) {
         long start = System.nanoTime();

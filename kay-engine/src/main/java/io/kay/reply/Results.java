@@ -23,6 +23,8 @@ public final class Results {
     private final Outputs outputs;
     private final HeldResults held;
     final Durability durability;
+    /** How a {@link Joiner} waits. */
+    final AnswerWait joins;
     private final Diagnosis.Source diagnoses;
 
     /** How threads wait for results. */
@@ -48,6 +50,7 @@ public final class Results {
         this.outputs = outputs;
         this.held = held;
         this.durability = durability;
+        this.joins = new AnswerWait(durability);
         this.diagnoses = diagnoses;
     }
 
@@ -58,7 +61,12 @@ public final class Results {
      * @param partitions the partitions whose workers complete it
      */
     public <T> CompletableFuture<T> of(String what, List<Mailbox> partitions) {
-        return new OfPartitions<>(this, what, partitions);
+        return new OfPartitions<>(this, what, partitions, null);
+    }
+
+    /** The same for one that the thread that waits for it may help to complete. */
+    public <T> CompletableFuture<T> of(String what, List<Mailbox> partitions, Joiner joiner) {
+        return new OfPartitions<>(this, what, partitions, joiner);
     }
 
     /** Lets the result for a handler bypass the gate: a crash undoes its cause and its effects together. */
@@ -132,12 +140,20 @@ public final class Results {
 
         private final String what;
         private final List<Mailbox> partitions;
+        private final @Nullable Joiner joiner;
 
-        OfPartitions(Results results, String what, List<Mailbox> partitions) {
+        OfPartitions(Results results, String what, List<Mailbox> partitions, @Nullable Joiner joiner) {
             super(results);
             this.what = what;
             this.partitions = partitions;
+            this.joiner = joiner;
             results.created(this);
+        }
+
+        @Override
+        @Nullable
+        Joiner joiner() {
+            return joiner;
         }
 
         @Override

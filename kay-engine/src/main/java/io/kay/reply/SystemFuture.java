@@ -100,6 +100,12 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
         return false;
     }
 
+    /** Where a thread that joins it offers its help; null if the result needs none. */
+    @Nullable
+    Joiner joiner() {
+        return null;
+    }
+
     private static VarHandle decidedHandle() {
         try {
             return MethodHandles.lookup().findVarHandle(SystemFuture.class, "decided", boolean.class);
@@ -122,6 +128,10 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
     @Override
     public T join() {
         requireToCome();
+        Joiner joiner = joiner();
+        if (joiner != null && !isDone()) {
+            joiner.await(this, results.joins);
+        }
         return super.join();
     }
 
@@ -180,6 +190,12 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
         @Override
         public <U> CompletableFuture<U> newIncompleteFuture() {
             return new Derived<>(source);
+        }
+
+        @Override
+        @Nullable
+        Joiner joiner() {
+            return source.joiner();
         }
 
         @Override

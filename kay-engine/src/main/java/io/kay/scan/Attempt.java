@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.kay.guard.UserCode;
+import io.kay.reply.Joiner;
 import io.kay.scan.HeapBudget.Lease;
 
 /** One try of a query, with the heap that it has and its passes that are under way. Any thread. */
@@ -13,9 +14,16 @@ final class Attempt {
     final Lease lease;
     /** Whether one worker and one domain read at a time. Each has a result of its own, so that takes the least heap. */
     final boolean serial;
+    /** The thread that waits for the result, if there is one. */
+    final Joiner joiner;
     private final Set<CompletableFuture<?>> passes = ConcurrentHashMap.newKeySet();
 
     Attempt(Lease lease, boolean serial) {
+        this(lease, serial, new Joiner());
+    }
+
+    Attempt(Lease lease, boolean serial, Joiner joiner) {
+        this.joiner = joiner;
         this.lease = lease;
         this.serial = serial;
     }

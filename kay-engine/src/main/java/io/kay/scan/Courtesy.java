@@ -57,6 +57,11 @@ public final class Courtesy {
         latestAsk = asks.latest();
     }
 
+    /** Somebody waits for a result that should come as fast as an answer. */
+    void expectAsks() {
+        askedUntil = time.nanoTime() + ASKED_NANOS;
+    }
+
     private boolean isAsked() {
         long now = time.nanoTime();
         long latest = asks.latest();

@@ -2,10 +2,7 @@ package io.kay.scan;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -44,8 +41,9 @@ public final class QueryHost {
     final HeapBudget budget;
     private final LifeCycle lifeCycle;
     private final AtomicBoolean hasRefused = new AtomicBoolean();
-    private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
-    private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
+    private final Deadlines passes;
+    private final Deadlines shortPasses;
+    private final Deadlines waits;
 
     public QueryHost(Partitions partitions, Ingress ingress, Panics panics, Results results, Callbacks callbacks,
             Timers timers, LifeCycle lifeCycle, TimeSource time, Courtesy courtesy, HeapBudget budget) {
@@ -60,35 +58,40 @@ public final class QueryHost {
         this.time = time;
         this.courtesy = courtesy;
         this.budget = budget;
+        this.passes = new Deadlines(timers, time);
+        this.shortPasses = new Deadlines(timers, time);
+        this.waits = new Deadlines(timers, time);
     }
 
     /** A result that fails after a time, and then says what it waited for. */
     <T> CompletableFuture<T> result(RegisteredType<?> type, Duration timeout, Supplier<String> missing) {
         CompletableFuture<T> result = results.of("a query of " + type.name(), type.mailboxes());
-        if (open.isEmpty()) {
+        if (passes.results().isEmpty()) {
             courtesy.forgetEarlierAsks();
         }
-        return limited(result, open, type, timeout, timeout, missing);
+        return limited(result, passes, type, timeout, timeout, missing);
+    }
+
+    /** The same for a {@link ShortPass}. It takes nothing from the share of passes, and they make room as for an ask. */
+    <T> CompletableFuture<T> shortResult(RegisteredType<?> type, Duration timeout, Supplier<String> missing) {
+        if (!passes.results().isEmpty()) {
+            courtesy.expectAsks();
+        }
+        return limited(results.of("a query of " + type.name(), type.mailboxes()), shortPasses, type, timeout, timeout,
+                missing);
     }
 
     /** A wait that fails once the query has waited for its timeout in all. */
     CompletableFuture<Boolean> waitForHeap(RegisteredType<?> type, Duration timeout, Duration waited, String reason) {
         Duration left = timeout.minus(waited);
-        return limited(new CompletableFuture<>(), waiting, type, timeout, left.isNegative() ? Duration.ZERO : left,
+        return limited(new CompletableFuture<>(), waits, type, timeout, left.isNegative() ? Duration.ZERO : left,
                 () -> reason);
     }
 
-    @SuppressWarnings("UndefinedEquals") // a future equals only itself
-    private <T> CompletableFuture<T> limited(CompletableFuture<T> result, Set<CompletableFuture<?>> known,
-            RegisteredType<?> type, Duration timeout, Duration left, Supplier<String> missing) {
-        known.add(result);
-        Future<?> timer = timers.cancellable(left, () -> callbacks.fail(result, new InspectionException(
-                "The query of " + type.name() + " did not end within " + timeout
-                        + "; try again, or allow it more time. " + missing.get())));
-        UserCode.whenDone(result, (_, _) -> {
-            known.remove(result);
-            timer.cancel(false);
-        });
+    private <T> CompletableFuture<T> limited(CompletableFuture<T> result, Deadlines known, RegisteredType<?> type,
+            Duration timeout, Duration left, Supplier<String> missing) {
+        known.add(result, left, () -> callbacks.fail(result, new InspectionException("The query of " + type.name()
+                + " did not end within " + timeout + "; try again, or allow it more time. " + missing.get())));
         if (lifeCycle.phase().compareTo(LifeCycle.Phase.STOPPING) >= 0) { // new queries must not hold up the stop
             result.completeExceptionally(lifeCycle.stopped());
         }
@@ -110,12 +113,13 @@ public final class QueryHost {
 
     /** At least the number of passes under way, and at least 1. */
     int load() {
-        return Math.max(1, open.size());
+        return Math.max(1, passes.results().size());
     }
 
     /** Abandons all queries, after the system has stopped. */
     public void abandonAll(Throwable reason, List<Runnable> abandonments) {
-        Stream.concat(waiting.stream(), open.stream())
+        Stream.of(waits, passes, shortPasses)
+                .flatMap(known -> known.results().stream())
                 .forEach(result -> abandonments.add(() -> result.completeExceptionally(reason)));
     }
 }

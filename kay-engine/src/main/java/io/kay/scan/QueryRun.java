@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.InspectionException;
 import io.kay.guard.UserCode;
+import io.kay.reply.Joiner;
 import io.kay.route.RegisteredType;
 import io.kay.scan.HeapBudget.Lease;
 
@@ -39,6 +40,7 @@ final class QueryRun<T> {
     private final Work<T> work;
     private final String advice;
     private final CompletableFuture<T> result;
+    private final Joiner joiner = new Joiner();
 
     /** Volatile: whoever completes the result ends the attempt, and a new attempt checks the result after it is set. */
     private volatile Attempt attempt;
@@ -59,7 +61,7 @@ final class QueryRun<T> {
         this.work = work;
         this.advice = advice;
         // All futures that are derived from the result refer to the first one, so that must not get the large value.
-        CompletableFuture<Boolean> first = host.results.of("a query of " + type.name(), type.mailboxes());
+        CompletableFuture<Boolean> first = host.results.of("a query of " + type.name(), type.mailboxes(), joiner);
         this.result = first.newIncompleteFuture();
         UserCode.whenDone(result, (_, _) -> first.complete(true));
         UserCode.whenDone(first, (_, failure) -> { // the test kit fails what a test waits for in vain
@@ -67,7 +69,7 @@ final class QueryRun<T> {
                 result.completeExceptionally(failure);
             }
         });
-        this.attempt = new Attempt(host.budget.open(), false);
+        this.attempt = new Attempt(host.budget.open(), false, joiner);
     }
 
     CompletableFuture<T> start() {
@@ -135,7 +137,7 @@ final class QueryRun<T> {
 
     /** Prepares the next attempt, which runs when the returned future is completed. */
     private CompletableFuture<Boolean> await(Lease lease, boolean serial, Shortage reason) {
-        attempt = new Attempt(lease, serial);
+        attempt = new Attempt(lease, serial, joiner);
         if (result.isDone()) {
             attempt.end();
         }

@@ -1,10 +1,10 @@
 package io.kay.scan;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +17,7 @@ import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
 import io.kay.query.Row;
+import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 
@@ -27,12 +28,15 @@ final class TypeQueries implements QuerySource {
     private final DomainCalls calls;
     private final RegisteredType<?> type;
     private final Filters filters;
+    /** One for each partition, in their order. */
+    private final List<ShortPassQueue> queues;
 
     TypeQueries(QueryHost host, DomainCalls calls, RegisteredType<?> type) {
         this.host = host;
         this.calls = calls;
         this.type = type;
         this.filters = new Filters(new QuerySchema(type.definition()), type.definition().layout());
+        this.queues = host.partitions.of(type).stream().map(partition -> new ShortPassQueue(host, partition)).toList();
     }
 
     @Override
@@ -49,12 +53,17 @@ final class TypeQueries implements QuerySource {
         Registry registry = host.registry;
         return switch (which) {
             case Id.HERE -> registry.fronts().here();
-            case Id.EVERYWHERE -> Stream.concat(Stream.of(registry.domain()), registry.others().all().stream())
-                    .filter(domain -> !registry.fronts().contains(domain))
-                    .sorted()
-                    .toList();
+            case Id.EVERYWHERE -> everywhere(registry);
             default -> List.of(which);
         };
+    }
+
+    private static List<Integer> everywhere(Registry registry) {
+        List<Integer> domains = new ArrayList<>(registry.others().all());
+        domains.add(registry.domain());
+        domains.removeIf(registry.fronts()::contains);
+        Collections.sort(domains);
+        return Collections.unmodifiableList(domains);
     }
 
     @Override
@@ -100,7 +109,36 @@ final class TypeQueries implements QuerySource {
         return new QueryRun<>(host, type, scope.timeout(), work, advice).start();
     }
 
+    /** Tries a {@link ShortPass} first if the plan may read few rows. */
     CompletableFuture<Partial> runHere(Attempt attempt, Plan plan) {
+        if (plan.kind() == Plan.Kind.WALK || plan.scope().inspecting() || attempt.serial || host.isStarting()) {
+            return pass(attempt, plan);
+        }
+        List<Long> ids = plan.ids(schema()).orElse(null);
+        Lookup lookup = ids == null ? Lookups.of(type, schema(), plan.scope().where())
+                : ids.size() <= ShortPass.MOST_ROWS ? new IdLookup(ids) : null;
+        List<ShortPassQueue> read = lookup == null ? List.of() : ids == null ? queues : queuesOf(ids);
+        if (lookup == null || read.isEmpty()) {
+            return pass(attempt, plan);
+        }
+        return new ShortPass(host, type, filters, plan, attempt, lookup).start(read)
+                .thenCompose(
+                        found -> found.map(CompletableFuture::completedFuture).orElseGet(() -> pass(attempt, plan)));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a system has each type once
+    private List<ShortPassQueue> queuesOf(List<Long> ids) {
+        List<ShortPassQueue> homes = new ArrayList<>();
+        for (long id : ids) {
+            Mailbox home = host.registry.mailboxOf(id);
+            if (home != null && home.type() == type && !homes.contains(queues.get(home.index()))) {
+                homes.add(queues.get(home.index()));
+            }
+        }
+        return homes;
+    }
+
+    private CompletableFuture<Partial> pass(Attempt attempt, Plan plan) {
         return new Pass<>(host, type, filters, plan, attempt, new QueryJob(host, type, filters, plan, attempt)).start();
     }
 
@@ -110,15 +148,16 @@ final class TypeQueries implements QuerySource {
 
     private CompletableFuture<Partial> run(Attempt attempt, Plan plan) {
         Optional<List<Long>> ids = plan.ids(schema());
-        List<Integer> domains = domains(plan.scope().domain()).stream()
-                .filter(domain -> ids.isEmpty() || ids.get().stream().anyMatch(id -> Id.domain(id) == domain))
-                .toList();
+        List<Integer> domains = new ArrayList<>(domains(plan.scope().domain()));
+        ids.ifPresent(listed -> domains.removeIf(domain -> listed.stream().noneMatch(id -> Id.domain(id) == domain)));
+        if (domains.size() == 1 && domains.getFirst() == host.registry.domain()) {
+            return runHere(attempt, plan);
+        }
         // A response is on the heap before it can be counted, so those that come at once must be small together.
         long responseBytes = host.budget.forOneQuery() / 3 / (attempt.serial ? 1 : Math.max(1, domains.size()));
         QueryProtocol.Terms terms = new QueryProtocol.Terms(attempt.lease.number, attempt.serial,
                 (int) Math.min(responseBytes, DomainCalls.MAX_BYTES));
-        byte[] request = domains.stream().allMatch(domain -> domain == host.registry.domain()) ? new byte[0]
-                : QueryProtocol.request(schema(), plan, terms);
+        byte[] request = domains.isEmpty() ? new byte[0] : QueryProtocol.request(schema(), plan, terms);
         return new Gathering(domains, domain -> domain == host.registry.domain() ? runHere(attempt, plan)
                 : new RemotePass(host, calls, type, domain, request, plan.scope().timeout(), attempt,
                         Sink.of(filters, plan, attempt.account())).start(),

@@ -87,6 +87,8 @@ public final class Partition implements Asker {
     private final boolean hasIndexes;
     private boolean setsTimers;
     private boolean recorded;
+    /** Whether a task that copies runs at the start of a turn, and not between two rows of a broadcast. */
+    private boolean betweenMessages;
 
     Partition(Mailbox mailbox, PartitionServices services) {
         this.mailbox = mailbox;
@@ -301,7 +303,13 @@ public final class Partition implements Asker {
 
     /** Runs one task that copies, and all others. Returns whether there was one that copies. */
     private boolean runTasks() {
-        boolean copied = mailbox.tasks().runCopy();
+        boolean copied;
+        betweenMessages = true;
+        try {
+            copied = mailbox.tasks().runCopy();
+        } finally {
+            betweenMessages = false;
+        }
         turn.runner().standIfWanted();
         while (mailbox.tasks().runNext()) {
             turn.watermark().raise();
@@ -421,6 +429,11 @@ public final class Partition implements Asker {
     /** Takes over all pending messages of external outboxes, and waits for threads that are writing to one. */
     public void fetchFromIngress() {
         gate.fetch(true);
+    }
+
+    /** For a task that copies: whether all messages that have arrived are handled to their end. */
+    public boolean hasHandledAll() {
+        return betweenMessages && mailbox.messages() == 0 && !passes.isSuspended() && !mailbox.tasks().hasChanges();
     }
 
     /** The queued messages, those from external threads included. */

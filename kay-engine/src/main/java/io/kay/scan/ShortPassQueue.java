@@ -1,0 +1,118 @@
+package io.kay.scan;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.kay.route.Operation;
+import io.kay.turn.Partition;
+
+/**
+ * The {@linkplain ShortPass short passes} that wait for one partition. A partition runs one task of queries in each turn,
+ * so all of them share one task. If messages wait, they also share one marker that follows these. Owner only, unless a
+ * method says otherwise.
+ */
+final class ShortPassQueue {
+
+    /** Messages and scans get their turn after so long. */
+    private static final long SLICE_NANOS = 250_000;
+    /** The same in a simulation, where no time passes. */
+    private static final int SLICE_PASSES = 256;
+
+    private final QueryHost host;
+    private final Partition partition;
+    /** Any thread adds to it. */
+    private final Queue<ShortPass> arrived = new ConcurrentLinkedQueue<>();
+    /** Those whose earlier messages are handled. */
+    private final Queue<ShortPass> due = new ArrayDeque<>();
+    /** Whether the task is queued. Volatile: set after a pass is added, and cleared before the task looks for any. */
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+
+    ShortPassQueue(QueryHost host, Partition partition) {
+        this.host = host;
+        this.partition = partition;
+    }
+
+    /** Any thread. */
+    void add(ShortPass pass) {
+        arrived.add(pass);
+        schedule();
+    }
+
+    private void schedule() {
+        if (!scheduled.getAndSet(true)) {
+            try {
+                // The host abandons the results.
+                partition.mailbox().executeSoon(this::run, _ -> {});
+            } catch (OutOfMemoryError e) {
+                scheduled.set(false); // the next pass tries again
+                throw e;
+            }
+        }
+    }
+
+    private void run() {
+        scheduled.set(false);
+        try {
+            admit();
+            long start = host.time.nanoTime();
+            for (int i = 0; i < SLICE_PASSES && !due.isEmpty() && host.time.nanoTime() - start < SLICE_NANOS; i++) {
+                due.remove().read(partition);
+            }
+            if (!due.isEmpty() || !arrived.isEmpty()) {
+                schedule();
+            }
+        } catch (OutOfMemoryError _) {
+            // Others have filled the heap, and a query must not panic the system. The timeout ends a pass that is lost.
+        }
+    }
+
+    /** The passes are taken before the messages are fetched, so that none misses a message that was sent before it. */
+    private void admit() {
+        List<ShortPass> passes = new ArrayList<>();
+        while (passes.size() < SLICE_PASSES && !arrived.isEmpty()) {
+            passes.add(arrived.remove());
+        }
+        if (passes.isEmpty()) {
+            return;
+        }
+        partition.fetchFromIngress();
+        if (partition.hasHandledAll()) {
+            due.addAll(passes);
+        } else {
+            host.ingress.post(partition.mailbox(), new Marker(passes));
+        }
+    }
+
+    private final class Marker implements Operation {
+
+        private final List<ShortPass> passes;
+
+        Marker(List<ShortPass> passes) {
+            this.passes = passes;
+        }
+
+        @Override
+        public void run() {
+            try {
+                due.addAll(passes);
+                schedule();
+            } catch (OutOfMemoryError _) {
+                // As in the task.
+            }
+        }
+
+        @Override
+        public boolean onlyReads() {
+            return true;
+        }
+
+        @Override
+        public void abandon(Throwable reason) {
+            passes.forEach(pass -> pass.abandon(reason));
+        }
+    }
+}

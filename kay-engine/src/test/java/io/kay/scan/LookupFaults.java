@@ -1,0 +1,19 @@
+package io.kay.scan;
+
+import java.util.Arrays;
+import java.util.Set;
+
+/** What {@code PlantedIndexFaultsTest} has a query call instead of its own methods. */
+final class LookupFaults {
+
+    private LookupFaults() {}
+
+    static Set<Long> nobody(PausedRows paused) {
+        return Set.of();
+    }
+
+    static int[] sorted(int[] rows) {
+        Arrays.sort(rows);
+        return rows;
+    }
+}

@@ -34,6 +34,7 @@ import io.kay.benchmarks.ptp.PointToPointTable;
 import io.kay.benchmarks.savina.SavinaTable;
 import io.kay.benchmarks.scale.ScaleTable;
 import io.kay.benchmarks.scaling.ScalingTable;
+import io.kay.benchmarks.seats.SeatTable;
 import io.kay.benchmarks.snapshot.DurableTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.spawn.SpawnTable;
@@ -60,6 +61,7 @@ public final class Benchmarks {
     private static final String MODELS = "models";
     private static final String MOVE = "move";
     private static final String PODS = "pods";
+    private static final String SEATS = "seats";
     private static final String SNAPSHOT = "snapshot";
 
     private Benchmarks() {}
@@ -94,7 +96,8 @@ public final class Benchmarks {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Say which table: " + tables().stream().map(Table::name).toList() + ", or " + ALL + ", or "
                                 + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + PODS + ", or " + EVENTS
-                                + ", or " + LOOKUPS + ", or " + MODELS + ", or " + JMH + " and its own options"));
+                                + ", or " + LOOKUPS + ", or " + SEATS + ", or " + MODELS + ", or " + JMH
+                                + " and its own options"));
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -121,6 +124,8 @@ public final class Benchmarks {
                 System.out.println(PodTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(EVENTS)) {
                 System.out.println(EventTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
+            } else if (arguments.length > 0 && arguments[0].equals(SEATS)) {
+                System.out.println(SeatTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else {
                 report(Arrays.asList(arguments));
             }

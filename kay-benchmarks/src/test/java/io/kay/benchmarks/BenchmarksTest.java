@@ -28,6 +28,7 @@ import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Table;
 import io.kay.benchmarks.lookups.LookupTable;
+import io.kay.benchmarks.seats.SeatTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.stores.PodTable;
 
@@ -124,6 +125,17 @@ class BenchmarksTest {
         assertThat(section).contains("| kay | 2,560 | by index | 64 |", "| kay | 256 | scan | 1 |",
                 "| PostgreSQL | 2,560 | by index | 1 |", "| kay, commits | 26 | ask by key | 1 |",
                 "| kay, commits, 8 domains | 26 | by index | 64 |", "\n| 2,560 | ", "| a number, by broadcast |");
+    }
+
+    @Test
+    void bookingsAreMeasuredOnEachSideAndAllSeatsMatch() throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+
+        String section = SeatTable.measure(List.of("--count=4", "--rounds=20", "--warmups=1", "--repeats=1"));
+
+        assertThat(section).contains("| 64 clients | kay, 1 domain |", "| 1 client | kay, 8 domains |",
+                "| 64 clients, hot event | PostgreSQL, transaction |", "| 64 clients | PostgreSQL, function |")
+                .doesNotContain("NaN");
     }
 
     private static List<String> metrics(Table table) {

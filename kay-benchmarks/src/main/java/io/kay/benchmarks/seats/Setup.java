@@ -1,0 +1,23 @@
+package io.kay.benchmarks.seats;
+
+/** The sides that are compared. */
+enum Setup {
+
+    ONE_DOMAIN("kay, 1 domain"), EIGHT_DOMAINS("kay, 8 domains"), TRANSACTION("PostgreSQL, transaction"),
+    FUNCTION("PostgreSQL, function");
+
+    final String label;
+
+    Setup(String label) {
+        this.label = label;
+    }
+
+    BoxOffice start(String url, String directory) {
+        return switch (this) {
+            case ONE_DOMAIN -> KayBoxOffice.start(url, directory, 1);
+            case EIGHT_DOMAINS -> KayBoxOffice.start(url, directory, 8);
+            case TRANSACTION -> new PostgresBoxOffice.ByTransaction(url);
+            case FUNCTION -> new PostgresBoxOffice.ByFunction(url);
+        };
+    }
+}

@@ -27,7 +27,7 @@ import io.kay.benchmarks.seats.Contender.Sale;
  */
 public final class SeatTable {
 
-    private static final Scale SCALE = new Scale(250, 600, 75, 8);
+    private static final Scale SCALE = new Scale(250, 600, 150, 8);
     private static final String JVM = "--jvm=";
 
     private record Row(Demand demand, Contender side, List<Sale> sales) {
@@ -112,9 +112,9 @@ public final class SeatTable {
         sides.add(side);
         side.open(scale.count());
         demands.forEach(demand -> rows.add(new Row(demand, side, new ArrayList<>())));
-        long limit = TimeUnit.MILLISECONDS.toNanos((long) scale.warmups() * scale.rounds());
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos((long) scale.warmups() * scale.rounds());
         List<Round> rounds = new ArrayList<>();
-        while (rounds.size() < demands.size() || (!Round.isWarm(rounds) && Round.sum(rounds, Round::nanos) < limit)) {
+        while (rounds.size() < demands.size() || (!Round.isWarm(rounds) && System.nanoTime() - end < 0)) {
             rounds.add(side.run(demands.get(rounds.size() % demands.size()), scale.rounds()).round());
         }
         side.forgetLatencies();

@@ -26,7 +26,8 @@ import io.kay.state.RowAccess;
  *       | for each bit of the mask, these bytes of its word, lowest first
  * </pre>
  *
- * <p>A page with no bytes sets its words to zero, so clearing a large value takes little room.
+ * <p>A page with no bytes sets its words to zero, so clearing a large value takes little room. A page with many
+ * zeros is written twice: once for these, and once for its other words.
  */
 public final class DirtyWords {
 
@@ -160,13 +161,35 @@ public final class DirtyWords {
     private void write(long key, long marked, long bits, CommitOutput out) {
         Chunks chunks = Objects.requireNonNull(tables[table(key)]);
         int number = (int) (key >>> CHUNK_SHIFT) & LOW_BITS;
-        long first = key & LOW_BITS;
         long step = step(key, chunks);
-        long left = chunks.wordsIn(number) - first;
+        long left = chunks.wordsIn(number) - (key & LOW_BITS);
         if (left <= 0) {
             return;
         }
         long mask = left > (PAGE - 1) * step ? marked : marked & ((1L << Math.ceilDiv(left, step)) - 1);
+        // Only announced ranges have all bits. Those of tails that have come and gone are zero but for their headers.
+        long zeros = bits == -1L ? zeros(chunks.numbered(number), key & LOW_BITS, step, mask) : 0;
+        if (zeros != mask && Long.bitCount(zeros) * Long.BYTES > PAGE_HEADER) {
+            writePage(chunks, key, zeros, bits, out);
+            mask &= ~zeros;
+        }
+        writePage(chunks, key, mask, bits, out);
+    }
+
+    /** The part of a mask whose words are zero. */
+    private static long zeros(MemorySegment chunk, long first, long step, long mask) {
+        long zeros = 0;
+        for (long rest = mask; rest != 0; rest &= rest - 1) {
+            long word = chunk.get(RowAccess.LONG, (first + Long.numberOfTrailingZeros(rest) * step) * Long.BYTES);
+            zeros |= word == 0 ? Long.lowestOneBit(rest) : 0;
+        }
+        return zeros;
+    }
+
+    private static void writePage(Chunks chunks, long key, long mask, long bits, CommitOutput out) {
+        int number = (int) (key >>> CHUNK_SHIFT) & LOW_BITS;
+        long first = key & LOW_BITS;
+        long step = step(key, chunks);
         int lowest = Long.numberOfTrailingZeros(bits) / Byte.SIZE;
         int length = Long.BYTES - Long.numberOfLeadingZeros(bits) / Byte.SIZE - lowest;
         ByteBuffer buffer = out.room(PAGE_HEADER + (long) Long.bitCount(mask) * Long.BYTES);

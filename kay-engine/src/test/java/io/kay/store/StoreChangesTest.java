@@ -185,6 +185,19 @@ class StoreChangesTest {
     }
 
     @Test
+    void zerosBetweenOtherWordsOfATailTakeNoBytes() {
+        InstanceStore store = store(false, 1);
+        RowLongList list = list(store, 0);
+        new Random(1).longs(1000).forEach(list::add);
+        StoreReplica replica = new StoreReplica(store, null, copies);
+        for (int i = 0; i < 1000; i++) {
+            list(store, 0).set(i, i % 10 == 0 ? -1 : 0);
+        }
+
+        assertThat(commit(replica)).isBetween(100 * Long.BYTES, 300 * Long.BYTES);
+    }
+
+    @Test
     void trackingNeedsNothingOfTheMemoryLimit() {
         InstanceStore store = store(false, 5000);
         allocationsLeft = 0;

@@ -1,5 +1,6 @@
 package com.example.soak;
 
+import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import io.kay.events.KayListener;
 class Backlog {
 
     /** @param outOfOrder the events that were not the next of their account */
-    record Seen(long refusedCalls, long events, long outOfOrder) {}
+    record Seen(long refusedCalls, long events, long outOfOrder) implements Serializable {}
 
     private final Map<Integer, Long> versions = new HashMap<>();
     private boolean up;

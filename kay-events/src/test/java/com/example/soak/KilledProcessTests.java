@@ -1,6 +1,6 @@
 package com.example.soak;
 
-import static com.example.soak.Pod.EVENTUALLY;
+import static io.kay.fixtures.Pod.EVENTUALLY;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +16,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Pod;
+import io.kay.fixtures.Pods;
 import io.kay.fixtures.Tier;
 
 /** One process with its state in a directory. The application's database is served by this test, so it outlives each kill. */
@@ -28,24 +30,23 @@ class KilledProcessTests {
     @AutoClose("stop") private Server server;
     @AutoClose private Witness witness;
     @AutoClose private Trade trade;
-    @AutoClose private Pod process;
+    @AutoClose private final Pods pods = new Pods(this::start);
 
     @Test
     void eventsTasksAndTransactionsTakeEffectOnce() throws Exception {
         server = Server.createTcpServer("-tcpPort", Integer.toString(FreePorts.two())).start();
         witness = new Witness();
-        trade = new Trade(new JdbcTemplate(database), witness);
-        start("first");
+        trade = new Trade(pods, new JdbcTemplate(database), witness);
+        pods.add(1);
         trade.start();
         trade.awaitProgress();
 
         for (Step step : List.of(Step.WRITTEN, Step.COMMITTED)) {
             List<Witness.Call> cut = List.of(witness.hold(step, _ -> true), witness.hold(Step.MAILED, _ -> true),
                     witness.hold(Step.CHARGED, _ -> true));
-            process.kill();
-            trade.serving.clear();
+            pods.kill(pods.serving().getFirst());
             witness.release();
-            start("after-" + step);
+            pods.add(1);
             cut.stream()
                     .filter(call -> call.step().comesAgain())
                     .forEach(
@@ -57,11 +58,10 @@ class KilledProcessTests {
         trade.assertEachTookEffectOnce();
     }
 
-    private void start(String name) throws IOException {
-        process = new Pod(folder, name, "database",
+    private Pod start(String name) throws IOException {
+        return SoakApplication.start(folder, name, "database",
                 List.of("--soak.witness=" + witness.url(), "--kay.snapshot.directory=" + folder.resolve("state"),
                         "--spring.datasource.url=jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:killed",
                         "--spring.datasource.username=sa"));
-        trade.serving.add(process.awaitReady());
     }
 }

@@ -1,6 +1,6 @@
 package com.example.soak;
 
-import static com.example.soak.Pod.EVENTUALLY;
+import static io.kay.fixtures.Pod.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Pod;
 import io.kay.fixtures.Tier;
 
 /** A process with a heap of 256 MB and no database, whose listener is down for {@code -Dsoak.events} events. */
@@ -72,11 +73,12 @@ class MillionEventsTests {
         assertThat(seen().outOfOrder()).isZero();
 
         // Looking at the backlog, as each health check does, must not write either.
-        Pod.awaitNoWrites(() -> List.of(process.get(Long.class, "waiting"), usage().commits(), files()));
+        Idle.awaitNoWrites(() -> List.of(process.get(Long.class, "waiting"), usage().commits(), files()));
     }
 
     private void start(String name) throws IOException {
-        process = new Pod(folder, name, "backlog", List.of("--kay.snapshot.directory=" + folder.resolve("state")));
+        process = SoakApplication.start(folder, name, "backlog",
+                List.of("--kay.snapshot.directory=" + folder.resolve("state")));
         process.awaitReady();
     }
 

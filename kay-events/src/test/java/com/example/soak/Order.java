@@ -1,5 +1,6 @@
 package com.example.soak;
 
+import java.io.Serializable;
 import java.util.List;
 
 import io.kay.Actor;
@@ -30,7 +31,7 @@ public abstract class Order implements Actor<Order>, TaskPublisher {
 
     record Look() implements Question<Order, Results> {}
 
-    record Results(long order, List<String> results) {}
+    record Results(long order, List<String> results) implements Serializable {}
 
     @Key
     abstract long number();

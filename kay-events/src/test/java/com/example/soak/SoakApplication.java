@@ -1,11 +1,14 @@
 package com.example.soak;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.example.soak.Account.Changed;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -18,6 +21,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Profile;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
@@ -31,6 +35,7 @@ import io.kay.events.KayListener;
 import io.kay.events.KaySchedule;
 import io.kay.events.KayTask;
 import io.kay.events.TransactionalSender;
+import io.kay.fixtures.Pod;
 
 /** The application that the tests of this package run as processes. Profiles switch its parts on. */
 @Configuration(proxyBeanMethods = false)
@@ -44,8 +49,14 @@ class SoakApplication {
             + "AutoConfiguration";
     private static final String INSERT = "insert into history (listener, account, version) values (?, ?, ?)";
 
+    /** Begins to start a process of it. */
+    static Pod start(Path folder, String name, String profiles, List<String> settings) throws IOException {
+        return new Pod(folder, name, SoakApplication.class,
+                Stream.concat(Stream.of("--spring.profiles.active=" + profiles), settings.stream()).toList());
+    }
+
     static void main(String[] arguments) {
-        String profiles = System.getProperty("spring.profiles.active");
+        String profiles = new SimpleCommandLinePropertySource(arguments).getProperty("spring.profiles.active");
         SpringApplication application = new SpringApplication(SoakApplication.class);
         application.setDefaultProperties(Map.of("spring.autoconfigure.exclude",
                 ImportCandidates.load(AutoConfiguration.class, null)

@@ -1,6 +1,6 @@
 package com.example.soak;
 
-import static com.example.soak.Pod.EVENTUALLY;
+import static io.kay.fixtures.Pod.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-import com.example.soak.Api.Domain;
 import com.example.soak.SoakApplication.Feed;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -42,8 +41,9 @@ import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
-import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Pod;
+import io.kay.fixtures.Pods;
 import io.kay.fixtures.Tier;
 
 /**
@@ -64,7 +64,7 @@ class ThreePodsTests {
     private static final int PARTITIONS = 3;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;
-    private final List<Pod> started = new ArrayList<>();
+    private final Pods pods = new Pods(this::start);
     /** The numbers in Kafka, for each notebook. */
     private final Map<String, List<Long>> produced = new HashMap<>();
     private String profiles = "database,kafka,schedule";
@@ -92,7 +92,7 @@ class ThreePodsTests {
         producer = new KafkaProducer<>(Map.of("bootstrap.servers", broker.getBrokersAsString()), new StringSerializer(),
                 new StringSerializer());
         witness = new Witness();
-        trade = new Trade(new JdbcTemplate(database), witness);
+        trade = new Trade(pods, new JdbcTemplate(database), witness);
     }
 
     @AfterEach
@@ -100,23 +100,22 @@ class ThreePodsTests {
         if (trade != null) {
             trade.close();
         }
-        started.forEach(Pod::kill);
+        pods.close();
     }
 
     @Test
     void eventsTasksSchedulesTransactionsAndRecordsTakeEffectOnce() throws Exception {
-        add(PODS);
+        pods.add(PODS);
         trade.start();
         produce();
         settle("three pods");
-        int firstEpochs = epochs();
+        int firstEpochs = pods.epochs();
 
         disturb(0);
         profiles += ",audit";
-        for (Pod old : List.copyOf(trade.serving)) {
-            add(1);
-            trade.serving.remove(old);
-            old.stop();
+        for (Pod old : pods.serving()) {
+            pods.add(1);
+            pods.stop(old);
         }
         Map<Integer, Long> beforeAudit = new HashMap<>();
         trade.acknowledged().keySet().forEach(account -> beforeAudit.put(account, trade.version(account)));
@@ -128,7 +127,7 @@ class ThreePodsTests {
         trade.assertEachTookEffectOnce();
         assertTheNewListenerHasAllSince(beforeAudit);
         assertEachSecondRanOnce();
-        int changesOfOwner = epochs() - firstEpochs;
+        int changesOfOwner = pods.epochs() - firstEpochs;
         System.out.printf("%d kills, %d freezes and %d moves; domains changed their owner %d times%n", KILLS, FREEZES,
                 MOVES,
                 changesOfOwner);
@@ -159,16 +158,15 @@ class ThreePodsTests {
 
     private Victim hold(Step step) {
         Witness.Call call = witness.hold(step, _ -> true);
-        Pod pod = trade.serving.stream().filter(any -> any.name().equals(call.process())).findFirst().orElseThrow();
+        Pod pod = pods.serving().stream().filter(any -> any.name().equals(call.process())).findFirst().orElseThrow();
         return new Victim(pod, call, witness.hold(Step.CHARGED, pod.name()::equals));
     }
 
     private void kill(Step step) throws IOException {
         Victim victim = hold(step);
-        victim.pod().kill();
-        trade.serving.remove(victim.pod());
+        pods.kill(victim.pod());
         witness.release();
-        add(1);
+        pods.add(1);
         awaitRepetitions(victim);
         settle("kill at " + step);
     }
@@ -176,34 +174,18 @@ class ThreePodsTests {
     /** The others must get past all that the pod has begun and locked. Only then does it wake and go on with it. */
     private void freeze(Step step) throws IOException {
         Victim victim = hold(step);
-        victim.pod().signal("STOP");
-        trade.serving.remove(victim.pod());
+        pods.freeze(victim.pod());
         witness.release();
         awaitRepetitions(victim);
         settle("freeze at " + step);
-        victim.pod().signal("CONT");
-        trade.serving.add(victim.pod());
+        pods.thaw(victim.pod());
         settle("thaw");
     }
 
     /** The former owner goes on with its calls once the domains have left it. */
     private void move(Step step) {
         Victim victim = hold(step);
-        Pod target = trade.serving.stream().filter(other -> other != victim.pod()).findFirst().orElseThrow();
-        for (Domain owned : domains(victim.pod())) {
-            if (owned.owner().equals(victim.pod().name())) {
-                EVENTUALLY.alias("the move of " + owned).until(() -> {
-                    Domain domain = domains(target).stream()
-                            .filter(any -> any.number() == owned.number())
-                            .findFirst()
-                            .orElseThrow();
-                    if (domain.epoch() == owned.epoch() && domain.steady()) {
-                        target.call(Boolean.class, "move/" + domain.number() + "/" + target.name(), Pod.PATIENCE);
-                    }
-                    return domain.epoch() > owned.epoch();
-                });
-            }
-        }
+        pods.moveDomainsOf(victim.pod());
         witness.release();
         awaitRepetition(victim.charge());
         settle("move at " + step);
@@ -220,46 +202,22 @@ class ThreePodsTests {
         EVENTUALLY.alias("the repetition of " + call).until(() -> witness.cameAgain(call));
     }
 
-    private void add(int count) throws IOException {
-        for (int i = 0; i < count; i++) {
-            String name = "pod-" + started.size();
-            started.add(new Pod(folder, name, profiles, List.of("--soak.witness=" + witness.url(),
-                    "--soak.cron=" + cron, "--spring.application.name=soak",
-                    "--spring.datasource.url=" + postgres.getJdbcUrl(),
-                    "--spring.datasource.username=test", "--spring.datasource.password=test", "--kay.store.type=jdbc",
-                    "--kay.cluster.enabled=true", "--kay.cluster.domains=" + DOMAINS, "--kay.cluster.machine=" + name,
-                    "--kay.cluster.port=" + FreePorts.two(), "--kay.cluster.join-timeout=" + Pod.PATIENCE,
-                    "--spring.kafka.bootstrap-servers=" + broker.getBrokersAsString(),
-                    "--spring.kafka.consumer.auto-offset-reset=earliest",
-                    "--spring.kafka.consumer.properties.session.timeout.ms=10000",
-                    "--spring.kafka.consumer.heartbeat-interval=1s")));
-        }
-        started.subList(started.size() - count, started.size()).forEach(pod -> trade.serving.add(pod.awaitReady()));
+    private Pod start(String name) throws IOException {
+        List<String> settings = new ArrayList<>(Pods.clusterArguments(name, postgres.getJdbcUrl(), DOMAINS));
+        settings.addAll(List.of("--soak.witness=" + witness.url(), "--soak.cron=" + cron,
+                "--spring.kafka.bootstrap-servers=" + broker.getBrokersAsString(),
+                "--spring.kafka.consumer.auto-offset-reset=earliest",
+                "--spring.kafka.consumer.properties.session.timeout.ms=10000",
+                "--spring.kafka.consumer.heartbeat-interval=1s"));
+        return SoakApplication.start(folder, name, profiles, settings);
     }
 
     /** Waits until the serving pods, and no others, run all domains, and until each kind of work goes on. */
     private void settle(String event) {
-        awaitDomains();
+        pods.awaitDomains(DOMAINS);
         trade.awaitProgress();
         produced.keySet().forEach(trade::awaitNote);
         System.out.printf("%tT %s%n", LocalTime.now(), event);
-    }
-
-    private void awaitDomains() {
-        Set<String> names = trade.serving.stream().map(Pod::name).collect(Collectors.toSet());
-        EVENTUALLY.untilAsserted(() -> assertThat(trade.serving).allSatisfy(pod -> {
-            List<Domain> domains = domains(pod);
-            assertThat(domains).hasSize(DOMAINS).allMatch(Domain::steady);
-            assertThat(domains.stream().map(Domain::owner)).hasSameElementsAs(names);
-        }));
-    }
-
-    private static List<Domain> domains(Pod pod) {
-        return List.of(pod.get(Domain[].class, "domains"));
-    }
-
-    private int epochs() {
-        return domains(trade.serving.getFirst()).stream().mapToInt(Domain::epoch).sum();
     }
 
     private void produce() {
@@ -316,15 +274,14 @@ class ThreePodsTests {
 
     /** In a version whose schedule is rarely due. The position of the WAL cannot tell, as heartbeats move it. */
     private void assertIdlePodsWriteNothing() throws IOException {
-        trade.serving.forEach(Pod::kill);
-        trade.serving.clear();
+        pods.serving().forEach(pods::kill);
         cron = "0 0 0 29 2 *";
-        add(2);
-        awaitDomains();
+        pods.add(2);
+        pods.awaitDomains(DOMAINS);
         JdbcTemplate jdbc = new JdbcTemplate(database);
-        Pod.awaitNoWrites(
-                () -> List.of(trade.serving.stream().map(pod -> pod.get(Api.Usage.class, "usage").commits()).toList(),
-                        trade.serving.getFirst().get(Long.class, "waiting"), jdbc.queryForList("""
+        Idle.awaitNoWrites(
+                () -> List.of(pods.serving().stream().map(pod -> pod.get(Api.Usage.class, "usage").commits()).toList(),
+                        pods.get(Long.class, "waiting"), jdbc.queryForList("""
                                 select relname, n_tup_ins + n_tup_upd + n_tup_del from pg_stat_user_tables
                                 where relname <> 'kay_machine' order by relname""")));
         assertEachRecordNotedOnce();

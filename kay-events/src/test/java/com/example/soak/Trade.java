@@ -1,6 +1,6 @@
 package com.example.soak;
 
-import static com.example.soak.Pod.EVENTUALLY;
+import static io.kay.fixtures.Pod.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +25,9 @@ import java.util.stream.LongStream;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 
+import io.kay.fixtures.Pod;
+import io.kay.fixtures.Pods;
+
 /** Clients that change accounts, pay orders and run transactions all the time, and the oracles for what must come of it. */
 final class Trade implements AutoCloseable {
 
@@ -32,9 +35,7 @@ final class Trade implements AutoCloseable {
     private static final int CLIENTS_OF_A_KIND = 4;
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** The processes that get requests. */
-    final List<Pod> serving = new CopyOnWriteArrayList<>();
-
+    private final Pods pods;
     private final JdbcTemplate jdbc;
     private final Witness witness;
     private final ScheduledExecutorService clients = Executors.newScheduledThreadPool(4 * CLIENTS_OF_A_KIND);
@@ -46,7 +47,8 @@ final class Trade implements AutoCloseable {
     private final Set<Long> paid = ConcurrentHashMap.newKeySet();
     private final Map<String, List<Long>> entered = new HashMap<>();
 
-    Trade(JdbcTemplate jdbc, Witness witness) {
+    Trade(Pods pods, JdbcTemplate jdbc, Witness witness) {
+        this.pods = pods;
         this.jdbc = jdbc;
         this.witness = witness;
         // Without unique keys, which would turn a double into a failure that kay repeats.
@@ -80,11 +82,7 @@ final class Trade implements AutoCloseable {
     }
 
     private <T> T call(Class<T> answer, String path) {
-        List<Pod> pods = List.copyOf(serving);
-        if (pods.isEmpty()) {
-            throw new Pod.Unanswered("No process serves");
-        }
-        return pods.get(ThreadLocalRandom.current().nextInt(pods.size())).call(answer, path, TIMEOUT);
+        return pods.call(answer, path, TIMEOUT);
     }
 
     private void change(long number) {
@@ -131,14 +129,14 @@ final class Trade implements AutoCloseable {
     }
 
     List<Long> notes(String notebook) {
-        return Arrays.stream(serving.getFirst().get(long[].class, "notes/" + notebook)).boxed().toList();
+        return Arrays.stream(pods.get(long[].class, "notes/" + notebook)).boxed().toList();
     }
 
     /** Ends the requests, and waits until kay has nothing left to do. */
     void finish() {
         assertThat(running).as("Clients").allSatisfy(client -> assertThat(client).isNotDone());
         clients.close();
-        EVENTUALLY.alias("an end of the backlogs").until(() -> serving.getFirst().get(Long.class, "waiting") == 0);
+        EVENTUALLY.alias("an end of the backlogs").until(() -> pods.get(Long.class, "waiting") == 0);
     }
 
     void assertEachTookEffectOnce() {
@@ -172,7 +170,7 @@ final class Trade implements AutoCloseable {
     }
 
     long version(int account) {
-        return serving.getFirst().get(Long.class, "version/" + account);
+        return pods.get(Long.class, "version/" + account);
     }
 
     /** In the order of writing. */
@@ -182,7 +180,7 @@ final class Trade implements AutoCloseable {
     }
 
     private void assertEachOrderChargedOnce() {
-        List<Order.Results> orders = List.of(serving.getFirst().get(Order.Results[].class, "orders"));
+        List<Order.Results> orders = List.of(pods.get(Order.Results[].class, "orders"));
         Map<String, Set<String>> charges = witness.effects(Step.CHARGED);
         assertOneKeyEach("Charges", charges, orders.stream().map(order -> Long.toString(order.order())).toList());
         assertThat(paid).isNotEmpty().allMatch(order -> charges.containsKey(order.toString()), "is charged");

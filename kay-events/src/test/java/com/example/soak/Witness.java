@@ -26,6 +26,8 @@ import com.sun.net.httpserver.HttpServer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.kay.fixtures.Pod;
+
 /**
  * The world outside the processes: the payment provider, the mail server and so on. It acts once for each idempotency
  * key, and counts repetitions. It can also keep a caller waiting, so that a fault hits at a chosen step and not by luck.

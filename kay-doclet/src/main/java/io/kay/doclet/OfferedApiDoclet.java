@@ -16,10 +16,14 @@ import jdk.javadoc.doclet.DocletEnvironment;
 import jdk.javadoc.doclet.StandardDoclet;
 import jdk.javadoc.internal.tool.DocEnvImpl;
 
-/** The standard doclet, without what {@code io.kay.api.Internal} marks. Javadoc's own tag cannot hide a package. */
+/**
+ * The standard doclet, without generated code and what {@code io.kay.api.Internal} marks. Javadoc's own tag cannot hide a
+ * package.
+ */
 public final class OfferedApiDoclet extends StandardDoclet {
 
     private static final String MARK = "io.kay.api.Internal";
+    private static final String GENERATED = "javax.annotation.processing.Generated";
 
     @Override
     public boolean run(DocletEnvironment environment) {
@@ -72,7 +76,7 @@ public final class OfferedApiDoclet extends StandardDoclet {
                 return mark(whole).isEmpty()
                         || exceptions(whole).anyMatch(type -> name.startsWith(type) || type.startsWith(name));
             }
-            if (mark(around).isPresent()) {
+            if (mark(around).isPresent() || annotation(around, GENERATED).isPresent()) {
                 return false;
             }
             path = around.getSimpleName() + "." + path;
@@ -89,10 +93,14 @@ public final class OfferedApiDoclet extends StandardDoclet {
     }
 
     private static Optional<? extends AnnotationMirror> mark(Element element) {
+        return annotation(element, MARK);
+    }
+
+    private static Optional<? extends AnnotationMirror> annotation(Element element, String name) {
         return element.getAnnotationMirrors()
                 .stream()
                 .filter(mark -> ((TypeElement) mark.getAnnotationType().asElement()).getQualifiedName()
-                        .contentEquals(MARK))
+                        .contentEquals(name))
                 .findAny();
     }
 }

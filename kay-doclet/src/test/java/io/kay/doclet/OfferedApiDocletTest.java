@@ -20,6 +20,7 @@ class OfferedApiDocletTest {
         write("io/kay/api/Internal", "public @interface Internal { String[] except() default {}; }");
         write("open/Shop", "public class Shop { public void sell() {} @io.kay.api.Internal public void wire() {} }");
         write("open/Cellar", "@io.kay.api.Internal public class Cellar { public static class Pipe {} }");
+        write("open/Codec", "@javax.annotation.processing.Generated(\"kay\") public class Codec {}");
         mark("closed", "");
         write("closed/Pump", "public class Pump {}");
         mark("ajar", "(except = {\"Tap\", \"Boiler.Dial\"})");

@@ -154,7 +154,7 @@ final class Names {
      */
     // @Generated("io.kay.processor.KayProcessor")
     // @NullUnmarked
-    // @SuppressWarnings({"all", "deprecation", "removal"})
+    // @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
     static List<AnnotationSpec> generatedAnnotations(Mirrors mirrors, TypeElement origin) {
         List<AnnotationSpec> annotations = new ArrayList<>();
         if (mirrors.canName(GENERATED, origin)) {
@@ -165,7 +165,7 @@ final class Names {
             annotations.add(AnnotationSpec.builder(NULL_UNMARKED).build());
         }
         annotations.add(AnnotationSpec.builder(SuppressWarnings.class)
-                .addMember("value", "{$S, $S, $S}", "all", "deprecation", "removal")
+                .addMember("value", "{$S, $S, $S, $S}", "all", "deprecation", "doclint", "removal")
                 .build());
         return annotations;
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullUnmarked;
  */
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
-@SuppressWarnings({"all", "deprecation", "removal"})
+@SuppressWarnings({"all", "deprecation", "doclint", "removal"})
 final class Board_Goods__BrowserCodec extends BrowserCodec {
     static final Board_Goods__BrowserCodec INSTANCE = new Board_Goods__BrowserCodec();
 

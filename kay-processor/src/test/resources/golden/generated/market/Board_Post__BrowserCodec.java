@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullUnmarked;
  */
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
-@SuppressWarnings({"all", "deprecation", "removal"})
+@SuppressWarnings({"all", "deprecation", "doclint", "removal"})
 final class Board_Post__BrowserCodec extends BrowserCodec {
     static final Board_Post__BrowserCodec INSTANCE = new Board_Post__BrowserCodec();
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullUnmarked;
  */
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
-@SuppressWarnings({"all", "deprecation", "removal"})
+@SuppressWarnings({"all", "deprecation", "doclint", "removal"})
 final class Board_Watch__BrowserCodec extends BrowserCodec {
     static final Board_Watch__BrowserCodec INSTANCE = new Board_Watch__BrowserCodec();
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.NullUnmarked;
  */
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
-@SuppressWarnings({"all", "deprecation", "removal"})
+@SuppressWarnings({"all", "deprecation", "doclint", "removal"})
 @GeneratedVersion(6)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Lease", role = CompiledAgainst.Role.ACTOR, declarations = {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullUnmarked;
  */
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
-@SuppressWarnings({"all", "deprecation", "removal"})
+@SuppressWarnings({"all", "deprecation", "doclint", "removal"})
 final class Till__Fields {
     /**
      * The field {@code id}.

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullUnmarked;
  */
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
-@SuppressWarnings({"all", "deprecation", "removal"})
+@SuppressWarnings({"all", "deprecation", "doclint", "removal"})
 final class Watcher_Before__BrowserCodec extends BrowserCodec {
     static final Watcher_Before__BrowserCodec INSTANCE = new Watcher_Before__BrowserCodec();
 

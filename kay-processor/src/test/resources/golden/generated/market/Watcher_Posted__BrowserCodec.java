@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullUnmarked;
  */
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
-@SuppressWarnings({"all", "deprecation", "removal"})
+@SuppressWarnings({"all", "deprecation", "doclint", "removal"})
 final class Watcher_Posted__BrowserCodec extends BrowserCodec {
     static final Watcher_Posted__BrowserCodec INSTANCE = new Watcher_Posted__BrowserCodec();
 

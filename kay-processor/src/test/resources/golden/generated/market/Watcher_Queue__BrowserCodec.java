@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullUnmarked;
  */
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
-@SuppressWarnings({"all", "deprecation", "removal"})
+@SuppressWarnings({"all", "deprecation", "doclint", "removal"})
 final class Watcher_Queue__BrowserCodec extends BrowserCodec {
     static final Watcher_Queue__BrowserCodec INSTANCE = new Watcher_Queue__BrowserCodec();
 

@@ -109,8 +109,6 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         }
     }
 
-    record Item(long item, long amount) {}
-
     record Caller(Answer<Outcome> answer) {}
 
     private final BookingSettings settings;
@@ -150,10 +148,10 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     /** For each part; empty for one that is addressed by id. */
     abstract TextList addresses();
 
-    /** For each hold, until the votes are in. */
-    abstract RecordList<Item> items();
+    /** The {@link StoredHolds}, until the votes are in. */
+    abstract byte[] holds();
 
-    abstract TextList owners();
+    abstract void holds(byte[] value);
 
     /** The parts whose vote or acknowledgement is missing. */
     abstract int awaited();
@@ -285,31 +283,21 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     private void begin(Plan plan, World world) {
         digest(plan.digest());
         holdMillis(plan.holdFor().toMillis());
+        List<Wanted> all = new ArrayList<>();
         for (Plan.Target target : plan.targets()) {
-            int from = items().size();
-            for (Wanted hold : target.holds()) {
-                items().add(new Item(hold.item(), hold.amount()));
-                owners().add(hold.owner());
-            }
-            parts().add(new Part(target.id(), Step.ASKED, 0, from, items().size()));
+            int from = all.size();
+            all.addAll(target.holds());
+            parts().add(new Part(target.id(), Step.ASKED, 0, from, all.size()));
             addresses().add(target.address());
             prepare(parts().size() - 1, target.holds(), world);
         }
+        holds(StoredHolds.write(all));
         awaited(parts().size());
     }
 
     private void prepare(int part, List<Wanted> holds, World world) {
         Duration overdueAfter = settings.voteTimeout().plusMillis(holdMillis()).plus(GRACE);
         ask(part, new Prepare(Id.of(id()), part, request(), holds, overdueAfter, waitedMillis()), world);
-    }
-
-    private List<Wanted> holdsOf(Part part) {
-        List<Wanted> holds = new ArrayList<>();
-        for (int i = part.from(); i < part.to(); i++) {
-            Item item = items().get(i);
-            holds.add(new Wanted(item.item(), item.amount(), owners().get(i)));
-        }
-        return holds;
     }
 
     private void ask(int part, Question<Participant, Boolean> question, World world) {
@@ -394,7 +382,8 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     }
 
     private void decline(int part, Kind kind, Thrown thrown, World world) {
-        long item = thrown.actor().isEmpty() ? items().get(parts().get(part).from()).item() : thrown.item();
+        long item = thrown.actor().isEmpty() ? StoredHolds.read(holds()).get(parts().get(part).from()).item()
+                : thrown.item();
         String why = switch (kind) {
             case REFUSED -> thrown.text();
             case MISSING -> MISSING;
@@ -422,8 +411,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     private void conclude(State decided) {
         decision(decided);
-        items().clear();
-        owners().clear();
+        holds(StoredHolds.NONE);
     }
 
     /** A part that has not voted is released too. Its release follows the question that may still be granted. */
@@ -540,6 +528,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     }
 
     private void askForVotes(World world) {
+        List<Wanted> all = StoredHolds.read(holds());
         for (int i = 0; i < parts().size(); i++) {
             Part part = parts().get(i);
             if (part.step() == Step.ASKED && isVotingOver()) {
@@ -548,7 +537,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
                 decline(i, Kind.NO_ANSWER, new Thrown("", 0, true, "", StoredRefusal.NONE), world);
                 return;
             } else if (part.step() == Step.ASKED) {
-                prepare(i, holdsOf(part), world);
+                prepare(i, all.subList(part.from(), part.to()), world);
             }
         }
         pause();

@@ -118,14 +118,23 @@ final class OpenHolds {
         return entries.get(index).attempt();
     }
 
-    /** Closes a hold and returns it. Indexes stay valid until {@link #compact}. */
+    /** Closes a hold and returns it. Indexes stay valid until {@link #forget}. */
     Hold close(int index) {
-        String text = texts.get(index);
-        Hold hold = hold(entries.get(index), text);
+        Hold hold = hold(entries.get(index), texts.get(index));
         entries.set(index, CLOSED);
-        texts.set(index, blank(text));
         instance.kayOpenHolds(instance.kayOpenHolds() - 1);
         return hold;
+    }
+
+    /** Erases the texts of the holds that were just closed, which lie from one index to before another. */
+    void forget(int from, int to) {
+        if (entries.size() > 2 * instance.kayOpenHolds()) {
+            compact();
+        } else {
+            for (int index = from; index < to; index++) {
+                texts.set(index, blank(texts.get(index)));
+            }
+        }
     }
 
     /** Spaces that take as many bytes as a text, so that nothing moves. */
@@ -138,11 +147,8 @@ final class OpenHolds {
         return " ".repeat(text.length());
     }
 
-    void compact() {
+    private void compact() {
         int open = instance.kayOpenHolds();
-        if (entries.size() <= 2 * open) {
-            return;
-        }
         List<Entry> keptEntries = new ArrayList<>(open);
         List<String> keptTexts = new ArrayList<>(open);
         for (int i = 0; keptEntries.size() < open; i++) {

@@ -71,10 +71,11 @@ final class Participation {
     void settle(Settle settle) {
         int first = open.first(settle.booking(), settle.part());
         boolean found = first >= 0 && open.attempt(first) == settle.attempt();
-        for (int i = first; i >= 0 && open.isOf(i, settle.booking(), settle.part()); i++) {
-            end(open.close(i), settle.confirm() && found);
+        int next = first;
+        while (next >= 0 && open.isOf(next, settle.booking(), settle.part())) {
+            end(open.close(next++), settle.confirm() && found);
         }
-        open.compact();
+        open.forget(first, next);
         if (!instance.hasOpenHolds()) {
             instance.kayHoldCheck().cancel();
         }

@@ -25,8 +25,8 @@ import io.kay.bookings.BookingActor.Outcome;
 final class SystemBookings implements Bookings {
 
     private final ActorSystem system;
-    /** Finds the refusals of the application. It is known from the first call on. */
-    private volatile @Nullable ClassLoader loader;
+    /** Its loader finds the refusals of the application. It is known from the first call on. */
+    private volatile @Nullable Class<?> application;
 
     SystemBookings(ActorSystem system) {
         this.system = Objects.requireNonNull(system, "system");
@@ -43,12 +43,12 @@ final class SystemBookings implements Bookings {
     }
 
     private CompletableFuture<Booking> book(String request, Plan plan) {
-        ClassLoader refusals = requireBookings();
+        Class<?> refusals = requireBookings();
         return system.ask(new BookingActor.Open(request), new BookingActor.Book(plan, Id.none()))
                 .thenApply(outcome -> booked(outcome, refusals));
     }
 
-    private static Booking booked(Outcome outcome, ClassLoader refusals) {
+    private static Booking booked(Outcome outcome, Class<?> refusals) {
         Declined declined = outcome.booking().declined().orElse(null);
         if (declined == null) {
             return whole(outcome.booking());
@@ -110,22 +110,21 @@ final class SystemBookings implements Bookings {
         });
     }
 
-    /** Returns the loader of the application's classes. */
-    private ClassLoader requireBookings() {
-        ClassLoader known = loader;
+    /** Returns a class of the application. */
+    private Class<?> requireBookings() {
+        Class<?> known = application;
         if (known == null) {
             List<Class<?>> types = system.types().stream().<Class<?>>map(type -> type.type()).toList();
             known = types.stream()
                     .filter(Holdable.class::isAssignableFrom)
-                    .map(Class::getClassLoader)
-                    .reduce((one, other) -> one.equals(Holdable.class.getClassLoader()) ? other : one)
+                    .reduce((one, other) -> one.getClassLoader().equals(Holdable.class.getClassLoader()) ? other : one)
                     .orElseThrow(() -> new IllegalStateException(
                             "Nothing in this system can be booked; let an actor type implement Holdable"));
             if (!types.contains(BookingActor.class)) {
                 throw new IllegalStateException("This system has no bookings; call Bookings.addTo with its builder, or"
                         + " give a test kit settings(Bookings::addTo)");
             }
-            loader = known;
+            application = known;
         }
         return known;
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.kay.benchmarks.harness.JvmFlags;
 import io.kay.benchmarks.harness.Options;
 import io.kay.benchmarks.harness.Report;
 import io.kay.benchmarks.harness.ResidentJvm;
@@ -25,7 +26,6 @@ import io.kay.benchmarks.harness.Spread;
 public final class EventTable {
 
     private static final Scale SCALE = new Scale(100_000, 600, 75, 8);
-    private static final String JVM = "--jvm=";
 
     private record Row(Contender side, Listener listener, List<Round> rounds) {
 
@@ -58,12 +58,8 @@ public final class EventTable {
         if (arguments.stream().anyMatch(word -> word.startsWith("--forks=") || word.startsWith("--case="))) {
             throw new IllegalArgumentException("events has no --forks and no --case; use --repeats and --side");
         }
-        Options options = Options.parse(arguments.stream().filter(word -> !word.startsWith(JVM)).toList());
-        List<String> flags =
-                arguments.stream()
-                        .filter(word -> word.startsWith(JVM))
-                        .map(word -> word.substring(JVM.length()))
-                        .toList();
+        Options options = Options.parse(JvmFlags.without(arguments));
+        List<String> flags = JvmFlags.of(arguments);
         List<Setup> setups =
                 Stream.of(Setup.values()).filter(one -> options.sides().matcher(one.label).find()).toList();
         if (setups.isEmpty()) {

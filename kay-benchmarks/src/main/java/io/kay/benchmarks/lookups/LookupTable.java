@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.kay.benchmarks.harness.JvmFlags;
 import io.kay.benchmarks.harness.Options;
 import io.kay.benchmarks.harness.Report;
 import io.kay.benchmarks.harness.ResidentJvm;
@@ -28,7 +29,6 @@ public final class LookupTable {
     private static final List<Integer> CLIENTS = List.of(64, 1);
     private static final List<Work> WRITES =
             List.of(Work.TEXT_MESSAGES, Work.NUMBER_MESSAGES, Work.TEXT_BROADCAST, Work.NUMBER_BROADCAST);
-    private static final String JVM = "--jvm=";
 
     private record Row(Contender side, Work work, int clients, List<Round> rounds) {}
 
@@ -51,12 +51,8 @@ public final class LookupTable {
         if (arguments.stream().anyMatch(word -> word.startsWith("--forks="))) {
             throw new IllegalArgumentException("lookups has no --forks; use --repeats");
         }
-        Options options = Options.parse(arguments.stream().filter(word -> !word.startsWith(JVM)).toList());
-        List<String> flags =
-                arguments.stream()
-                        .filter(word -> word.startsWith(JVM))
-                        .map(word -> word.substring(JVM.length()))
-                        .toList();
+        Options options = Options.parse(JvmFlags.without(arguments));
+        List<String> flags = JvmFlags.of(arguments);
         List<Setup> setups =
                 Stream.of(Setup.values()).filter(one -> options.sides().matcher(one.label).find()).toList();
         Predicate<String> wanted = options.cases().asPredicate();

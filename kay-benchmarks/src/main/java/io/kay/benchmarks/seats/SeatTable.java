@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.kay.benchmarks.harness.JvmFlags;
 import io.kay.benchmarks.harness.Options;
 import io.kay.benchmarks.harness.Report;
 import io.kay.benchmarks.harness.ResidentJvm;
@@ -28,7 +29,6 @@ import io.kay.benchmarks.seats.Contender.Sale;
 public final class SeatTable {
 
     private static final Scale SCALE = new Scale(250, 600, 150, 8);
-    private static final String JVM = "--jvm=";
 
     private record Row(Demand demand, Contender side, List<Sale> sales) {
 
@@ -75,12 +75,8 @@ public final class SeatTable {
         if (arguments.stream().anyMatch(word -> word.startsWith("--forks="))) {
             throw new IllegalArgumentException("seats has no --forks; use --repeats");
         }
-        Options options = Options.parse(arguments.stream().filter(word -> !word.startsWith(JVM)).toList());
-        List<String> flags =
-                arguments.stream()
-                        .filter(word -> word.startsWith(JVM))
-                        .map(word -> word.substring(JVM.length()))
-                        .toList();
+        Options options = Options.parse(JvmFlags.without(arguments));
+        List<String> flags = JvmFlags.of(arguments);
         List<Setup> setups = matching("side", options.sides(), Setup.values(), one -> one.label);
         SeatTable table = new SeatTable(matching("case", options.cases(), Demand.values(), one -> one.label),
                 options.scale(SCALE));

@@ -47,6 +47,7 @@
         <module>kay-spring-boot-starter-test</module>
         <module>kay-events</module>
         <module>kay-bookings</module>
+        <module>kay-import</module>
         <module>kay-spring-boot-inspector</module>
         <module>kay-spring-boot-starter</module>
         <module>demo-app</module>
@@ -60,7 +61,7 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <!-- The packages whose Javadoc must be complete. The compiler checks it as a release does. -->
-        <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.api,io.kay.bookings,io.kay.browser,io.kay.cluster,io.kay.commits,io.kay.convert,io.kay.data,io.kay.domain,io.kay.engine,io.kay.events,io.kay.failure,io.kay.index,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.observation,io.kay.parking,io.kay.processor,io.kay.query,io.kay.reactive,io.kay.repository,io.kay.run,io.kay.scroll,io.kay.text,io.kay.spring.boot.actuate.autoconfigure,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.unique,io.kay.upgrade,io.kay.web</javadoc.checked.packages>
+        <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.api,io.kay.bookings,io.kay.browser,io.kay.cluster,io.kay.commits,io.kay.convert,io.kay.data,io.kay.domain,io.kay.engine,io.kay.events,io.kay.failure,io.kay.hidden,io.kay.imports,io.kay.index,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.observation,io.kay.parking,io.kay.processor,io.kay.query,io.kay.reactive,io.kay.repository,io.kay.run,io.kay.scroll,io.kay.text,io.kay.spring.boot.actuate.autoconfigure,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.unique,io.kay.upgrade,io.kay.web</javadoc.checked.packages>
         <skipTests>false</skipTests>
         <!-- The tiers of CONTRIBUTING.md: the profiles ci and soak change these. -->
         <test.tier>quick</test.tier>
@@ -76,6 +77,7 @@
         <checker-qual.version>3.55.1</checker-qual.version>
         <commons-compress.version>1.28.0</commons-compress.version>
         <error-prone.version>2.52.0</error-prone.version>
+        <fastcsv.version>4.4.0</fastcsv.version>
         <japicmp.version>0.27.0</japicmp.version>
         <javapoet.version>0.22.0</javapoet.version>
         <jcstress.version>0.16</jcstress.version>
@@ -151,6 +153,11 @@
             <dependency>
                 <groupId>io.kay</groupId>
                 <artifactId>kay-bookings</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.kay</groupId>
+                <artifactId>kay-import</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

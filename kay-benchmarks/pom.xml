@@ -71,6 +71,10 @@
             <groupId>io.kay</groupId>
             <artifactId>kay-bookings</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.kay</groupId>
+            <artifactId>kay-import</artifactId>
+        </dependency>
         <!-- The benchmarks start servers, and their tests run side by side. -->
         <dependency>
             <groupId>io.kay</groupId>

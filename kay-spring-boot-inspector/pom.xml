@@ -146,7 +146,22 @@
                 </dependency>
                 <dependency>
                     <groupId>io.kay</groupId>
+                    <artifactId>kay-bookings</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
                     <artifactId>kay-cluster</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
+                    <artifactId>kay-events</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
+                    <artifactId>kay-import</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

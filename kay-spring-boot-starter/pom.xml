@@ -79,6 +79,11 @@
                 </dependency>
                 <dependency>
                     <groupId>io.kay</groupId>
+                    <artifactId>kay-import</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
                     <artifactId>kay-jdbc</artifactId>
                     <scope>test</scope>
                 </dependency>

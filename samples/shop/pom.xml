@@ -50,6 +50,10 @@
         </dependency>
         <dependency>
             <groupId>io.kay</groupId>
+            <artifactId>kay-import</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.kay</groupId>
             <artifactId>kay-spring-boot-inspector</artifactId>
         </dependency>
         <dependency>
@@ -120,6 +124,25 @@
             <groupId>org.testcontainers</groupId>
             <artifactId>testcontainers-postgresql</artifactId>
             <scope>test</scope>
+        </dependency>
+        <dependency>
+            <!-- OnCallTests uses the inspector in Chromium. -->
+            <groupId>org.seleniumhq.selenium</groupId>
+            <artifactId>selenium-chrome-driver</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <!-- It checks the page with the script of axe, and needs nothing else of it. -->
+            <groupId>com.deque.html.axe-core</groupId>
+            <artifactId>selenium</artifactId>
+            <version>4.11.1</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
     </dependencies>
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -73,13 +74,23 @@ class SnapshotUnderLoadTest {
     @Test
     void workersWaitForHardlyAnyClassAtTheFirstCut() throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m", "-cp", System.getProperty("java.class.path"), FirstCut.class.getName(), directory.toString())
+                "-Xmx64m", "-Xlog:class+load:stdout:tid", "-cp", System.getProperty("java.class.path"),
+                FirstCut.class.getName(), directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        String loaded = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        List<String> fromTheCutOn = process.inputReader(StandardCharsets.UTF_8)
+                .readAllLines()
+                .stream()
+                .dropWhile(line -> !line.contains(FirstCut.Begins.class.getName()))
+                .toList();
+        // Watchdogs load classes on their own threads at any moment, and nobody waits for those.
+        String cuttingThread = fromTheCutOn.getFirst().split("]")[0] + "]";
 
         assertThat(process.waitFor()).isZero();
-        assertThat(Integer.parseInt(loaded)).as("45 without a rehearsal").isLessThan(10);
+        assertThat(fromTheCutOn.stream()
+                .skip(1)
+                .takeWhile(line -> !line.contains(FirstCut.Ends.class.getName()))
+                .filter(line -> line.startsWith(cuttingThread))).as("45 without a rehearsal").hasSizeLessThan(10);
     }
 
     @ParameterizedTest

@@ -51,6 +51,15 @@ export const nanos = optional(value => millis(value / 1e6));
 /** @param {string | number} instant */
 export const time = instant => Number.isNaN(+new Date(instant)) ? String(instant) : DATE.format(new Date(instant));
 
+/** How long something has waited, such as "3 min 20 s". */
+export const age = optional(elapsed => {
+    const seconds = Math.floor(elapsed / 1000);
+    const parts = [[seconds / 86_400, "d"], [seconds / 3600 % 24, "h"], [seconds / 60 % 60, "min"], [seconds % 60, "s"]]
+        .map(([amount, unit]) => Number(amount) >= 1 ? `${Math.floor(Number(amount))} ${unit}` : "");
+    const largest = parts.findIndex(Boolean);
+    return largest < 0 ? `${Math.max(0, Math.round(elapsed))} ms` : parts.slice(largest, largest + 2).join(" ").trim();
+});
+
 /** @param {string} [className] */
 export const simpleName = className => className?.replace(/.*[.$]/, "") || NONE;
 

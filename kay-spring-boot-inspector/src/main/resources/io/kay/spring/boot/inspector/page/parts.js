@@ -3,7 +3,7 @@ import { choose, linkTo, linkToInstance } from "./address.js";
 import * as format from "./format.js";
 import { html, nothing } from "./lit-html.js";
 import { isCluster, typeOf } from "./system.js";
-/** @import {Origin, Unanswered} from "./answers.js" */
+/** @import {Field, Origin, Unanswered} from "./answers.js" */
 /** @import {Live} from "./live.js" */
 /** @template R @typedef {[heading: unknown, cell: (row: R) => unknown, style?: string]} TableColumn */
 
@@ -82,6 +82,19 @@ export function value(shown) {
     return type ? html`<a class="value" title=${type} href=${linkToInstance(type, { id: text })}>${text}</a>`
         : html`<bdi class="value" title=${text.length > 20 ? text : nothing}>${text}</bdi>`;
 }
+
+/** A link that opens an instance. It reads as the key if there is one, and else as the id.
+ * @param {string | undefined} type by default that of the id @param {string} [id] @param {unknown} [key] */
+export function instanceLink(type, id, key) {
+    const name = type ?? typeOf(id ?? "");
+    const text = key === undefined || key === null || key === "******" && id ? id : format.text(key);
+    return name && text ? html`<a class="value" title="${name} ${id}"
+        href=${linkToInstance(name, id ? { id } : { key: text })}><bdi>${text}</bdi></a>` : value(text);
+}
+
+/** Any value of state or of a message, with room for a table. In a line of text, take value().
+ * @type {(shown: unknown, field?: Field) => unknown} */
+export const valueView = value;
 
 /** @param {number} share @param {string} colour */
 export const bar = (share, colour = "var(--accent)") => html`

@@ -13,13 +13,16 @@ import org.jspecify.annotations.Nullable;
 record DataTarget(@Nullable Integer domain, String type, Route route, @Nullable String name) {
 
     enum Route {
-        ACCESS, FIND, GROUPS, COLUMN, COLUMN_EVENTS, INSTANCE_EVENTS, KEY_EVENTS, CSV, JSON_LINES
+        ACCESS, FIND, GROUPS, COLUMN, COLUMN_EVENTS, INSTANCE_EVENTS, KEY_EVENTS, KEYS, CSV, JSON_LINES
     }
 
     /** Null if the path is left to {@link Target}. */
     static @Nullable DataTarget parse(List<String> path) {
         if (path.equals(List.of("access"))) {
             return new DataTarget(null, "", Route.ACCESS, null);
+        }
+        if (path.equals(List.of("keys"))) {
+            return new DataTarget(null, "", Route.KEYS, null);
         }
         if (Target.parse(path.toArray(String[]::new)) instanceof Target.OfDomain(int number, Target _)) {
             return ofType(number, path.subList(3, path.size()));

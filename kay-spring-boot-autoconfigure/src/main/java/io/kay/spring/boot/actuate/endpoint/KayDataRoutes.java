@@ -25,15 +25,16 @@ import io.kay.inspect.RowReader;
 @Internal
 public final class KayDataRoutes implements SmartInitializingSingleton, SmartLifecycle {
 
-    /** What a caller may do, who answers, and the number of each type in ids. */
+    /** What a caller may do, who answers, the number of each type in ids, and the field that is its key. */
     record AccessDescriptor(boolean values, boolean write, int domain, @Nullable String machine,
-            Map<String, Integer> types) {}
+            Map<String, Integer> types, Map<String, String> keys) {}
 
     private final KayEndpoint own;
     private final Show showValues;
     private final Set<String> roles;
     private final boolean writable;
     private final DomainService service;
+    private final KeysOfIds keys;
     private final SharedSweeps<Picture> pictures = new SharedSweeps<>(System::nanoTime, Picture::nanos, Picture::size);
     private final SharedSweeps<byte[]> results = new SharedSweeps<>(System::nanoTime, _ -> 0, json -> json.length);
     private final OpenStreams streams = new OpenStreams(this::isRunning);
@@ -54,6 +55,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         this.roles = Set.copyOf(roles);
         this.writable = writable;
         this.service = new DomainService(endpoint, viewer -> viewer.sees(showValues, roles));
+        this.keys = new KeysOfIds(endpoint, viewer -> viewer.sees(showValues, roles));
     }
 
     /** In a cluster, begins to answer the other machines. */
@@ -61,6 +63,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
     public void afterSingletonsInstantiated() {
         if (own.isClustered()) {
             own.requireCluster().views().offer(DomainService.NAME, service::serve);
+            own.requireCluster().views().offer(KeysOfIds.NAME, keys::serve);
         }
     }
 
@@ -96,7 +99,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
     }
 
     private StreamedAnswer route(DataTarget target, Parameters parameters, Viewer viewer) {
-        if (target.route() != DataTarget.Route.ACCESS) {
+        if (target.route() != DataTarget.Route.ACCESS && target.route() != DataTarget.Route.KEYS) {
             own.requireType(target.type());
         }
         KnownParameters.require(target.route(), parameters.all().keySet());
@@ -104,7 +107,8 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         QueryOperations queries = new QueryOperations(own.instanceOperations(), domains, target, parameters);
         return switch (target.route()) {
             case ACCESS -> StreamedAnswer.json(new AccessDescriptor(viewer.shown(), writable, ownDomain(),
-                    own.isClustered() ? own.requireCluster().machine() : null, typeNumbers()));
+                    own.isClustered() ? own.requireCluster().machine() : null, typeNumbers(), keys.fields()));
+            case KEYS -> StreamedAnswer.json(keys.find(domains, parameters));
             case FIND -> result(queries, queries::find);
             case GROUPS -> result(queries, queries::groups);
             case COLUMN -> StreamedAnswer.whole(200, "application/octet-stream",

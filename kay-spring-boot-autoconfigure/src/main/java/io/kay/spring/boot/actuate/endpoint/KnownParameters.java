@@ -24,6 +24,7 @@ final class KnownParameters {
             case GROUPS -> List.of("where", "sum", "order", "limit", "shared");
             case COLUMN -> List.of("where", "from", "to", "trim", "shared");
             case COLUMN_EVENTS -> List.of("where", "from", "to", "trim", "interval");
+            case KEYS -> List.of("ids");
             case CSV -> List.of("where", "order", "fields", "offset", "limit", "raw", "excel", "decimal");
             case JSON_LINES -> List.of("where", "order", "fields", "offset", "limit", "raw");
             case ACCESS, INSTANCE_EVENTS, KEY_EVENTS -> List.of();

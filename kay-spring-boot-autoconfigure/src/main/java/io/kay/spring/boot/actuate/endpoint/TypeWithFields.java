@@ -22,9 +22,12 @@ record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields) im
      * @param masked whether it is masked for the viewer
      * @param constants those of an enum
      * @param componentOf the record that it is a part of
+     * @param element the fields of an element of a list or map; one that is no record has the name {@code this}
      */
     record Field(String name, String kind, boolean numeric, boolean column, boolean masked,
-            @Nullable List<String> constants, @Nullable String componentOf) {}
+            @Nullable List<String> constants, @Nullable String componentOf, @Nullable List<Part> element) {}
+
+    record Part(String name, String kind) {}
 
     static TypeWithFields of(KayEndpoint domain, String type, boolean show) {
         InstanceOperations instances = domain.instanceOperations();
@@ -39,6 +42,8 @@ record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields) im
         int dot = field.name().lastIndexOf('.');
         return new Field(field.name(), field.kind().name(), ColumnSweep.isNumeric(field), ColumnSweep.supports(field),
                 masked, field.kind() == FieldKind.ENUM ? field.constants() : null,
-                dot < 0 ? null : field.name().substring(0, dot));
+                dot < 0 ? null : field.name().substring(0, dot),
+                field.element().isEmpty() ? null
+                        : field.element().stream().map(part -> new Part(part.name(), part.kind().name())).toList());
     }
 }

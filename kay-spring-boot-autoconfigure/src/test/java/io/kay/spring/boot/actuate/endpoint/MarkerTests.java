@@ -40,6 +40,7 @@ class MarkerTests {
 
     private static final List<String> WITH_VALUES = List.of("system", "panics", "panics/1", "timers",
             "timers/" + TEXT, "dead-letters", "types/Safe/instances", "types/Safe/instances/{id}",
+            "keys?ids={id}",
             "types/Safe/slots/{slot}", "types/Safe/keys/" + TEXT, "types/Safe/statistics/weight",
             "types/Safe/partitions/0/queue", "types/Safe/find", "types/Safe/export.csv", "types/Safe/export.jsonl");
     private static final List<String> PARKED =

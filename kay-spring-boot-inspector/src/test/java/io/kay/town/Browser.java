@@ -79,6 +79,11 @@ final class Browser implements AutoCloseable {
         script("location.hash = '#/' + arguments[0]; dispatchEvent(new Event('hashchange'))", view);
     }
 
+    /** For the pages that are loaded from here on. */
+    void setZone(String zone) {
+        driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+    }
+
     String address() {
         return driver.getCurrentUrl();
     }

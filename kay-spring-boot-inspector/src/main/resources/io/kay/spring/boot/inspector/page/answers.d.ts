@@ -2,7 +2,9 @@
 export type State = Record<string, unknown>;
 export interface Origin { domain: number; machine?: string }
 export interface Unanswered extends Origin { reason: string }
-export interface Access extends Origin { values: boolean; write: boolean; types: Record<string, number> }
+export interface Access extends Origin {
+    values: boolean; write: boolean; types: Record<string, number>; keys?: Record<string, string>;
+}
 
 export interface Counters {
     instances: number; inboxMessages: number; inboxBytes: number; oldestMessageAgeMillis: number; handled: number;
@@ -14,6 +16,7 @@ export interface System {
 }
 export interface Field {
     name: string; kind: string; numeric: boolean; column: boolean; masked: boolean; constants?: string[];
+    element?: { name: string; kind: string }[];
 }
 export interface Type {
     name: string; className: string; key?: string; rowBytes: number; fields: Field[];

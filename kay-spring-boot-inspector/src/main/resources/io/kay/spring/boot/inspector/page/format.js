@@ -3,12 +3,29 @@
 
 const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const ROUGH = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
-const DATE = new Intl.DateTimeFormat("sv", { dateStyle: "short", timeStyle: "medium" }); // as ISO 8601, in local time
 const MOST_PLACES = 100; // that Intl formats
 export const NONE = "–";
+export const MASKED = "******";
+
+/** A number that remembers how it was written, such as 2.20. */
+export class Numeral extends Number {
+    /** @param {string} source */
+    constructor(source) {
+        super(source);
+        this.source = source;
+    }
+
+    /** @override */
+    toString() {
+        return this.source;
+    }
+}
+
+/** @param {unknown} value @returns {value is number} */
+export const isNumber = value => typeof value === "number" || value instanceof Numeral;
 
 /** @param {(value: number) => string} format @returns {(value?: number) => string} */
-const optional = format => value => typeof value === "number" && !Number.isNaN(value) ? format(value) : NONE;
+const optional = format => value => isNumber(value) && !Number.isNaN(value) ? format(Number(value)) : NONE;
 
 export const count = optional(WHOLE.format);
 export const instances = optional(number => `${count(number)} ${number === 1 ? "instance" : "instances"}`);
@@ -48,8 +65,37 @@ export const bytes = scaled({ B: 1, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30 });
 export const millis = scaled({ ns: 1e-6, µs: 1e-3, ms: 1, s: 1e3, min: 6e4, h: 36e5, d: 864e5 });
 export const nanos = optional(value => millis(value / 1e6));
 
-/** @param {string | number} instant */
-export const time = instant => Number.isNaN(+new Date(instant)) ? String(instant) : DATE.format(new Date(instant));
+const ZONE = "kay-inspector-zone";
+/** UTC, as in logs and exports, and the zone of the browser. */
+export const ZONES = [...new Set(["UTC", new Intl.DateTimeFormat().resolvedOptions().timeZone])];
+// Swedish dates are written as in ISO 8601.
+const CLOCKS = new Map(ZONES.map(timeZone =>
+    [timeZone, new Intl.DateTimeFormat("sv", { dateStyle: "short", timeStyle: "medium", timeZone })]));
+
+/** The zone of all times in the page. */
+export let zone = ZONES.find(name => name === localStorage.getItem(ZONE)) ?? "UTC";
+
+/** @param {string} name one of ZONES */
+export function setZone(name) {
+    zone = name;
+    localStorage.setItem(ZONE, name);
+}
+
+/** @param {string | number} instant @param {string} timeZone */
+const clock = (instant, timeZone) =>
+    Number.isNaN(+new Date(instant)) ? String(instant) : String(CLOCKS.get(timeZone)?.format(new Date(instant)));
+
+/** To the second. @param {string | number} instant */
+export const time = instant => clock(instant, zone);
+
+/** A date, which has no zone, and is counted from midnight in UTC. @param {number} epochMillis */
+export const day = epochMillis => clock(epochMillis, "UTC").split(" ")[0];
+
+/** PT1H30M as "1 h 30 min". @param {string} iso */
+export function duration(iso) {
+    const [, ...amounts] = /^PT(?:(-?\d+)H)?(?:(-?\d+)M)?(?:(-?[\d.]+)S)?$/.exec(iso) ?? [];
+    return ["h", "min", "s"].flatMap((unit, at) => amounts[at] ? `${amounts[at]} ${unit}` : []).join(" ") || iso;
+}
 
 /** How long something has waited, such as "3 min 20 s". */
 export const age = optional(elapsed => {
@@ -82,7 +128,11 @@ export function condition({ name, kind }, wanted) {
     return `${name} = ${bare ? wanted : `'${wanted.replaceAll("'", "''")}'`}`;
 }
 
-/** Any value of a field or a message. @param {unknown} value @returns {string} */
+/** The places of a decimal, such as 2 of 2.20. @param {unknown} value */
+export const placesOf = value => /^-?\d+\.(\d+)$/.exec(String(value))?.[1].length ?? 0;
+
+/** A value as the endpoint wrote it, to compare it. To show it, take value() of parts.js.
+ * @param {unknown} value @returns {string} */
 export function text(value) {
     if (Array.isArray(value)) {
         return `[${value.map(text).join(", ")}]`;
@@ -93,7 +143,8 @@ export function text(value) {
 }
 
 /** @param {unknown} value @returns {value is Record<string, unknown>} */
-export const isRecord = value => typeof value === "object" && value !== null && !Array.isArray(value);
+export const isRecord = value => typeof value === "object" && value !== null && !Array.isArray(value)
+    && !isNumber(value);
 
 /** The value of a field such as position.x. @param {unknown} state @param {string} field */
 export const valueOf = (state, field) =>

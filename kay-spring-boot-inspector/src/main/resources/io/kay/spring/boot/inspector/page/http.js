@@ -1,5 +1,5 @@
 // Requests to the endpoint.
-import { digitsOf } from "./format.js";
+import { parse } from "./json.js";
 /** @import {Column} from "./answers.js" */
 /** @typedef {Record<string, string | number | undefined>} Params */
 
@@ -54,21 +54,6 @@ async function exchange(address, options) {
         throw new Problem(response.status, body.detail ?? `The application answers with status ${response.status}.`);
     }
     return response;
-}
-
-/** A long or a decimal that no JavaScript number can hold stays text.
- * @param {string} text @param {boolean} verbatim whether all fractions do, with their trailing zeros */
-function parse(text, verbatim = false) {
-    /** @type {(key: string, value: unknown, context?: {source: string}) => unknown} */
-    const exact = (_, value, context) => {
-        if (typeof value !== "number" || !context) {
-            return value;
-        }
-        const kept = /^-?\d+$/.test(context.source) ? !Number.isSafeInteger(value)
-            : verbatim || digitsOf(context.source) !== digitsOf(String(value));
-        return kept ? context.source : value;
-    };
-    return JSON.parse(text, exact);
 }
 
 /** @param {string} route @param {AbortSignal} [signal] @param {boolean} [verbatim] whether fractions stay text */

@@ -4,7 +4,7 @@ import * as format from "./format.js";
 import { settings } from "./http.js";
 import { html, nothing } from "./lit-html.js";
 import { draw, paused, setPaused, start } from "./live.js";
-import { badge, empty, heading, loaded, select, warning } from "./parts.js";
+import { badge, empty, heading, loaded, select, warning, zoneChoice } from "./parts.js";
 import { access, allSystems, counter, isCluster, panics, series, sum, systems, typeNames } from "./system.js";
 import { deadLettersView } from "./views/dead-letters.js";
 import { flowView } from "./views/flow.js";
@@ -63,6 +63,7 @@ function header() {
         <span><b>${format.bytes(memory)}</b> off heap</span>
         <div class="tools">
             ${isCluster() ? select("show", "domain", parameter("domain"), [["", "all machines"], ...domains]) : nothing}
+            ${zoneChoice()}
             ${settings.user}
             ${access().data?.values ? nothing : badge("values masked")}
             ${access().data?.write ? nothing : badge("read-only")}

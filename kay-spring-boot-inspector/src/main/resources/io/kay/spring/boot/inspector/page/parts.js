@@ -1,11 +1,14 @@
 // What views are made of. lit-html inserts every value as text, so names and values of users cannot become markup.
-import { choose, linkTo, linkToInstance } from "./address.js";
+import { choose, linkTo } from "./address.js";
 import * as format from "./format.js";
 import { html, nothing } from "./lit-html.js";
-import { isCluster, typeOf } from "./system.js";
-/** @import {Field, Origin, Unanswered} from "./answers.js" */
+import { draw } from "./live.js";
+import { isCluster } from "./system.js";
+/** @import {Origin, Unanswered} from "./answers.js" */
 /** @import {Live} from "./live.js" */
 /** @template R @typedef {[heading: unknown, cell: (row: R) => unknown, style?: string]} TableColumn */
+
+export { instanceLink, value, valueView } from "./values.js";
 
 /** @param {string} title @param {unknown} hint @param {unknown} body @param {unknown} tools */
 export const card = (title, hint, body, tools = nothing) => html`
@@ -75,26 +78,17 @@ export const typeLink = type => type ? html`<a href=${linkTo(["types", type])}>$
 export const messageName = (className, kind = "MESSAGE") => html`
     <span title=${className}>${format.simpleName(className)}</span> ${kind === "MESSAGE" ? nothing : badge(kind)}`;
 
-/** A value of the application. An id leads to its instance. @param {unknown} shown */
-export function value(shown) {
-    const text = format.text(shown);
-    const type = typeOf(text);
-    return type ? html`<a class="value" title=${type} href=${linkToInstance(type, { id: text })}>${text}</a>`
-        : html`<bdi class="value" title=${text.length > 20 ? text : nothing}>${text}</bdi>`;
+/** States the zone of all times, and offers the browser's if that is another. */
+export function zoneChoice() {
+    /** @param {{target: HTMLSelectElement}} event */
+    const change = ({ target }) => {
+        format.setZone(target.value);
+        draw();
+    };
+    return format.ZONES.length === 1 ? html`<span>times in ${format.zone}</span>` : html`
+        <label>times in <select name="zone" @change=${change}>${format.ZONES.map(zone => html`
+            <option value=${zone} .selected=${zone === format.zone}>${zone}</option>`)}</select></label>`;
 }
-
-/** A link that opens an instance. It reads as the key if there is one, and else as the id.
- * @param {string | undefined} type by default that of the id @param {string} [id] @param {unknown} [key] */
-export function instanceLink(type, id, key) {
-    const name = type ?? typeOf(id ?? "");
-    const text = key === undefined || key === null || key === "******" && id ? id : format.text(key);
-    return name && text ? html`<a class="value" title="${name} ${id}"
-        href=${linkToInstance(name, id ? { id } : { key: text })}><bdi>${text}</bdi></a>` : value(text);
-}
-
-/** Any value of state or of a message, with room for a table. In a line of text, take value().
- * @type {(shown: unknown, field?: Field) => unknown} */
-export const valueView = value;
 
 /** @param {number} share @param {string} colour */
 export const bar = (share, colour = "var(--accent)") => html`

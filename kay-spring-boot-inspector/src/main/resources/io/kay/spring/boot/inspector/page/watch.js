@@ -64,8 +64,8 @@ export class Watch {
 
     #record() {
         for (const [name, value] of this.values) {
-            if (typeof value === "number") {
-                this.history.set(name, [...this.history.get(name)?.slice(1 - KEPT_POINTS) ?? [], value]);
+            if (format.isNumber(value)) {
+                this.history.set(name, [...this.history.get(name)?.slice(1 - KEPT_POINTS) ?? [], Number(value)]);
             }
         }
     }

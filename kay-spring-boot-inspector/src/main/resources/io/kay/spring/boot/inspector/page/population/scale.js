@@ -27,6 +27,8 @@ export class Scale {
         this.categories = !field ? ["alive"] : field.kind === "BOOLEAN" ? ["false", "true"]
             : field.constants?.length ? field.constants.slice(0, 255) : undefined;
         this.isWhole = /^(BYTE|SHORT|CHAR|INT|LONG)$/.test(field?.kind ?? "");
+        /** The places that the values of a decimal have, which a column does not tell. */
+        this.places = 0;
         this.isTime = /INSTANT|ALARM|DATE/.test(field?.kind ?? "");
     }
 
@@ -61,12 +63,16 @@ export class Scale {
 
     /** @param {number} value */
     text(value) {
+        if (this.field?.kind === "LOCAL_DATE") {
+            return format.day(1000 * value);
+        }
         if (this.isTime || this.field?.kind === "DURATION") {
             return (this.isTime ? format.time : format.millis)(1000 * value);
         }
         // as many digits as tell neighbouring bytes apart
         const digits = Math.ceil(-Math.log10((this.column.to - this.column.from) / 254 || 0.001));
-        return value.toLocaleString("en", { maximumFractionDigits: Math.max(0, Math.min(12, digits)) });
+        return value.toLocaleString("en", { minimumFractionDigits: this.places,
+            maximumFractionDigits: Math.max(this.places, Math.min(12, digits)) });
     }
 
     /** Where a byte begins on an axis from 0 to 1, and how wide it is. */

@@ -1,6 +1,6 @@
 // Messages that found no recipient.
 import * as format from "../format.js";
-import { card, heading, loaded, messageName, originColumn, table, typeLink, value } from "../parts.js";
+import { card, heading, instanceLink, loaded, messageName, originColumn, table, typeLink, valueView } from "../parts.js";
 import { each, rowsOf, sum } from "../system.js";
 /** @import {DeadLetters} from "../answers.js" */
 /** @import {Each} from "../system.js" */
@@ -21,8 +21,8 @@ export function deadLettersView() {
                 ], "There is no dead letter.")),
             card("Samples", "the last of each message", table("Samples", samples, [
                 ["time", row => format.time(row.sample.time)], ["message", row => messageName(row.message)],
-                ["to", row => [row.type, " ", value(row.sample.recipient ?? row.sample.key)]],
-                ["content", row => value(row.sample.message)],
+                ["to", row => [row.type, " ", instanceLink(row.type, row.sample.recipient, row.sample.key)]],
+                ["content", row => valueView(row.sample.message)],
             ])),
         ];
     })];

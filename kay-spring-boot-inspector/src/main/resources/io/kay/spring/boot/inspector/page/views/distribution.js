@@ -86,6 +86,10 @@ function bucketsOf(scale) {
     });
 }
 
+/** 2.2 as 2.20, unless it is too large for a double to hold the places. @param {number} number @param {number} places */
+const withPlaces = (number, places) => format.placesOf(number) < places && Math.abs(number) < 10 ** (DOUBLE_DIGITS - places)
+    ? number.toFixed(places) : number;
+
 /** The figures are doubles, and the quantiles of many instances come from a sample. @param {Scale} scale */
 function summary(scale) {
     const { values } = scale.column;
@@ -97,7 +101,7 @@ function summary(scale) {
         const digits = scale.field?.kind === "FLOAT" ? FLOAT_DIGITS : DOUBLE_DIGITS;
         const rounded = Number(number.toPrecision(digits));
         const isRough = name.startsWith("p") || rounded !== number && digits === DOUBLE_DIGITS;
-        const text = scale.field?.numeric ? format.figure(rounded) : scale.text(number);
+        const text = scale.field?.numeric ? format.figure(withPlaces(rounded, scale.places)) : scale.text(number);
         return [name, isRough ? `≈ ${text}` : text];
     }));
 }
@@ -137,7 +141,7 @@ export function distributionCard({ colour: scale }) {
 /** @param {Type} type */
 export function groupsCard(type) {
     const fields = type.fields.filter(field => !field.masked);
-    const keys = fields.filter(field => /^(ENUM|BOOLEAN|BYTE|SHORT|INT|LONG|STRING|TEXT)$/.test(field.kind));
+    const keys = fields.filter(field => /^(ENUM|BOOLEAN|BYTE|SHORT|INT|LONG|STRING|TEXT|ID)$/.test(field.kind));
     const numbers = fields.filter(field => field.numeric).map(field => field.name);
     if (keys.length + numbers.length === 0) {
         return nothing;
@@ -164,7 +168,7 @@ export function groupsCard(type) {
         parameter("where") && "of matches"].filter(Boolean).join(", ");
     return card("Groups", hint, loaded(live, ({ groups }) =>
         table("Groups", groups, [
-            [by?.name ?? "group", ({ key }) => by ? value(key) : "all"],
+            [by?.name ?? "group", ({ key }) => by ? value(key, by) : "all"],
             ["instances", ({ count }) => format.count(count), "number"], ...of ? sums : [],
         ], "No instance matches.")), tools);
 }

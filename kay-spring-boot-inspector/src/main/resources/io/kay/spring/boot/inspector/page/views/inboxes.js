@@ -4,7 +4,7 @@ import * as format from "../format.js";
 import { path } from "../http.js";
 import { html, nothing } from "../lit-html.js";
 import { poll } from "../live.js";
-import { card, heading, loaded, messageName, originColumn, sparkline, table, value } from "../parts.js";
+import { card, heading, instanceLink, loaded, messageName, originColumn, sparkline, table, valueView } from "../parts.js";
 import { counter, each, rowsOf, series, typeNames, within } from "../system.js";
 /** @import {Origin, Queue, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
@@ -66,8 +66,8 @@ function contents(type, partition) {
                 : nothing,
             first.length === 0 ? nothing : table("The next messages", first, [
                 ["next", row => messageName(row.type, row.kind)],
-                ["to", row => value(row.recipient ?? row.key)],
-                ["content", row => value(row.message ?? row.notShown)],
+                ["to", row => instanceLink(type, row.recipient, row.key)],
+                ["content", row => valueView(row.message ?? row.notShown)],
             ]),
         ];
     }));

@@ -1,7 +1,7 @@
 // What is due when: timers, alarms and idle expiry.
 import * as format from "../format.js";
-import { card, heading, loaded, messageName, originColumn, table, typeLink, value } from "../parts.js";
-import { each, querySeconds, rowsOf, sum } from "../system.js";
+import { card, heading, instanceLink, loaded, messageName, originColumn, table, typeLink, value } from "../parts.js";
+import { each, querySeconds, rowsOf, sum, typeOf } from "../system.js";
 /** @import {Due, Timers} from "../answers.js" */
 /** @import {TableColumn} from "../parts.js" */
 /** @import {Each} from "../system.js" */
@@ -25,9 +25,9 @@ export function timersView() {
         ], "Nothing is due."))),
         card("Single timers", total ? `${listed.length} of ${format.count(total)}` : "", loaded(timers, () =>
             table("Timers", listed, [
-                ["name", row => value(row.name)], ["message", row => messageName(row.message)],
-                ["to", row => value(row.recipient)], ...originColumn(),
-                ["due", row => format.time(row.due)], ["period", row => row.period ?? "once"],
+                ["name", row => value(row.name, { kind: "STRING" })], ["message", row => messageName(row.message)],
+                ["to", row => [typeOf(row.recipient), " ", instanceLink(undefined, row.recipient)]], ...originColumn(),
+                ["due", row => format.time(row.due)], ["period", row => row.period ? format.duration(row.period) : "once"],
             ], "No timer is set."))),
     ];
 }

@@ -12,7 +12,7 @@ import { css, GRADIENT, MATCH_COLOUR } from "../population/scale.js";
 import { counter, typeOf, within } from "../system.js";
 import { watched } from "../watch.js";
 import { distributionCard, groupsCard } from "./distribution.js";
-import { findForm, matchesCard } from "./find.js";
+import { findForm, isSearch, matchesCard, placesOf } from "./find.js";
 import { instancePanel } from "./instance.js";
 /** @import {Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
@@ -24,15 +24,22 @@ export function typeView(name) {
     /** @type {Live<Type>} */
     const live = poll(path(["types", name]), 32);
     const size = `${format.instances(counter("instances", name))} · ${format.bytes(counter("storeBytes", name))}`;
-    return html`${heading(name, size, live.data && openForm(live.data))}${loaded(live, type => {
+    return html`${heading(name, size)}${loaded(live, type => {
         const all = population(type);
         const watch = watched(type);
+        for (const scale of [all.colour, all.x, all.y]) {
+            if (scale?.field?.kind === "DECIMAL") {
+                scale.places = placesOf(type, scale.field);
+            }
+        }
         // The query for groups waits for the picture, which it would slow down.
         return html`<div class="beside">
             <div class="stack">
-                ${findForm(type)}${populationCard(type, all, watch?.data?.id)}
+                <div class="search">${openForm(type)}${findForm(type)}</div>
+                ${isSearch() ? matchesCard(type) : nothing}
+                ${populationCard(type, all, watch?.data?.id)}
                 <div class="pair">${distributionCard(all)}${all.colour && groupsCard(type)}</div>
-                ${matchesCard(type)}
+                ${isSearch() ? nothing : matchesCard(type)}
             </div>
             ${watch ? instancePanel(type, watch) : nothing}
         </div>`;
@@ -41,14 +48,15 @@ export function typeView(name) {
 
 /** @param {Type} type */
 function openForm({ name, key }) {
-    const label = key ? `${key} or id` : "id";
     const open = onSubmit(text => {
         location.hash = key && typeOf(text) !== name ? linkToInstance(name, { key: text })
             : linkToInstance(typeOf(text) ?? name, { id: text });
     });
-    return html`<form class="tools" @submit=${open}>
-        <input name="instance" aria-label="Open an instance by ${label}" placeholder=${label} autocomplete="off">
-        <button>Open</button></form>`;
+    return html`<form class="open" @submit=${open}>
+        <label for="instance">${key ?? "id"}</label>
+        <input id="instance" name="instance" placeholder=${key ? "its key, or an id" : "such as 0.1.17.1"}
+            autocomplete="off" spellcheck="false">
+        <button class=${key ? "primary" : ""}>Open</button></form>`;
 }
 
 /** @param {Type} type @param {Population} all @param {string} [selected] */

@@ -1,5 +1,5 @@
 // One actor type: its population, and the search for instances in it.
-import { choose, linkToInstance } from "../address.js";
+import { choose, linkToInstance, parameter } from "../address.js";
 import * as format from "../format.js";
 import { getJson, path } from "../http.js";
 import { html, nothing } from "../lit-html.js";
@@ -54,8 +54,8 @@ function openForm({ name, key }) {
     });
     return html`<form class="open" @submit=${open}>
         <label for="instance">${key ?? "id"}</label>
-        <input id="instance" name="instance" placeholder=${key ? "its key, or an id" : "such as 0.1.17.1"}
-            autocomplete="off" spellcheck="false">
+        <input id="instance" name="instance" .value=${parameter("key")}
+            placeholder=${key ? "its key, or an id" : "such as 0.1.17.1"} autocomplete="off" spellcheck="false">
         <button class=${key ? "primary" : ""}>Open</button></form>`;
 }
 

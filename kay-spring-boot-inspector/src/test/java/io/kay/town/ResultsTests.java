@@ -14,13 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
+import com.example.results.Article;
+import com.example.results.Buyer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.springframework.core.io.UrlResource;
-
-import com.example.results.Article;
-import com.example.results.Buyer;
 
 import io.kay.ActorSystem;
 import io.kay.Id;

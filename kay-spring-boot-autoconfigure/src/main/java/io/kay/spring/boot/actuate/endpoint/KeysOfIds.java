@@ -72,7 +72,8 @@ record KeysOfIds(KayEndpoint own, Predicate<Viewer> sees) {
             keys.putAll(part.keys);
             if (part.problem != null) {
                 unanswered.add(
-                        new Unanswered(domain.domain(), Objects.requireNonNullElse(domain.machine(), ""), part.problem));
+                        new Unanswered(domain.domain(), Objects.requireNonNullElse(domain.machine(), ""),
+                                part.problem));
             }
         });
         return new Keys(keys, unanswered);
@@ -84,7 +85,8 @@ record KeysOfIds(KayEndpoint own, Predicate<Viewer> sees) {
         }
         String[] ids = text.split(",", -1);
         if (ids.length > MAX_IDS) {
-            throw new IllegalArgumentException("ids has " + ids.length + " ids; give at most " + MAX_IDS + " at a time");
+            throw new IllegalArgumentException(
+                    "ids has " + ids.length + " ids; give at most " + MAX_IDS + " at a time");
         }
         return Stream.of(ids).<Id<?>>map(id -> Id.parse(id.strip())).distinct().toList();
     }

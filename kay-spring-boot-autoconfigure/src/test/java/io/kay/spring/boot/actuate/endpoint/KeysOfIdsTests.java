@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.example.keys.Seat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.context.annotation.Bean;
+import tools.jackson.databind.JsonNode;
 
 import io.kay.Id;
 import io.kay.city.RunningCity;
@@ -27,8 +29,6 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.vault.Coin;
 import io.kay.vault.Safe;
-
-import tools.jackson.databind.JsonNode;
 
 @Timeout(600)
 class KeysOfIdsTests {
@@ -70,6 +70,31 @@ class KeysOfIdsTests {
             assertThat(kay.answer("keys?ids=SN1")).startsWith("400").contains("Not an id");
             assertThat(kay.answer(keysOf(Collections.nCopies(101, device).stream()))).startsWith("400")
                     .contains("101 ids", "at most 100");
+        }
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void aStuckHandlerHoldsUpOnlyTheKeysOfItsPartition() throws Exception {
+        try (RunningCity city = new RunningCity("kay.packages=io.kay.depot,com.example.keys", "kay.workers=2",
+                "management.endpoint.kay.timeout=300ms", "management.endpoint.kay.show-values=always")) {
+            EndpointClient kay = new EndpointClient(city);
+            Id<Device> device = city.system().findOrSpawn(new Device.Install("SN 1", 30)).join();
+            Id<Seat> seat = city.system().findOrSpawn(new Seat.Mount(new Seat.Place(3, 14))).join();
+            String both = keysOf(Stream.of(seat, device));
+            city.system().send(seat, new Seat.Sit());
+            try {
+                await().forever().until(Seat.LEAVE::hasQueuedThreads);
+                await().atMost(Duration.ofMinutes(1))
+                        .untilAsserted(() -> assertThat(kay.text(both))
+                                .startsWith("{\"keys\":{\"" + device + "\":\"SN 1\"},")
+                                .contains("did not answer", "Seat.sit"));
+            } finally {
+                Seat.LEAVE.release();
+            }
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(kay.text(both)).contains(seat + "\":{\"row\":3,\"number\":14}"));
+            assertThat(kay.text("types/Seat/export.csv?fields=id&seconds=60")).isEqualTo("id\r\n\"" + seat + "\"\r\n");
         }
     }
 

@@ -41,6 +41,7 @@ module io.kay.engine {
     exports io.kay.commit to io.kay.cluster, io.kay.test;
     exports io.kay.commit.log to io.kay.jdbc;
     exports io.kay.commit.run to io.kay.cluster, io.kay.test;
+    exports io.kay.diagnosis to io.kay.bookings, io.kay.events, io.kay.spring.boot.autoconfigure;
     exports io.kay.directory to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.door to io.kay.test;
     exports io.kay.file to io.kay.cluster, io.kay.jdbc, io.kay.test;

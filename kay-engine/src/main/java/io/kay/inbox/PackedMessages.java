@@ -20,6 +20,10 @@ public final class PackedMessages {
 
     private static final Logger LOG = LoggerFactory.getLogger(PackedMessages.class);
 
+    /** An operator is shown so many messages, each with its age. */
+    private static final int DATED_MESSAGES = 20;
+    private static final long SAME_AGE_NANOS = 1_000_000_000;
+
     private final BlockPool pool;
     private final ArrayDeque<Block> blocks = new ArrayDeque<>();
     private int messages;
@@ -58,6 +62,14 @@ public final class PackedMessages {
             Envelope.markHopeless(to, start);
         }
         messages++;
+    }
+
+    /** Only a block has a time. So one of the first messages begins a block if it is much younger than the last one. */
+    public void keepAge(int bytes, long since) {
+        Block last = blocks.peekLast();
+        if (messages < DATED_MESSAGES && last != null && since - last.filledSince() > SAME_AGE_NANOS) {
+            blocks.addLast(acquire(pool, bytes, true));
+        }
     }
 
     /** The last block, with room for some bytes. */

@@ -22,6 +22,7 @@ import io.kay.NoSuchInstanceException;
 import io.kay.Panic;
 import io.kay.SlowCall;
 import io.kay.api.Internal;
+import io.kay.diagnosis.InstanceProbe;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Ingress;
 import io.kay.index.IndexView;
@@ -246,6 +247,33 @@ public final class Inspection {
         Partition partition = Objects.requireNonNull(partitions.of(here));
         return lookAt(partition, "the " + partition.type().name() + " with a key", owner -> !owner.find(key).isNone(),
                 owner -> Optional.of(owner.<A>find(key)).filter(id -> !id.isNone()));
+    }
+
+    /** Reads about an id of this domain. */
+    InstanceProbe probe(Id<?> id) {
+        requireNoFront();
+        return probe(id.bits(), id, null);
+    }
+
+    /** Reads what this domain has about a key. */
+    InstanceProbe probe(KeyAddress<?> address) {
+        requireNoFront();
+        KeyedRecipient key = registry.recipient(address);
+        return probe(Id.bits(registry.domain(), Id.type(key.to()), Id.slot(key.to()), 0), Id.none(), key);
+    }
+
+    private InstanceProbe probe(long place, Id<?> id, @Nullable KeyedRecipient key) {
+        Partition partition = partitions.of(place);
+        if (partition == null) {
+            throw new IllegalArgumentException(id + " is no id of this domain");
+        }
+        return new InstanceProbe(partition, id, key, panics, timers, time,
+                looking -> read(partition.type().definition(), partition.mailbox().index(), looking));
+    }
+
+    /** The domain to which messages with a key go first. */
+    int homeOf(KeyAddress<?> address) {
+        return Id.domain(registry.recipient(address).to());
     }
 
     /** Looks at an instance, after its birth if that is still under way. */

@@ -12,11 +12,13 @@ import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.Instance;
+import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
 import io.kay.Panic;
 import io.kay.SlowCall;
 import io.kay.Snapshot;
 import io.kay.api.Internal;
+import io.kay.diagnosis.InstanceProbe;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Durations;
@@ -98,6 +100,36 @@ public final class Inspector {
     /** {@return the views of rates, flow, handlers, dead letters and due times} */
     public Sampler sampler() {
         return inspection().sampler();
+    }
+
+    /**
+     * {@return what diagnoses an instance of this domain}
+     *
+     * @param id its id
+     */
+    @Internal
+    public InstanceProbe probe(Id<?> id) {
+        return inspection().probe(id);
+    }
+
+    /**
+     * {@return what diagnoses the instance with a key in this domain}
+     *
+     * @param key its key
+     */
+    @Internal
+    public InstanceProbe probe(KeyAddress<?> key) {
+        return inspection().probe(key);
+    }
+
+    /**
+     * {@return the domain to which messages with a key go first}
+     *
+     * @param key the key
+     */
+    @Internal
+    public int homeOf(KeyAddress<?> key) {
+        return inspection().homeOf(key);
     }
 
     /** What it reads. */

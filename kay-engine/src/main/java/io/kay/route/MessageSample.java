@@ -17,7 +17,7 @@ public record MessageSample(String type, @Nullable EncodedMessage copy) {
     private static final int MAX_BYTES = 4096;
 
     /** The message whose envelope starts at an offset. */
-    static MessageSample at(MessageType type, Block block, int offset) {
+    public static MessageSample at(MessageType type, Block block, int offset) {
         boolean kept = Envelope.isFromUser(Envelope.kind(block, offset)) && Envelope.length(block, offset) <= MAX_BYTES;
         return new MessageSample(type.codec().type().getName(), kept ? EncodedMessage.at(type, block, offset) : null);
     }

@@ -64,7 +64,7 @@ record TimerByName(TimerSetter setter, String name) implements NamedTimer {
                 .map(timer -> describe(timer, keeper.system)));
     }
 
-    private static Pending describe(StoredTimer timer, TimerHost system) {
+    static Pending describe(StoredTimer timer, TimerHost system) {
         TimerSpec spec = timer.spec();
         SystemTime time = system.ticks().time();
         Registry registry = system.registry;

@@ -13,9 +13,11 @@ import io.kay.commit.Edits;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
+import io.kay.inbox.MessageVisitor;
 import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
+import io.kay.message.Envelope;
 import io.kay.route.Operation;
 
 /**
@@ -205,6 +207,20 @@ public final class BirthWaitlist {
 
     private List<CommittedWaitlist.Room> rooms() {
         return all().stream().flatMap(messages -> messages.rooms().stream()).toList();
+    }
+
+    /** Shows the waiting messages of a lane. Returns false if the visitor has stopped. */
+    boolean walk(boolean ofEssential, MessageVisitor visitor) {
+        for (CommittedWaitlist.Room room : rooms()) {
+            Block block = room.block;
+            int end = room.lane.essential == ofEssential && room.waiting > 0 ? block.end() : 0;
+            for (int at = 0; at < end; at += Envelope.length(block, at)) {
+                if ((room.gone == null || !room.gone.get(at)) && !visitor.visit(block, at)) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Number of messages waiting, of one of the two lanes. */

@@ -46,8 +46,13 @@ public final class DeferredMessages {
 
     /** Keeps a copy of a message from a block. It keeps its age. */
     void add(long recipient, Block block, int offset) {
-        waiting(recipient).room(BirthPair.span(block, offset));
-        waiting(recipient).add(block, offset, InboxReader.earlier(block.filledSince(), time.nanoTime()));
+        long since = InboxReader.earlier(block.filledSince(), time.nanoTime());
+        int span = BirthPair.span(block, offset);
+        if (!BirthPair.isFollower(Envelope.kind(block, offset), Envelope.recipient(block, offset))) {
+            waiting(recipient).keepAge(span, since);
+        }
+        waiting(recipient).room(span);
+        waiting(recipient).add(block, offset, since);
         user.inbox.handled(-1, -Envelope.length(block, offset));
     }
 

@@ -76,6 +76,33 @@ public final class QueuedMessages {
         turn.user().walk(matching);
     }
 
+    /**
+     * Visits the messages that are deferred for a paused instance, until the visitor has seen enough.
+     *
+     * @param id the instance
+     * @param visitor receives each message
+     * @return how many are deferred
+     */
+    public long walkDeferred(long id, MessageVisitor visitor) {
+        turn.deferred().walk(id, visitor);
+        return turn.deferred().count(id);
+    }
+
+    /**
+     * Visits the messages of a lane that wait for a birth or for their turn, until the visitor has seen enough.
+     *
+     * @param ofEssential whether to walk the essential messages
+     * @param visitor receives each message
+     * @return how many there are
+     */
+    public long walkUndeferred(boolean ofEssential, MessageVisitor visitor) {
+        InboxReader lane = turn.reader(ofEssential);
+        if (waitlist.walk(ofEssential, visitor)) {
+            lane.walk(visitor);
+        }
+        return lane.inbox.messages() - (ofEssential ? 0 : turn.deferred().count());
+    }
+
     /** The messages queued in one of a partition's two inboxes. */
     public static final class OfLane {
 

@@ -29,6 +29,8 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
                             DomainViews.BRIEFLY));
             case Target.Instance(String type, String id) -> ofInstance(type, id, path, query, viewer);
             case Target.Watch(String type, String id) -> ofInstance(type, id, path, query, viewer);
+            case Target.Diagnosis which -> new ClusterDiagnosis(own, cluster, which,
+                    domain -> ofDomain(new ViewRequest(domain, path, query, viewer))).read();
             case Target.Keyed(String type, String key) -> {
                 Id<?> id = own.idWithKey(type, key);
                 int domain = Id.domain(id.bits());

@@ -20,6 +20,7 @@ final class SystemRoutes {
             case Target.Instances(String type) -> delegate.instances(type, query.cursor(), query.limitNumber(), show);
             case Target.Instance(String type, String id) -> delegate.instance(type, id, show);
             case Target.Keyed(String type, String key) -> delegate.instanceWithKey(type, key, show);
+            case Target.Diagnosis which -> new Diagnosis(delegate.instanceOperations(), which, show).read();
             case Target.Watch(String type, String id) ->
                 delegate.watch(type, id, query.secondsNumber(), query.eventsNumber(), show);
             case Target.Statistics(String type, String field) ->
@@ -62,6 +63,7 @@ final class SystemRoutes {
     private static KayEndpointException nothingToRead() {
         return KayEndpointException.notFound("There is nothing at this path; try types, types/{type},"
                 + " types/{type}/instances, types/{type}/instances/{id}, types/{type}/instances/{id}/watch,"
+                + " types/{type}/instances/{id}/diagnosis, types/{type}/keys/{key}/diagnosis,"
                 + " types/{type}/find, types/{type}/groups/{field}, types/{type}/column/{field},"
                 + " types/{type}/export.csv, types/{type}/export.jsonl, pages,"
                 + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field}, timers,"

@@ -25,6 +25,9 @@ sealed interface Target {
     /** The instance with a key. */
     record Keyed(String type, String key) implements OfType {}
 
+    /** Why the instance with an id or a key is stuck. */
+    record Diagnosis(String type, String name, boolean byKey) implements OfType {}
+
     record Slot(String type, String slot) implements OfType {}
 
     record Pages() implements Target {}
@@ -173,6 +176,7 @@ sealed interface Target {
             case "instances/3/" -> new Instances(type);
             case "instances/4/" -> new Instance(type, which);
             case "instances/5/watch" -> new Watch(type, which);
+            case "instances/5/diagnosis", "keys/5/diagnosis" -> new Diagnosis(type, which, what.equals("keys"));
             case "handlers/3/" -> new HandlersOfType(type);
             case "slots/4/" -> new Slot(type, which);
             case "keys/4/" -> new Keyed(type, which);

@@ -83,6 +83,10 @@ class FrontRoutesTests {
                     first.system().send(safe, new Safe.Crack("on purpose"));
                     assertThat(stream.event("message").get("outcome").asString()).isEqualTo("PANICKED");
                     await().forever().until(() -> kay.text("panics").contains("on purpose"));
+                    for (String which : List.of("instances/" + safe, "keys/s" + safes.indexOf(safe))) {
+                        assertThat(kay.json("types/Safe/" + which + "/diagnosis").get("summary").asString())
+                                .startsWith("It is stuck because its handler threw");
+                    }
                     assertThat(first.post("/actuator/kay/cluster/domains/" + moved + "/panics/1",
                             "{\"action\": \"skip-message\"}").statusCode()).isEqualTo(200);
                     second.context().close();

@@ -42,6 +42,7 @@ class MarkerTests {
             "timers/" + TEXT, "dead-letters", "types/Safe/instances", "types/Safe/instances/{id}",
             "keys?ids={id}",
             "types/Safe/slots/{slot}", "types/Safe/keys/" + TEXT, "types/Safe/statistics/weight",
+            "types/Safe/instances/{id}/diagnosis", "types/Safe/keys/" + TEXT + "/diagnosis",
             "types/Safe/partitions/0/queue", "types/Safe/find", "types/Safe/export.csv", "types/Safe/export.jsonl");
     private static final List<String> PARKED =
             List.of("parked", "parked/types/Safe", "parked/classes/Crack", "parked/{id}");

@@ -104,14 +104,16 @@ async function listen(type, which, live, signal) {
     }
 }
 
+/** Servers and Spring Security refuse other keys in a path. @param {string} key */
+export const fitsPath = key => !/[/\\;%\p{Cc}]|^\.+$/u.test(key);
+
 /** The instance that the address names, if any. @param {Type} type @returns {Live<Watch> | undefined} */
 export function watched(type) {
     const [id, key, follow] = ["id", "key", "follow"].map(parameter);
     if (!id && !key && !follow) {
         return undefined;
     }
-    // Servers and Spring Security refuse such a key in a path.
-    const keyField = /[/\\;%]|^\.+$/.test(key) && type.fields.find(field => field.name === type.key);
+    const keyField = !fitsPath(key) && type.fields.find(field => field.name === type.key);
     const where = keyField ? format.condition(keyField, key) : follow;
     return source(path(["watch", type.name], { id, key, follow }), async (live, signal) => {
         const which = key && !where ? ["keys", key] : ["instances", id || await onlyMatch(type, where, signal)];

@@ -60,7 +60,7 @@ function contents(type, partition) {
                 ["message", row => messageName(row.type, row.kind)],
                 ["queued", row => format.count(row.messages), "number"],
                 ["size", row => format.bytes(row.bytes), "number"],
-            ], "The queue is empty."),
+            ], aside ? "None waits for its turn." : "The queue is empty."),
             aside ? html`<p class="hint">${format.count(aside)} wait for a birth or a paused instance.</p>` : nothing,
             user.notCounted ? html`<p class="hint">${format.count(user.notCounted)} more are not counted.</p>`
                 : nothing,

@@ -1,9 +1,11 @@
-// One instance, live: its state, and each message with what it changed and sent.
+// One instance, live: whether it is stuck, its state, and each message with what it changed and sent.
 import { linkToInstance, parameter } from "../address.js";
 import * as format from "../format.js";
 import { html, nothing } from "../lit-html.js";
-import { badge, card, empty, loaded, sparkline, table, value } from "../parts.js";
+import { badge, card, empty, loaded, sparkline, table, value, valueView } from "../parts.js";
 import { machineOf } from "../system.js";
+import { fitsInLine } from "../values.js";
+import { components, diagnosed, diagnosisView } from "./diagnosis.js";
 /** @import {Field, Handled, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {Watch} from "../watch.js" */
@@ -11,12 +13,20 @@ import { machineOf } from "../system.js";
 /** @param {Type} type @param {Live<Watch>} live */
 export function instancePanel(type, live) {
     const watch = live.data;
+    const diagnosis = diagnosed(type.name, watch?.id);
+    const { verdict, key, id = watch?.id } = diagnosis.data ?? {};
+    const name = html`${key === undefined || key === "******" ? nothing : html`<b class="key">${value(key)}</b>`}
+        ${id && whereabouts(id)} ${watch?.died ? badge("died", "bad") : nothing}`;
+    const stuck = verdict === "STUCK" && !diagnosis.problem;
+    // The diagnosis has said better why there is no such instance.
+    const explained = !watch && live.problem?.status === 404 && diagnosis.data;
     return html`<div class="stack panel">
-        ${card("Instance", watch && html`${whereabouts(watch.id)} ${watch.died ? badge("died", "bad") : nothing}`,
-        loaded(live, shown => state(type, shown)),
-            html`<a class="button" href=${linkToInstance(type.name, {})}>Close</a>`)}
-        ${watch && card("Messages", "newest first", watch.log.length === 0 ? empty("Waiting for its next message.")
-        : html`<ol class="log scroll" tabindex="0" aria-label="Messages">${watch.log.map(entry)}</ol>`)}
+        ${card("Instance", name,
+        html`${diagnosisView(diagnosis)}${explained ? nothing : loaded(live, shown => state(type, shown))}`,
+        html`<a class="button" href=${linkToInstance(type.name, {})}>Close</a>`)}
+        ${watch && card("Messages", "handled, newest first", watch.log.length === 0
+        ? empty(stuck ? "None while it is stuck." : "None since this panel was opened.")
+        : html`<ol class="log scroll" tabindex="0" aria-label="Messages">${watch.log.map(one => entry(one, type.fields))}</ol>`)}
     </div>`;
 }
 
@@ -40,30 +50,31 @@ function state(type, { values, history, earlier }) {
             : html`<a class="hint" href=${linkToInstance(type.name, which)}
                 title="Go on with whichever instance has this ${field.name}, on any machine">follow</a>`;
     };
+    const tables = type.fields.filter(field => !fitsInLine(values.get(field.name)));
     return html`${earlier.length ? html`<p class="hint">was ${earlier.map(whereabouts).join(", ")}</p>` : nothing}
-        ${table("State", type.fields, [
-        ["field", ({ name }) => name], ["value", ({ name }) => value(values.get(name)), "number"],
+        ${table("State", type.fields.filter(field => !tables.includes(field)), [
+        ["field", ({ name }) => name], ["value", field => valueView(values.get(field.name), field), "number"],
         ["trend", trend, "number"],
-    ], "It has no state.")}`;
+    ], tables.length ? "" : "It has no state.")}
+        ${tables.map(field => html`<div>${field.name} ${valueView(values.get(field.name), field)}</div>`)}`;
 }
 
-/** @param {unknown} message */
-const components = message => format.text(message ?? {}) === "{}" ? nothing : value(message);
-
-/** @param {Handled | string} handled */
-function entry(handled) {
+/** @param {Handled | string} handled @param {Field[]} fields */
+function entry(handled, fields) {
     if (typeof handled === "string") {
         return html`<li class="note">${handled}</li>`;
     }
     const { type, millis, sender, message, changes, outcome, exception } = handled;
     const sent = handled.sent ?? [];
+    /** @param {string} name @param {unknown} shown */
+    const valueOf = (name, shown) => value(shown, fields.find(field => field.name === name));
     const more = (handled.sentCount ?? 0) - sent.length;
     return html`<li>
         <p><time>+${(millis / 1000).toFixed(2)} s</time><b title=${type}>${format.simpleName(type)}</b>
             <span class="hint">${sender && `from ${format.party(sender)}`} ${components(message)}</span>
             ${outcome === "LIVES" ? nothing : badge(outcome, "bad")} ${exception}</p>
         ${changes.map(({ field, before, after }) => html`
-            <p class="effect">${field} ${value(before)} → <ins>${value(after)}</ins></p>`)}
+            <p class="effect">${field} ${valueOf(field, before)} → <ins>${valueOf(field, after)}</ins></p>`)}
         ${sent.map(each => html`<p class="effect">sent <b>${format.simpleName(each.type)}</b>
             to ${format.party(each.to)}
             ${each.recipient && value(each.recipient)} ${components(each.message)}</p>`)}

@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,20 +96,28 @@ final class ParkedService implements DomainCalls.Service {
         return row -> Arrays.binarySearch(sorted, rows.number(row)) >= 0;
     }
 
-    private void list(long after, long limit, DataOutputStream out) throws IOException {
-        Comparator<Integer> order = Comparator.comparingLong(rows::number);
-        PriorityQueue<Integer> oldest = new PriorityQueue<>(order.reversed());
-        filled().filter(row -> rows.number(row) > after).forEach(row -> {
-            if (oldest.size() < limit || rows.number(row) < rows.number(oldest.element())) {
-                oldest.add(row);
-            }
-            if (oldest.size() > limit) {
-                oldest.remove();
-            }
+    /** The rows with the next numbers. Each page sorts all of them, so only those of the page are boxed. */
+    private Stream<Integer> oldest(long after, long limit) {
+        long[] numbers = new long[rows.count()];
+        Arrays.setAll(numbers, row -> {
+            long number = rows.number(row);
+            return number > after && rows.isFilled(row) ? number : Long.MAX_VALUE;
         });
+        long last = LongStream.of(numbers)
+                .filter(number -> number != Long.MAX_VALUE)
+                .sorted()
+                .limit(Math.max(0, limit))
+                .reduce(after, Math::max);
+        return IntStream.range(0, numbers.length)
+                .filter(row -> numbers[row] <= last && numbers[row] != Long.MAX_VALUE)
+                .boxed()
+                .sorted(Comparator.comparingLong(row -> numbers[row]));
+    }
+
+    private void list(long after, long limit, DataOutputStream out) throws IOException {
         out.writeLong(rows.newest());
         Set<Long> digests = new HashSet<>();
-        for (Iterator<Integer> next = oldest.stream().sorted(order).iterator(); next.hasNext()
+        for (Iterator<Integer> next = oldest(after, limit).iterator(); next.hasNext()
                 && out.size() < PAGE_BYTES;) {
             ParkedEntry entry = ParkedEntry.of(rows, next.next(), registry);
             out.writeBoolean(true);

@@ -17,6 +17,7 @@ import org.springframework.util.ClassUtils;
 import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.ResumeAction;
+import io.kay.api.Internal;
 
 /**
  * Publishes an audit event for each panic and for each resume. Events name the instance and what happened to it. They
@@ -79,7 +80,9 @@ public final class PanicAuditListener implements PanicListener {
         publish(Instant.now(), principal(), RESUME, data);
     }
 
-    private static String principal() {
+    /** {@return the user for whom this thread acts; empty if unknown} */
+    @Internal
+    public static String principal() {
         return PRINCIPAL.isBound() ? PRINCIPAL.get() : SECURITY ? Authenticated.name() : "";
     }
 

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path what follows {@code cluster/domains/1}
  * @param principal name of the user, for the audit
+ * @param logged true if the asking machine logs the change; an older one does not, and leaves it out
  */
 record ChangeRequest(int domain, List<String> path, @Nullable String action, @Nullable String type,
-        @Nullable String exception, String principal) {}
+        @Nullable String exception, String principal, @Nullable Boolean logged) {}

@@ -43,6 +43,7 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
                 var _ = own.parked(which);
                 yield ofAll(path, query, viewer);
             }
+            case Target.Repair groups -> GroupsInCluster.list(cluster, groups, query, viewer, timeout(path, query));
             case Target.Parked(String id) -> ofDomain(new ViewRequest(domainOfParked(id), path, query, viewer));
             case Target each when own.isFront() && needsDomain(each) -> ofAll(path, query, viewer);
             default -> SystemRoutes.read(own, target, query, viewer.shown());

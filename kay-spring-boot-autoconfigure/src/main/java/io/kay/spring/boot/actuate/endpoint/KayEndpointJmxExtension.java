@@ -1,20 +1,32 @@
 package io.kay.spring.boot.actuate.endpoint;
 
+import java.security.Principal;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.security.auth.Subject;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.jmx.annotation.EndpointJmxExtension;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationEventPublisherAware;
 
 import io.kay.ResumeAction;
 import io.kay.inspect.Order;
+import io.kay.spring.boot.actuate.audit.PanicAuditListener;
 
 /** {@link KayEndpoint} over JMX: one operation of the MBean for each operation of the endpoint. */
 @EndpointJmxExtension(endpoint = KayEndpoint.class)
-public class KayEndpointJmxExtension {
+public class KayEndpointJmxExtension implements ApplicationEventPublisherAware {
 
     private final KayEndpoint delegate;
     private final boolean showUnsanitized;
+    /** Volatile: set at the start, read by requests. */
+    private volatile RepairLog log = RepairLog.WITHOUT_AUDIT;
 
     /**
      * Creates the extension of an endpoint.
@@ -24,6 +36,11 @@ public class KayEndpointJmxExtension {
     public KayEndpointJmxExtension(KayEndpoint delegate, Show showValues) {
         this.delegate = delegate;
         this.showUnsanitized = showValues.isShown(true);
+    }
+
+    @Override
+    public void setApplicationEventPublisher(ApplicationEventPublisher publisher) {
+        log = new RepairLog(publisher);
     }
 
     /** All actor types. */
@@ -97,7 +114,7 @@ public class KayEndpointJmxExtension {
     /** Cancels a timer. */
     @WriteOperation
     public TimerDescriptor cancelTimer(String name) {
-        return delegate.cancelTimer(name);
+        return logged("cancel", List.of("timers", String.valueOf(name)), null, null, () -> delegate.cancelTimer(name));
     }
 
     /** The unresolved panics. */
@@ -115,26 +132,30 @@ public class KayEndpointJmxExtension {
     /** Resolves a panic. */
     @WriteOperation
     public ResolvedDescriptor resolvePanic(long number, ResumeAction action) {
-        return delegate.resolvePanic(number, action);
+        return logged(PanicOperations.name(action), List.of("panics", String.valueOf(number)), null, null,
+                () -> delegate.resolvePanic(number, action));
     }
 
     /** Resolves all panics to which the filters apply, see {@link KayEndpoint#resolvePanics}. */
     @WriteOperation
     public ResolvedPanicsDescriptor resolvePanics(ResumeAction action, @Nullable String type,
             @Nullable String exception) {
-        return delegate.resolvePanics(action, type, exception);
+        return logged(PanicOperations.name(action), List.of("panics"), type, exception,
+                () -> delegate.resolvePanics(action, type, exception));
     }
 
     /** Resolves a panic: its instance is rolled back, and its message dropped. */
     @WriteOperation
     public ResolvedDescriptor rollBackAndDropPanic(long number) {
-        return delegate.rollBackAndDropPanic(number);
+        return logged(PanicOperations.DROP, List.of("panics", String.valueOf(number)), null, null,
+                () -> delegate.rollBackAndDropPanic(number));
     }
 
     /** The same for all panics to which the filters apply, see {@link KayEndpoint#resolvePanics}. */
     @WriteOperation
     public ResolvedPanicsDescriptor rollBackAndDropPanics(@Nullable String type, @Nullable String exception) {
-        return delegate.rollBackAndDropPanics(type, exception);
+        return logged(PanicOperations.DROP, List.of("panics"), type, exception,
+                () -> delegate.rollBackAndDropPanics(type, exception));
     }
 
     /** The snapshots and the journal. */
@@ -152,6 +173,19 @@ public class KayEndpointJmxExtension {
     /** Takes a snapshot, see {@link KayEndpoint#takeSnapshot}. */
     @WriteOperation
     public TakenSnapshotDescriptor takeSnapshot() {
-        return delegate.takeSnapshot();
+        return logged(null, List.of("snapshots"), null, null, delegate::takeSnapshot);
+    }
+
+    /** The user is the one whom the JMX connector has authenticated, or else Spring Security. */
+    private <T> T logged(@Nullable String action, List<String> path, @Nullable String type, @Nullable String exception,
+            Supplier<T> change) {
+        String user = Stream.ofNullable(Subject.current())
+                .flatMap(subject -> subject.getPrincipals().stream())
+                .map(Principal::getName)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseGet(PanicAuditListener::principal);
+        return log.record(new RepairLog.Request(user, "JMX", path, action, type, exception, null),
+                () -> PanicAuditListener.callAs(user, change));
     }
 }

@@ -1,6 +1,8 @@
 package io.kay.spring.boot.actuate.endpoint;
 
 import java.security.Principal;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -16,6 +18,8 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector.Match;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationEventPublisherAware;
 
 import io.kay.spring.boot.actuate.audit.PanicAuditListener;
 
@@ -39,6 +43,8 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * <li>{@code /parked?limit=…}: the oldest parked messages; {@code /parked/types/Car} and {@code /parked/classes/Car.Enter}:
  * some of them; {@code /parked/0-1767225600000000}: the evidence of one. POST with the {@code action} retry or drop changes
  * what the path selects, in all domains</li>
+ * <li>{@code /repair?limit=…}: panics and parked messages by cause, in all domains. POST with an {@code action} at
+ * {@code /repair/{id}/{seen}} repairs what was seen of one group</li>
  * <li>{@code /snapshots}: the snapshots and the journal, POST takes a snapshot; {@code /snapshots/…}: one snapshot</li>
  * <li>{@code /cluster}: the machines and domains of the cluster. POST takes the {@code action} snapshot or roll-back.
  * POST at {@code /cluster/domains/1} takes a {@code machine} to move it to, or the {@code action} give-up; at
@@ -51,10 +57,10 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * <li>what {@link KayDataRoutes} serves</li>
  * </ul>
  * A request that cannot be answered gets a status and, as JSON, a {@code title} and a {@code detail}. Values are shown
- * only to authorized users.
+ * only to authorized users. Each change is logged with its user, and published as an audit event.
  */
 @EndpointWebExtension(endpoint = KayEndpoint.class)
-public class KayEndpointWebExtension implements SmartInitializingSingleton {
+public class KayEndpointWebExtension implements SmartInitializingSingleton, ApplicationEventPublisherAware {
 
     private static final int STATUS_ACCEPTED = 202;
 
@@ -62,6 +68,8 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
     private final Show showValues;
     private final Set<String> roles;
     private final boolean writable;
+    /** Volatile: set at the start, read by requests. */
+    private volatile RepairLog log = RepairLog.WITHOUT_AUDIT;
 
     /**
      * Creates the extension of an endpoint.
@@ -84,6 +92,11 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
         this.roles = Set.copyOf(roles);
     }
 
+    @Override
+    public void setApplicationEventPublisher(ApplicationEventPublisher publisher) {
+        log = new RepairLog(publisher);
+    }
+
     /** In a cluster, begins to show the domains of this machine to the endpoints of the others. */
     @Override
     public void afterSingletonsInstantiated() {
@@ -104,9 +117,16 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             throw KayEndpointException.forbidden(delegate.requireCluster().machine() + " runs this domain and allows no"
                     + " changes. Set management.endpoint.kay.access=unrestricted there");
         }
-        return PanicAuditListener.callAs(request.principal(),
+        Supplier<OperationResponseBody> change = () -> PanicAuditListener.callAs(request.principal(),
                 () -> write(delegate.domain(request.domain()), Target.parse(request.path().toArray(String[]::new)),
                         new Change(request.action(), request.type(), request.exception(), null)));
+        if (Boolean.TRUE.equals(request.logged())) {
+            return change.get();
+        }
+        List<String> path = new ArrayList<>(List.of("cluster", "domains", String.valueOf(request.domain())));
+        path.addAll(request.path());
+        return log.record(new RepairLog.Request(request.principal(), "HTTP", path, request.action(), request.type(),
+                request.exception(), null), change);
     }
 
     /** The system. */
@@ -137,27 +157,36 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String action, @Nullable String type,
             @Nullable String exception, @Nullable String machine) {
         Principal principal = securityContext.getPrincipal();
-        String user = principal == null ? "" : principal.getName();
-        if (delegate.isClustered() && path.length > 0 && path[0].equals("parked")) {
-            return respond(() -> changeParked(path, new Change(action, type, exception, null), user));
+        String user = principal == null || principal.getName() == null ? "" : principal.getName();
+        return respond(() -> log.record(
+                new RepairLog.Request(user, "HTTP", List.of(path), action, type, exception, machine),
+                () -> route(path, new Change(action, type, exception, machine), user)));
+    }
+
+    /** Leads a change to the domains that it concerns. */
+    private OperationResponseBody route(String[] path, Change change, String user) {
+        Target target = Target.parse(path);
+        if (delegate.isClustered()) {
+            if (path.length > 0 && path[0].equals("parked")) {
+                return changeParked(path, change, user);
+            }
+            if (target instanceof Target.Repair group) {
+                return GroupsInCluster.repair(delegate.requireCluster(),
+                        GroupOperations.Request.parse(group, change.action),
+                        domain -> attempt(() -> inDomain(domain, List.of(path), change, user)));
+            }
+            if (target instanceof Target.OfDomain(int domain, Target _)) {
+                return inDomain(domain, List.of(path).subList(3, path.length), change, user);
+            }
         }
-        if (Target.parse(path) instanceof Target.OfDomain(int domain, Target _) && delegate.isClustered()
-                && !delegate.requireCluster().runsHere(domain)) {
-            var request =
-                    new ChangeRequest(domain, List.of(path).subList(3, path.length), action, type, exception, user);
-            return respond(() -> delegate.requireCluster()
-                    .views()
-                    .change(request, delegate.timeout().plus(DomainViews.BRIEFLY)));
-        }
-        return respond(() -> PanicAuditListener.callAs(user,
-                () -> write(delegate, Target.parse(path), new Change(action, type, exception, machine))));
+        return PanicAuditListener.callAs(user, () -> write(delegate, target, change));
     }
 
     private OperationResponseBody changeParked(String[] path, Change change, String user) {
         String action = ParkedOperations.action(change.action);
         Target target = Target.parse(path);
         if (target instanceof Target.Parked(String id)) {
-            return changeParked(ClusterRoutes.domainOfParked(id), path, change, user);
+            return inDomain(ClusterRoutes.domainOfParked(id), List.of(path), change, user);
         }
         if (!(target instanceof Target.AllParked which)) {
             return write(delegate, target, change);
@@ -165,15 +194,23 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
         var _ = delegate.parked(which);
         var _ = delegate.parked(new Target.AllParked(change.type, null));
         return ParkedInCluster.change(delegate.requireCluster(), action,
-                domain -> attempt(() -> changeParked(domain, path, change, user)));
+                domain -> attempt(() -> inDomain(domain, List.of(path), change, user)));
     }
 
-    private OperationResponseBody changeParked(int domain, String[] path, Change change, String user) {
+    private OperationResponseBody inDomain(int domain, List<String> path, Change change, String user) {
         ClusterOperations cluster = delegate.requireCluster();
-        return cluster.runsHere(domain) ? write(delegate.domain(domain), Target.parse(path), change)
-                : cluster.views()
-                        .change(new ChangeRequest(domain, List.of(path), change.action, change.type, change.exception,
-                                user), ParkedOperations.CHANGE_TIME.plus(DomainViews.BRIEFLY));
+        Target target = Target.parse(path.toArray(String[]::new));
+        if (cluster.runsHere(domain)) {
+            return PanicAuditListener.callAs(user, () -> write(delegate.domain(domain), target, change));
+        }
+        Duration timeout = switch (target) {
+            case Target.Repair _ -> GroupsInCluster.repairTime(delegate.timeout());
+            case Target.AllParked _,Target.Parked _ -> ParkedOperations.CHANGE_TIME.plus(DomainViews.BRIEFLY);
+            default -> delegate.timeout().plus(DomainViews.BRIEFLY);
+        };
+        return cluster.views()
+                .change(new ChangeRequest(domain, path, change.action, change.type, change.exception, user, true),
+                        timeout);
     }
 
     /** What a request asks to change. */
@@ -197,6 +234,8 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
                     .change(which, ParkedOperations.action(change.action),
                             change.type == null ? null : delegate.requireType(change.type).name(), change.exception);
             case Target.Parked(String id) -> delegate.parked().change(id, ParkedOperations.action(change.action));
+            case Target.Repair path ->
+                new GroupOperations(delegate).repair(GroupOperations.Request.parse(path, change.action));
             case Target.Timer(String name) -> {
                 if (!"cancel".equals(change.action)) {
                     throw new IllegalArgumentException("action must be cancel");
@@ -211,7 +250,7 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
             case Target.OfDomain(int number, Target below) -> write(delegate.domain(number), below, change);
             default -> throw KayEndpointException
                     .notFound(ParkedInCluster.NOTHING_TO_CHANGE
-                            + "; try panics, panics/{number}, parked, parked/{id}, snapshots,"
+                            + "; try panics, panics/{number}, parked, parked/{id}, repair/{id}/{seen}, snapshots,"
                             + " timers/{name}, cluster, cluster/domains/{number}, cluster/machines/{name}"
                             + " or cluster/voters/{names}");
         };
@@ -221,6 +260,8 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton {
         OperationResponseBody body = attempt(operation);
         return new WebEndpointResponse<>(body, switch (body) {
             case ProblemDescriptor problem -> problem.status();
+            case RepairedDescriptor group when !group.unanswered().isEmpty() ->
+                WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
             case SnapshotUnderWayDescriptor _ -> STATUS_ACCEPTED;
             case RemoteViews.View view when view.keySet().equals(Set.of("underWay")) -> STATUS_ACCEPTED;
             case null, default -> WebEndpointResponse.STATUS_OK;

@@ -41,6 +41,7 @@ final class KnownParameters {
     static void requireForChange(Target target, Collection<String> given) {
         switch (target) {
             case Target.OfDomain(int _, Target below) -> requireForChange(below, given);
+            case Target.Repair _ -> require(given, List.of("action"));
             case Target.Parked _ -> require(given, List.of("action"));
             case Target.Panics _,Target.AllParked _ -> require(given, List.of("action", "type", "exception"));
             case Target.Domain _ -> require(given, List.of("action", "machine"));
@@ -61,6 +62,7 @@ final class KnownParameters {
             case Target.Pages _,Target.DeadLetters _,Target.Panics _,Target.AllParked _ -> List.of("limit");
             case Target.Watch _ -> List.of("events");
             case Target.Statistics _ -> List.of("buckets");
+            case Target.Repair _ -> List.of("limit");
             case Target.Top _ -> List.of("k", "order");
             case Target.Queue _ -> List.of("messages");
             case Target.Nothing _,Target.NothingOfType _ -> null;

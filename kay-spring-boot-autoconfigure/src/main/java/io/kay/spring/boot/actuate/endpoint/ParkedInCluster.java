@@ -15,6 +15,9 @@ final class ParkedInCluster {
     /** How each version of kay begins to say that it lacks a route. */
     static final String NOTHING_TO_CHANGE = "There is nothing to change at this path";
 
+    /** How the problem begins if only some domains have done their part. */
+    static final String PARTLY = "The action ";
+
     private ParkedInCluster() {}
 
     /**
@@ -46,7 +49,7 @@ final class ParkedInCluster {
             }
         }
         if (!problems.isEmpty()) {
-            String detail = "The action " + action + " was applied to " + messages + " messages, but not in all"
+            String detail = PARTLY + action + " was applied to " + messages + " messages, but not in all"
                     + " domains. " + String.join(". ", problems);
             throw status == HttpURLConnection.HTTP_FORBIDDEN ? KayEndpointException.forbidden(detail)
                     : KayEndpointException.unavailable(detail);

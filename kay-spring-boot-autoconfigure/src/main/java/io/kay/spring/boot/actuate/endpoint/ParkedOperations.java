@@ -51,7 +51,8 @@ final class ParkedOperations {
     }
 
     /** Null if nothing can be parked. Not kept, as a late claim replaces it. */
-    private @Nullable ParkedMessages parked() {
+    @Nullable
+    ParkedMessages parked() {
         List<ParkingLot> lots = system instanceof Engine engine ? engine.parkingLots() : List.of();
         return lots.isEmpty() ? null : lots.getFirst().messages();
     }
@@ -136,12 +137,18 @@ final class ParkedOperations {
     private Entry entry(ParkedMessage one, boolean showValues) {
         String type = one.type();
         return new Entry(one.id(), type, one.recipient().map(Id::toString).orElse(null),
-                one.key().map(key -> sanitizer.sanitize(type + ".key", key, showValues)).orElse(null),
+                key(one, showValues),
                 one.messageClass(), sanitizer.message(type, one.message().orElse(null), showValues),
                 sanitizer.message(type, one.birth().orElse(null), showValues), one.attempts(), one.firstFailure(),
                 one.lastFailure(), one.nextRetry().orElse(null), one.isRetriedAutomatically(), one.causeClass(),
                 sanitizer.sanitize(type + ".panic.exceptionMessage", one.causeMessage(), showValues),
                 one.traceId().orElse(null));
+    }
+
+    /** The sanitized key that names the recipient; null if an id does. */
+    @Nullable
+    Object key(ParkedMessage one, boolean showValues) {
+        return one.key().map(key -> sanitizer.sanitize(one.type() + ".key", key, showValues)).orElse(null);
     }
 
     private Map<String, @Nullable Object> state(ParkedMessage one, Map<String, Object> fields, boolean showValues) {

@@ -42,6 +42,7 @@ final class SystemRoutes {
             case Target.Panic(long number) -> delegate.panic(number, show);
             case Target.AllParked which -> delegate.parked(which).page(which, query.limitNumber(), show);
             case Target.Parked(String id) -> delegate.parked().one(id, show);
+            case Target.Repair path -> new GroupOperations(delegate).list(path, query, show);
             case Target.Snapshots() -> delegate.snapshots();
             case Target.Snapshot(String name) -> delegate.snapshot(name);
             case Target.Cluster() -> delegate.cluster();
@@ -69,6 +70,7 @@ final class SystemRoutes {
                 + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field}, timers,"
                 + " due, rates, flow, handlers, types/{type}/handlers, dead-letters,"
                 + " types/{type}/partitions/{n}/queue, panics, panics/{number}, parked, parked/{id},"
+                + " repair,"
                 + " parked/types/{type}, parked/classes/{class}, snapshots, snapshots/{name}, cluster,"
                 + " cluster/panics, cluster/dead-letters, cluster/types/{type}/instances or cluster/domains/{number}");
     }

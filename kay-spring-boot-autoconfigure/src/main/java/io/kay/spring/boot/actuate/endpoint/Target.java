@@ -1,6 +1,7 @@
 package io.kay.spring.boot.actuate.endpoint;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,9 @@ sealed interface Target {
         }
     }
 
+    /** Failures by cause; below it are the id of a group and what was seen of it. */
+    record Repair(List<String> below) implements Target {}
+
     record Snapshots() implements Target {}
 
     record Snapshot(String name) implements Target {}
@@ -127,6 +131,7 @@ sealed interface Target {
                         : path[1].equals("classes") ? new AllParked(null, path[2]) : new Nothing();
                 default -> new Nothing();
             };
+            case "repair" -> new Repair(List.of(path).subList(1, path.length));
             case "snapshots" -> switch (path.length) {
                 case 1 -> new Snapshots();
                 case 2 -> new Snapshot(path[1]);

@@ -39,13 +39,14 @@ class MarkerTests {
     private static final Pattern MARKER = Pattern.compile(TEXT + "|1\\.?987654\\.?321");
 
     private static final List<String> WITH_VALUES = List.of("system", "panics", "panics/1", "timers",
+            "repair",
             "timers/" + TEXT, "dead-letters", "types/Safe/instances", "types/Safe/instances/{id}",
             "keys?ids={id}",
             "types/Safe/slots/{slot}", "types/Safe/keys/" + TEXT, "types/Safe/statistics/weight",
             "types/Safe/instances/{id}/diagnosis", "types/Safe/keys/" + TEXT + "/diagnosis",
             "types/Safe/partitions/0/queue", "types/Safe/find", "types/Safe/export.csv", "types/Safe/export.jsonl");
     private static final List<String> PARKED =
-            List.of("parked", "parked/types/Safe", "parked/classes/Crack", "parked/{id}");
+            List.of("parked", "parked/types/Safe", "parked/classes/Crack", "parked/{id}", "repair");
     private static final List<String> STREAMS = List.of("types/Safe/instances/{id}/events",
             "types/Safe/keys/" + TEXT + "/events", "types/Safe/column/-/events");
     private static final String WATCH = "types/Safe/instances/{id}/watch?events=2&seconds=60";

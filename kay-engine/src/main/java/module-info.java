@@ -45,7 +45,8 @@ module io.kay.engine {
     exports io.kay.directory to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.door to io.kay.test;
     exports io.kay.file to io.kay.cluster, io.kay.jdbc, io.kay.test;
-    exports io.kay.guard to io.kay.cluster, io.kay.gateway, io.kay.jdbc, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.guard to io.kay.cluster, io.kay.events, io.kay.gateway, io.kay.jdbc,
+            io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.guest to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure;
     exports io.kay.image to io.kay.cluster;
     exports io.kay.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;

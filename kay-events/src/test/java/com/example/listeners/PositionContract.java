@@ -179,7 +179,7 @@ abstract class PositionContract {
         }
         Verdict rest = deliver(delivery, new Batch(batch.listener(), batch.lane(), batch.position(done),
                 batch.events().subList(done, batch.events().size()), 0, true, Optional.empty(), false));
-        return new Verdict(done + rest.done(), rest.recorded(), rest.failure(), rest.found());
+        return new Verdict(done + rest.done(), rest.recorded(), rest.failure(), rest.place(), rest.found());
     }
 
     static CompletableFuture<Verdict> inBackground(Delivery delivery, Batch batch) {
@@ -394,8 +394,11 @@ abstract class PositionContract {
                     throw new IOException("No paper");
                 }
             };
-            assertThat(deliver(delivery, batch(1, 6)))
-                    .isEqualTo(Verdict.failed(2, true, "java.io.IOException: No paper"));
+            assertThat(deliver(delivery, batch(1, 6))).satisfies(verdict -> {
+                assertThat(verdict)
+                        .isEqualTo(Verdict.thrown(2, true, "java.io.IOException: No paper", verdict.place()));
+                assertThat(verdict.place()).contains("(PositionContract.java:");
+            });
             revenue.afterWrite = sold -> {
                 if (sold.version() == 5) {
                     TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();

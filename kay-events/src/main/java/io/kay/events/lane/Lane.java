@@ -8,6 +8,7 @@ import java.util.Optional;
 
 import io.kay.Actor;
 import io.kay.Alarm;
+import io.kay.Id;
 import io.kay.IdList;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
@@ -77,7 +78,7 @@ public abstract class Lane implements Actor<Lane> {
     @Unthrottled
     record Look() implements Question<Lane, Status> {}
 
-    record Status(Name name, long waiting, Instant oldest, Optional<Failure> failure) {}
+    record Status(Name name, long waiting, Instant oldest, Optional<Failure> failure, String place, Id<Lane> id) {}
 
     private final Delivery delivery;
     private final Duration linger;
@@ -139,6 +140,11 @@ public abstract class Lane implements Actor<Lane> {
     abstract String failure();
 
     abstract void failure(String value);
+
+    /** Where that was thrown. */
+    abstract String place();
+
+    abstract void place(String value);
 
     abstract Instant failingSince();
 
@@ -271,6 +277,7 @@ public abstract class Lane implements Actor<Lane> {
             failingSince(world.now());
         }
         failure(verdict.failure());
+        place(verdict.place());
         verdict.found().ifPresent(stored -> {
             // An operator has accepted one position, not whichever is there later.
             accepted(accepted() && stored.equals(found()));
@@ -339,10 +346,10 @@ public abstract class Lane implements Actor<Lane> {
     @Receive
     Status look(Look look) {
         if (failure().isEmpty()) {
-            return new Status(name(), waiting(), oldest(), Optional.empty());
+            return new Status(name(), waiting(), oldest(), Optional.empty(), "", id());
         }
         StoredEvent event = first(head());
         return new Status(name(), waiting(), oldest(), Optional.of(new Failure(event.id().toString(), event.type(),
-                attempts(), failingSince(), failure(), true, diverged())));
+                attempts(), failingSince(), failure(), true, diverged())), place(), id());
     }
 }

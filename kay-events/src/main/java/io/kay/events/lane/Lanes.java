@@ -6,9 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.kay.ActorSystem;
+import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Kind;
@@ -71,6 +74,20 @@ public final class Lanes implements Operated {
                 .toList();
         return new Backlog(listener, lanes.stream().mapToLong(Lane.Status::waiting).sum(),
                 lanes.stream().map(Lane.Status::oldest).min(Instant::compareTo), failures.size(), failures);
+    }
+
+    @Override
+    public Stream<Failing> failures() {
+        return busy().stream()
+                .flatMap(lane -> lane.failure()
+                        .map(one -> new Failing(lane.name().listener(), one, lane.place(), one.attempts(), lane.id(),
+                                Id.none()))
+                        .stream());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> begin(String name, String id, Id<?> holder, Repair repair) {
+        return runtime.system().ask(new Id<Lane>(holder.bits()), new Lane.Mend(id, repair));
     }
 
     @Override

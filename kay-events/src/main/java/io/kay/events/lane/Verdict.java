@@ -9,22 +9,27 @@ import java.util.Optional;
  *     lane tries again in a second
  * @param recorded whether the listener's database has the position after them
  * @param failure why the next event was not delivered; empty if it was not tried
+ * @param place where that was thrown; empty if nothing was
  * @param found the stored position, if it does not fit the batch
  */
-public record Verdict(int done, boolean recorded, String failure, Optional<Position> found) {
+public record Verdict(int done, boolean recorded, String failure, String place, Optional<Position> found) {
 
     /** The application cannot take events at the moment, which is nobody's fault. */
     public static final Verdict LATER = delivered(0, false);
 
     public static Verdict delivered(int done, boolean recorded) {
-        return new Verdict(done, recorded, "", Optional.empty());
+        return new Verdict(done, recorded, "", "", Optional.empty());
     }
 
     public static Verdict failed(int done, boolean recorded, String failure) {
-        return new Verdict(done, recorded, failure, Optional.empty());
+        return new Verdict(done, recorded, failure, "", Optional.empty());
+    }
+
+    public static Verdict thrown(int done, boolean recorded, String failure, String place) {
+        return new Verdict(done, recorded, failure, place, Optional.empty());
     }
 
     public static Verdict diverged(Position found, String failure) {
-        return new Verdict(0, true, failure, Optional.of(found));
+        return new Verdict(0, true, failure, "", Optional.of(found));
     }
 }

@@ -8,6 +8,7 @@ import io.kay.events.lane.Batch;
 import io.kay.events.lane.Verdict;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Reasons;
+import io.kay.guard.Fingerprint;
 
 /**
  * One delivery of a batch. Its steps are as large as the receiver allows. After one has failed they are single events, so
@@ -84,7 +85,7 @@ final class Attempt {
     private Verdict failed(Throwable thrown) {
         String reason = Reasons.of(thrown);
         log.stopped(batch, done, reason, thrown);
-        return Verdict.failed(done, receiver.records(), reason);
+        return Verdict.thrown(done, receiver.records(), reason, Fingerprint.place(thrown));
     }
 
     private Verdict diverged(Diverged diverged) {

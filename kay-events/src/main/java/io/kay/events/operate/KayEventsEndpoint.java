@@ -24,11 +24,16 @@ import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.spring.boot.autoconfigure.actuate.endpoint.KayEndpointProperties;
 
-/** All backlogs at {@code /actuator/kayevents}, and one at {@code /listener/mail} below it, where a POST repairs it. */
+/**
+ * All backlogs at {@code /actuator/kayevents}, and one at {@code /listener/mail} below it, where a POST repairs it.
+ * {@code /groups} has the failures by cause, and a POST to {@code /groups/{id}/{seen}} repairs one group.
+ */
 @WebEndpoint(id = KayEventsEndpoint.ID, defaultAccess = Access.READ_ONLY)
 class KayEventsEndpoint {
 
     static final String ID = "kayevents";
+
+    private static final String GROUPS = "groups";
 
     record All(List<One> backlogs, List<Unanswered> unanswered) implements OperationResponseBody {}
 
@@ -45,8 +50,11 @@ class KayEventsEndpoint {
     private final Repairs repairs;
     private final KayEndpointProperties values;
     private final Sanitizer sanitizer;
+    private final boolean writable;
 
-    KayEventsEndpoint(Overview overview, Repairs repairs, KayEndpointProperties values, Sanitizer sanitizer) {
+    KayEventsEndpoint(Overview overview, Repairs repairs, KayEndpointProperties values, Sanitizer sanitizer,
+            boolean writable) {
+        this.writable = writable;
         this.overview = overview;
         this.repairs = repairs;
         this.values = values;
@@ -71,6 +79,10 @@ class KayEventsEndpoint {
     WebEndpointResponse<OperationResponseBody> one(SecurityContext user,
             @Selector(match = Match.ALL_REMAINING) String[] path) {
         return respond(() -> {
+            if (path.length == 1 && path[0].equals(GROUPS)) {
+                boolean shown = values.showValues().isShown(user, values.roles());
+                return Groups.of(overview, (name, failure) -> describe(name, failure, shown), writable);
+            }
             SharedLook look = kind(path);
             Sight.Known known = require(look);
             return describe(look, known, backlog(look, known, path[1]), user);
@@ -80,19 +92,41 @@ class KayEventsEndpoint {
     @WriteOperation
     WebEndpointResponse<OperationResponseBody> repair(SecurityContext user,
             @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String action, @Nullable String id) {
+        Principal principal = user.getPrincipal();
+        String name = principal == null || principal.getName() == null ? "" : principal.getName();
         return respond(() -> {
+            if (path.length > 0 && path[0].equals(GROUPS)) {
+                return repairGroup(path, action, id, name);
+            }
             SharedLook look = kind(path);
             Repair repair = Repairs.parse(action, id);
             look.forget();
-            Principal principal = user.getPrincipal();
-            return repairs.apply(look, backlog(look, require(look), path[1]), repair, id,
-                    principal == null || principal.getName() == null ? "" : principal.getName());
+            return repairs.apply(look, backlog(look, require(look), path[1]), repair, id, name);
         });
+    }
+
+    private GroupRepair.Result repairGroup(String[] path, @Nullable String action, @Nullable String id, String user) {
+        if (id != null) {
+            throw Problem.badRequest("A group takes no id; repair one failure at {kind}/{name}");
+        }
+        SharedLook look = overview.looks()
+                .stream()
+                .filter(one -> path.length == 3 && path[1].matches(one.kind() + "-[0-9a-f]{16}"))
+                .findFirst()
+                .orElseThrow(() -> Problem
+                        .badRequest("A group is repaired at groups/{id}/{seen}; copy both from a GET of groups"));
+        GroupRepair repair = new GroupRepair(look, path[1], path[2], action);
+        var _ = require(look);
+        return repairs.apply(look, repair, user);
     }
 
     private static WebEndpointResponse<OperationResponseBody> respond(Supplier<OperationResponseBody> operation) {
         try {
-            return new WebEndpointResponse<>(operation.get());
+            OperationResponseBody body = operation.get();
+            return new WebEndpointResponse<>(body,
+                    body instanceof GroupRepair.Result result && result.unknown() > 0
+                            ? WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE
+                            : WebEndpointResponse.STATUS_OK);
         } catch (Problem problem) {
             return problem.response();
         }
@@ -104,7 +138,7 @@ class KayEventsEndpoint {
                 .filter(look -> path.length == 2 && look.kind().equals(path[0]))
                 .findFirst()
                 .orElseThrow(() -> Problem.notFound("There is no path " + Problem.quote(String.join("/", path))
-                        + "; use {kind}/{name}, with one of the kinds "
+                        + "; use groups, or {kind}/{name} with one of the kinds "
                         + overview.looks().stream().map(SharedLook::kind).toList()));
     }
 

@@ -3,6 +3,9 @@ package io.kay.events.operate;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.Sanitizer;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -83,9 +86,13 @@ public final class KayEventsOperationAutoConfiguration {
         @Bean
         @ConditionalOnAvailableEndpoint
         KayEventsEndpoint kayEventsEndpoint(Overview overview, KayEndpointProperties values,
-                ObjectProvider<SanitizingFunction> functions, ApplicationEventPublisher audit) {
+                ObjectProvider<SanitizingFunction> functions, ApplicationEventPublisher audit,
+                ObjectProvider<EndpointAccessResolver> access) {
             return new KayEventsEndpoint(overview, new Repairs(audit), values,
-                    new Sanitizer(functions.orderedStream().toList()));
+                    new Sanitizer(functions.orderedStream().toList()),
+                    access.stream()
+                            .anyMatch(resolver -> resolver.accessFor(EndpointId.of(KayEventsEndpoint.ID),
+                                    Access.READ_ONLY) == Access.UNRESTRICTED));
         }
 
         @Bean

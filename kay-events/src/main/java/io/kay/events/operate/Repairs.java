@@ -23,6 +23,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
+import io.kay.guard.Fingerprint;
 
 /** Carries out what an operator asks for, and leaves a record of it in the log and as an audit event. */
 final class Repairs {
@@ -99,6 +100,53 @@ final class Repairs {
                 + ". It may be done or dropped by now; a GET of this path lists the failures");
     }
 
+    /** Repairs a group, on a thread of its own as a single repair is. The last batch may take long. */
+    GroupRepair.Result apply(SharedLook look, GroupRepair repair, String user) {
+        Fingerprint cause = repair.choose();
+        FutureTask<GroupRepair.Result> task = new FutureTask<>(repair::carryOut);
+        Thread.ofVirtual().name("kay-events-repair").inheritInheritableThreadLocals(false).start(task);
+        try {
+            GroupRepair.Result result = task.get(LONGEST.multipliedBy(2).plus(look.timeout()).toNanos(),
+                    TimeUnit.NANOSECONDS);
+            if (cause != null && result.done() + result.unknown() > 0) {
+                record(repair.action(), cause, result, user);
+            }
+            return result;
+        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            if (cause != null) {
+                record(repair.action(), cause, null, user);
+            }
+            throw Problem
+                    .unavailable(repair.action() + " may or may not take effect; look before you repeat it. Cause: "
+                            + SharedLook.describe(e));
+        } finally {
+            look.forget();
+        }
+    }
+
+    private void record(String action, Fingerprint cause, GroupRepair.@Nullable Result result, String user) {
+        String outcome = result == null ? "unknown" : result.unknown() > 0 ? "incomplete" : "applied";
+        logger.warn(action + " by " + name(user) + " for the " + cause.kind() + " \"" + cause.name() + "\": "
+                + (result == null ? "some" : result.done()) + " of the group " + cause.id() + " of " + cause.message()
+                + "; outcome " + outcome);
+        Map<String, @Nullable Object> data = new LinkedHashMap<>();
+        data.put("action", action);
+        data.put("kind", cause.kind());
+        data.put("name", cause.name());
+        data.put("group", cause.id());
+        data.put("type", cause.message());
+        data.put("count", result == null ? null : result.done());
+        data.put("outcome", outcome);
+        publish(user, data);
+    }
+
+    private static String name(String user) {
+        return user.isEmpty() ? "an anonymous user" : Problem.quote(user);
+    }
+
     /** The repair has a thread of its own, as it may block, and as a retried call is no part of the operator's trace. */
     private boolean await(SharedLook look, Repair repair, Change change, String user) {
         FutureTask<Boolean> task = new FutureTask<>(
@@ -133,7 +181,7 @@ final class Repairs {
         String what = change.id() == null ? "all " + change.count() + " waiting"
                 : (change.type() == null ? "" : change.type() + " ") + change.id();
         logger.warn(
-                change.action() + " by " + (user.isEmpty() ? "an anonymous user" : Problem.quote(user)) + " for the "
+                change.action() + " by " + name(user) + " for the "
                         + change.kind() + " \"" + change.name() + "\": " + what + "; outcome " + outcome,
                 cause);
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
@@ -144,10 +192,14 @@ final class Repairs {
         data.put("type", change.type());
         data.put("count", change.count());
         data.put("outcome", outcome);
+        publish(user, data);
+    }
+
+    private void publish(String user, Map<String, @Nullable Object> data) {
         try {
             audit.publishEvent(new AuditApplicationEvent(new AuditEvent(user, AUDIT_TYPE, data)));
         } catch (RuntimeException e) { // the change is made, and the answer must say so
-            logger.error("The audit event of this " + change.action() + " has failed", e);
+            logger.error("The audit event of this " + data.get("action") + " has failed", e);
         }
     }
 }

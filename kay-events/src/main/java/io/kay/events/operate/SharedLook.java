@@ -51,6 +51,10 @@ final class SharedLook {
         return part;
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
     /** The kind of work, as in routes and tags. */
     String kind() {
         return part.kind().name().toLowerCase(Locale.ROOT);

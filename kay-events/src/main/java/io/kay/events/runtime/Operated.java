@@ -3,6 +3,10 @@ package io.kay.events.runtime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import io.kay.Id;
 
 /**
  * A bean through which meters, health and the endpoint see and repair one kind of work, in the whole cluster. Its methods
@@ -35,6 +39,16 @@ public interface Operated {
     record Failure(String id, String type, int attempts, Instant since, String reason, boolean stuck,
             boolean diverged) {}
 
+    /**
+     * A failure with what groups and bulk repairs need.
+     *
+     * @param place where it was thrown, or kay's own reason if nothing was; empty if unknown
+     * @param ended how many attempts are over, which leaves out a running one
+     * @param holder the instance that keeps it, if that is known
+     * @param publisher the instance that published a task
+     */
+    record Failing(String name, Failure failure, String place, int ended, Id<?> holder, Id<?> publisher) {}
+
     /** What an operator can do about a failure. */
     enum Repair {
         /** Tries it now. */
@@ -57,4 +71,17 @@ public interface Operated {
 
     /** Returns false if there is no such failure, or if the repair does not apply to it. */
     boolean repair(String name, String id, Repair repair);
+
+    /** The failures under all names, in any order, read as the stream goes on. By default those that backlogs list. */
+    default Stream<Failing> failures() {
+        return backlogs().stream()
+                .flatMap(backlog -> backlog.failures()
+                        .stream()
+                        .map(one -> new Failing(backlog.name(), one, "", one.attempts(), Id.none(), Id.none())));
+    }
+
+    /** As {@link #repair}, for one of the {@link #failures}. Where there can be many, it does not block. */
+    default CompletableFuture<Boolean> begin(String name, String id, Id<?> holder, Repair repair) {
+        return CompletableFuture.completedFuture(repair(name, id, repair));
+    }
 }

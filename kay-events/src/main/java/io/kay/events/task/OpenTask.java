@@ -2,6 +2,7 @@ package io.kay.events.task;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ import io.kay.events.runtime.Unthrottled;
 import io.kay.events.stored.StoredEvent;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.guard.Fingerprint;
 
 /**
  * One task, in the domain of its publisher. It tells the publisher and dies in one call, so that happens exactly once.
@@ -47,6 +49,9 @@ public abstract class OpenTask implements Actor<OpenTask> {
     /** A room that is gone fails the ask by itself. A short timeout would only add work while the domain is busy. */
     private static final Duration SEATING = Duration.ofMinutes(1);
     private static final String NO_METHOD = "This version has no @KayTask with its name";
+
+    /** They quote none of the application's data. */
+    private static final Set<String> OWN_REASONS = Set.of(NO_METHOD, Outcome.LOST.reason(), Outcome.TIMED_OUT.reason());
 
     /** What a task waits for. */
     enum Phase {
@@ -134,6 +139,16 @@ public abstract class OpenTask implements Actor<OpenTask> {
     abstract String failure();
 
     abstract void failure(String value);
+
+    /** The class in the line, for queries; empty until it has failed. */
+    abstract String failedClass();
+
+    abstract void failedClass(String value);
+
+    /** Where the failure was thrown, or its reason if that is one of kay's own; otherwise empty. */
+    abstract String place();
+
+    abstract void place(String value);
 
     abstract Instant failingSince();
 
@@ -279,7 +294,7 @@ public abstract class OpenTask implements Actor<OpenTask> {
         if (method != null && attempts() >= method.retries().attempts()) {
             return giveUp(reason, thrown, world);
         }
-        note(reason, false, world);
+        note(reason, thrown, false, world);
         pause(method == null ? LATER : method.retries().pauseAfter(attempts()));
         methods.log()
                 .warn(name(), title() + " has failed in attempt " + attempts() + ", and is repeated: " + reason,
@@ -290,16 +305,18 @@ public abstract class OpenTask implements Actor<OpenTask> {
     private void stick(String reason, World world) {
         // The first pause is short, as a rolling update often brings the right version at once.
         pause(stuck() ? STUCK_PAUSE : LATER);
-        note(reason, true, world);
+        note(reason, null, true, world);
         methods.log()
                 .warn(name(), title() + " waits for a version that can carry it out, or to be skipped: " + reason,
                         null);
     }
 
-    private void note(String reason, boolean needsVersion, World world) {
+    private void note(String reason, @Nullable Throwable thrown, boolean needsVersion, World world) {
         if (failure().isEmpty()) {
             failingSince(world.now());
+            failedClass(StoredEvent.parse(line()).type());
         }
+        place(thrown != null ? Fingerprint.place(thrown) : OWN_REASONS.contains(reason) ? reason : "");
         failure(reason);
         stuck(needsVersion);
     }

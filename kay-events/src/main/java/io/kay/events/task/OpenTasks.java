@@ -1,10 +1,15 @@
 package io.kay.events.task;
 
+import static io.kay.events.task.OpenTask__Fields.ATTEMPTS;
 import static io.kay.events.task.OpenTask__Fields.EVENT;
+import static io.kay.events.task.OpenTask__Fields.FAILED_CLASS;
 import static io.kay.events.task.OpenTask__Fields.FAILING_SINCE;
 import static io.kay.events.task.OpenTask__Fields.FAILURE;
 import static io.kay.events.task.OpenTask__Fields.NAME;
+import static io.kay.events.task.OpenTask__Fields.PHASE;
+import static io.kay.events.task.OpenTask__Fields.PLACE;
 import static io.kay.events.task.OpenTask__Fields.PUBLISHED;
+import static io.kay.events.task.OpenTask__Fields.PUBLISHER;
 import static io.kay.events.task.OpenTask__Fields.STUCK;
 
 import java.time.Instant;
@@ -13,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
@@ -22,14 +29,19 @@ import io.kay.Question;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Operated;
-import io.kay.events.stored.StoredEvent;
+import io.kay.query.Field;
 import io.kay.query.Query;
+import io.kay.query.Row;
 import io.kay.query.Summary;
 
 /** The operator's view of tasks. It uses queries, which call no handler and bring only sums from other pods. */
 final class OpenTasks implements Operated {
 
-    record Failed(UUID event, String line, int attempts, Instant failingSince, String failure, boolean stuck) {}
+    /** All but the task itself, which may be large. */
+    private static final List<String> OF_FAILURE = Stream
+            .of(NAME, EVENT, FAILED_CLASS, ATTEMPTS, FAILING_SINCE, FAILURE, STUCK, PLACE, PHASE, PUBLISHER)
+            .map(Field::name)
+            .toList();
 
     private final TaskMethods methods;
     private final EventsRuntime runtime;
@@ -74,13 +86,32 @@ final class OpenTasks implements Operated {
         return failing().where(NAME.is(name))
                 .orderBy(STUCK.descending(), FAILING_SINCE.ascending())
                 .limit(LISTED)
-                .list(Failed.class)
+                .select(OF_FAILURE)
+                .list()
                 .join()
                 .stream()
-                .map(task -> new Failure(task.event().toString(), StoredEvent.parse(task.line()).type(),
-                        task.attempts(),
-                        task.failingSince(), task.failure(), task.stuck(), false))
+                .map(OpenTasks::failure)
                 .toList();
+    }
+
+    private static Failure failure(Row<OpenTask> task) {
+        return new Failure(task.get(EVENT).toString(), task.get(FAILED_CLASS), task.get(ATTEMPTS),
+                task.get(FAILING_SINCE), task.get(FAILURE), task.get(STUCK), false);
+    }
+
+    @Override
+    public Stream<Failing> failures() {
+        return failing().select(OF_FAILURE)
+                .stream()
+                .map(task -> new Failing(task.get(NAME), failure(task), task.get(PLACE),
+                        task.get(ATTEMPTS) - (task.get(PHASE) == OpenTask.Phase.CALLING ? 1 : 0), task.id(),
+                        task.get(PUBLISHER)));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> begin(String name, String id, Id<?> holder, Repair repair) {
+        Question<OpenTask, Boolean> question = repair == Repair.SKIP ? new OpenTask.Skip() : new OpenTask.Retry();
+        return runtime.system().ask(new Id<OpenTask>(holder.bits()), question);
     }
 
     @Override

@@ -31,7 +31,7 @@ abstract class InBrowser {
         browser.activate("See the evidence");
         browser.activate("Skip the message…");
         browser.activate("Skip the message");
-        browser.sees("main", "No panic.");
+        browser.sees("main", "Skipped: 1.", "Left with this cause: 0.");
         Browser.eventually(() -> assertThat(browser.text("dialog")).isEmpty());
     }
 }

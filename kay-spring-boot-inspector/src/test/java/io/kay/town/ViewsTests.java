@@ -103,7 +103,7 @@ class ViewsTests extends InBrowser {
             browser.sees("dialog", "The message is lost", "stays sent");
             browser.activate("Roll back and drop the message");
 
-            browser.sees("main", "No panic.");
+            browser.sees("main", "Rolled back and dropped: 1.");
             assertThat(town.system().ask(garage, new Garage.ReadNote()).join()).isEqualTo("new");
         }
     }
@@ -116,12 +116,12 @@ class ViewsTests extends InBrowser {
             browser.sees("header", "running");
 
             town.system().send(garage, new Garage.Burn("lightning"));
-            browser.sees("[role=alert]", "Garage " + garage + " threw IllegalStateException", "whole system");
+            browser.sees("[role=alert]", "Garage North threw IllegalStateException", "whole system");
             browser.go("panics");
             browser.sees("main", "Burn[cause=lightning]", "note new → burnt", "Garage.burn(Garage.java:");
             browser.activate("Retry the message…");
             browser.activate("Retry the message");
-            browser.sees("main", "Panic 2", "note new → burnt");
+            browser.sees("main", "Retried: 1. Failed again: 1.", "Panic 2", "note new → burnt");
             eventually(() -> assertThat(browser.text("dialog")).isEmpty());
 
             browser.go("overview");
@@ -130,6 +130,8 @@ class ViewsTests extends InBrowser {
             assertThat(town.system().ask(garage, new Garage.ReadNote()).join()).isEqualTo("burnt");
 
             town.system().send(garage, new Garage.Burn("again"));
+            browser.activate("Panic 3");
+            browser.sees("main", "one by one");
             browser.activate("Kill the instance…");
             browser.enter("dialog input", "2");
             browser.sees("dialog", "Garage " + garage, "Type 3 first");

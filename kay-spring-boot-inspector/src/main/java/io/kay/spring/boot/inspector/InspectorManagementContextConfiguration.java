@@ -23,7 +23,7 @@ class InspectorManagementContextConfiguration {
     @Bean
     PageFiles kayInspectorFiles(KayInspectorEndpoint endpoint, KayInspectorProperties properties) throws IOException {
         LoggerFactory.getLogger(KayInspectorEndpoint.class).info("The inspector is at {}", endpoint.path());
-        return new PageFiles(endpoint.path(), properties.frameAncestors());
+        return new PageFiles(endpoint.path(), properties.frameAncestors(), endpoint.eventsAddress());
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -3,6 +3,7 @@ package io.kay.spring.boot.inspector;
 import java.security.Principal;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -24,14 +25,17 @@ public class KayInspectorEndpoint {
 
     private static final EndpointId ID = EndpointId.of("kayui");
     private static final EndpointId DATA = EndpointId.of("kay");
+    private static final EndpointId EVENTS = EndpointId.of("kayevents");
 
     /** Made from all endpoints, so after this one. */
     private final Supplier<PathMappedEndpoints> paths;
     private final EndpointAccessResolver access;
     private final @Nullable String application;
+    private final boolean hasEvents;
 
     KayInspectorEndpoint(Supplier<PathMappedEndpoints> paths, EndpointAccessResolver access,
-            @Nullable String application) {
+            @Nullable String application, boolean hasEvents) {
+        this.hasEvents = hasEvents;
         this.paths = paths;
         this.access = access;
         this.application = application;
@@ -55,11 +59,17 @@ public class KayInspectorEndpoint {
     @ReadOperation
     public SettingsDescriptor settings(SecurityContext securityContext) {
         Principal user = securityContext.getPrincipal();
-        return new SettingsDescriptor(application, dataAddress(), user == null ? null : user.getName());
+        return new SettingsDescriptor(application, address(ID, DATA), user == null ? null : user.getName());
     }
 
+    /** Whether the page can change anything, at either endpoint. */
     boolean isWritable() {
-        return access.accessFor(DATA, Access.READ_ONLY) == Access.UNRESTRICTED;
+        return Stream.of(DATA, EVENTS).anyMatch(id -> access.accessFor(id, Access.READ_ONLY) == Access.UNRESTRICTED);
+    }
+
+    /** The address of {@code kayevents} from below {@code kay}; {@code unexposed}; or empty without kay-events. */
+    String eventsAddress() {
+        return paths.get().getRootPath(EVENTS) != null ? address(DATA, EVENTS) : hasEvents ? "unexposed" : "";
     }
 
     /** Its path within the management context. */
@@ -67,9 +77,9 @@ public class KayInspectorEndpoint {
         return Objects.requireNonNull(paths.get().getPath(ID));
     }
 
-    private String dataAddress() {
-        String own = Objects.requireNonNull(paths.get().getRootPath(ID));
-        String data = Objects.requireNonNull(paths.get().getRootPath(DATA));
+    private String address(EndpointId from, EndpointId to) {
+        String own = Objects.requireNonNull(paths.get().getRootPath(from));
+        String data = Objects.requireNonNull(paths.get().getRootPath(to));
         return "../".repeat(StringUtils.tokenizeToStringArray(own, "/").length)
                 + StringUtils.trimLeadingCharacter(data, '/');
     }

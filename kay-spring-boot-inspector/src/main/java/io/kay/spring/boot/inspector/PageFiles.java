@@ -42,11 +42,13 @@ final class PageFiles {
         static final Csrf NONE = new Csrf("", "");
     }
 
-    PageFiles(String root, List<String> frameAncestors) throws IOException {
+    PageFiles(String root, List<String> frameAncestors, String events) throws IOException {
         this.root = root;
         policy = POLICY + (frameAncestors.isEmpty() ? "'none'" : String.join(" ", frameAncestors));
         ResourcePatternResolver resources = new PathMatchingResourcePatternResolver(PageFiles.class.getClassLoader());
-        index = resources.getResource(FOLDER + "index.html").getContentAsString(UTF_8);
+        index = resources.getResource(FOLDER + "index.html")
+                .getContentAsString(UTF_8)
+                .replace("{events}", HtmlUtils.htmlEscape(events));
         for (String folder : List.of("", "views/", "population/")) {
             add(folder, resources.getResources(FOLDER + folder + "*.*"));
         }

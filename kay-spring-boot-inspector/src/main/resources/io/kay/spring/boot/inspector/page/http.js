@@ -103,13 +103,13 @@ export async function post(route, content) {
         body: JSON.stringify(content),
     });
     try {
-        await send(token);
+        return await send(token);
     } catch (failure) {
         // Spring Security's csrf.spa() wants the cookie's value instead of the token that it gives to pages.
         const cookie = /(?:^|; )XSRF-TOKEN=([^;]+)/.exec(document.cookie);
         if (Problem.of(failure).status !== 403 || !cookie) {
             throw failure;
         }
-        await send(decodeURIComponent(cookie[1]));
+        return send(decodeURIComponent(cookie[1]));
     }
 }

@@ -12,7 +12,8 @@ import { handlersView } from "./views/handlers.js";
 import { inboxesView } from "./views/inboxes.js";
 import { machinesView } from "./views/machines.js";
 import { overview } from "./views/overview.js";
-import { panicAlert, panicsView } from "./views/panics.js";
+import { panicAlert } from "./views/panics.js";
+import { repairCount, repairView } from "./views/repair.js";
 import { storageView } from "./views/storage.js";
 import { timersView } from "./views/timers.js";
 import { typeView } from "./views/type.js";
@@ -28,7 +29,7 @@ const VIEWS = [
     { name: "inboxes", title: "Inboxes", view: inboxesView, count: () => counter("inboxMessages") },
     { name: "timers", title: "Timers", view: timersView },
     { name: "dead-letters", title: "Dead letters", view: deadLettersView, count: () => counter("dead") },
-    { name: "panics", title: "Panics", view: panicsView, count: () => panics().length },
+    { name: "repair", title: "Repair", view: repairView, count: repairCount },
     { name: "storage", title: "Storage", view: storageView },
     { name: "machines", title: "Machines", view: machinesView },
 ];
@@ -94,6 +95,9 @@ function page() {
         const [largest] = typeNames().sort((a, b) => counter("instances", b) - counter("instances", a));
         history.replaceState(null, "", linkTo(largest ? ["types", largest] : ["overview"]));
     }
+    if (segments()[0] === "panics") { // an address in runbooks and bookmarks
+        history.replaceState(null, "", location.hash.replace("panics", "repair"));
+    }
     const [name, type] = segments();
     const shown = name === "types" && type ? { title: type, view: () => typeView(type) }
         : VIEWS.find(each => each.name === name);
@@ -102,7 +106,7 @@ function page() {
     return html`${header()}${navigation()}
         <main tabindex="-1">
             ${warning(first.problem && `${first.problem.message} What you see is out of date.`)}
-            ${name === "panics" ? nothing : panicAlert()}
+            ${name === "repair" ? nothing : panicAlert()}
             ${shown ? shown.view() : [heading("No such view", ""), empty("Choose one from the list.")]}
         </main>`;
 }

@@ -1,27 +1,21 @@
-// Handlers that threw: the evidence, and the four ways to go on.
+// One panic out of its group: the evidence, and the four ways to go on.
 import { linkTo, linkWith, parameter } from "../address.js";
 import { confirm } from "../confirm.js";
 import * as format from "../format.js";
 import { getJson, path, post, Problem } from "../http.js";
+import { keyOf } from "../keys.js";
 import { html, nothing } from "../lit-html.js";
 import { poll } from "../live.js";
-import { card, empty, heading, loaded, missing, originColumn, table, value } from "../parts.js";
+import { card, empty, heading, loaded, missing, originColumn, table, value, valueView } from "../parts.js";
 import { access, allSystems, counter, isCluster, panics, within } from "../system.js";
+import { choicesFor } from "./repair-words.js";
 /** @import {Evidence, Origin, Panic} from "../answers.js" */
 /** @import {Live} from "../live.js" */
+/** @import {Choice} from "./repair-words.js" */
 
 const MOST_ROWS = 100;
-const ACTIONS = [
-    { action: "roll-back-and-drop", title: "Roll back and drop the message", style: "",
-        effect: "The message is lost, and so is every change of the instance since the handler began. "
-            + "What the handler has sent stays sent. Not possible with a journal." },
-    { action: "skip-message", title: "Skip the message", style: "",
-        effect: "The message is lost. The state stays as the handler left it, which may be half changed." },
-    { action: "retry-message", title: "Retry the message", style: "",
-        effect: "The state is rolled back, and the message is handled again. What the handler has sent stays sent." },
-    { action: "kill-instance", title: "Kill the instance", style: "danger",
-        effect: "The instance dies with its state. Messages that wait for it become dead letters." },
-];
+const ACTIONS = choicesFor(
+    { kind: "panic", count: 1, actions: ["roll-back-and-drop", "retry-message", "skip-message", "kill-instance"] });
 
 /** @param {Panic & Origin} panic */
 const nameOf = ({ domain, number }) => `${domain}.${number}`;
@@ -36,16 +30,17 @@ const consequence = ({ scope, type, domain }) => `${{ INSTANCE: "The instance", 
 export function panicAlert() {
     const [first] = panics();
     return first ? html`<p class="alert" role="alert">
-        <span><b>Panic.</b> ${first.type} ${first.id} threw ${format.simpleName(first.exception)}.
+        <span><b>Panic.</b> ${first.type} ${value(first.id)} threw ${format.simpleName(first.exception)}.
             ${consequence(first)}</span>
-        <a class="button" href=${linkTo(["panics"])}>See the evidence</a></p>` : nothing;
+        <a class="button" href=${linkTo(["repair"])}>See the evidence</a></p>` : nothing;
 }
 
 export function panicsView() {
     const all = panics();
     const chosen = all.find(panic => nameOf(panic) === parameter("panic")) ?? all.at(0);
     return [
-        heading("Panics", "handlers that threw"), missing(allSystems().unanswered),
+        heading("Panics", "one by one", html`<a href=${linkWith({ panic: "" })}>All causes</a>`),
+        missing(allSystems().unanswered),
         chosen ? evidence(chosen)
             : card("Unresolved", "", empty("No panic. If a handler throws, its evidence is here.")),
         all.length < 2 ? nothing : card("Unresolved", format.count(all.length),
@@ -73,17 +68,20 @@ function evidence(panic) {
             ${access().data?.write ? html`<div class="actions">${ACTIONS.map(action => button(panic, action))}</div>`
             : html`<p class="hint">To resolve it from here, set
                 <code>management.endpoint.kay.access=unrestricted</code>.</p>`}`),
-        loaded(live, ({ before, after, stackTrace }) => html`<div class="pair evidence">
-            ${card("State", "around the handler", table("State", Object.keys({ ...before, ...after }), [
-            ["field", name => name], ["before", name => value(before[name]), "number"],
-            ["after", name => format.text(before[name]) === format.text(after[name]) ? value(after[name])
-                : html`<ins>→ ${value(after[name])}</ins>`, "number"],
-        ], "There was no instance."))}
-            ${card("Stack trace", "", html`<pre class="scroll" tabindex="0">${stackTrace.join("\n")}</pre>`)}</div>`),
+        loaded(live, stateAndStack),
     ];
 }
 
-/** @param {Panic & Origin} panic @param {typeof ACTIONS[0]} choice */
+/** @param {Omit<Evidence, "panic">} evidence of a panic or a parked message */
+export const stateAndStack = ({ before, after, stackTrace }) => html`<div class="pair evidence">
+    ${card("State", "around the handler", table("State", Object.keys({ ...before, ...after }), [
+        ["field", name => name], ["before", name => valueView(before[name]), "number"],
+        ["after", name => format.text(before[name]) === format.text(after[name]) ? valueView(after[name])
+            : html`<ins>→ ${valueView(after[name])}</ins>`, "number"],
+    ], "No state was kept."))}
+    ${card("Stack trace", "", html`<pre class="scroll" tabindex="0">${stackTrace.join("\n")}</pre>`)}</div>`;
+
+/** @param {Panic & Origin} panic @param {Choice} choice */
 function button(panic, { action, title, style, effect }) {
     const route = routeOf(panic);
     const resolve = async () => {
@@ -94,7 +92,9 @@ function button(panic, { action, title, style, effect }) {
         await post(route, { action });
     };
     const ask = () => confirm(title,
-        html`<p>Panic ${panic.number}: ${panic.type} ${panic.id} on ${value(panic.message)}</p><p>${effect}</p>`,
+        html`<p>Panic ${panic.number}: ${panic.type} ${panic.id}
+            ${keyOf(panic.id) === undefined ? nothing : html`(${value(keyOf(panic.id))})`}
+            on ${value(panic.message)}</p><p>${effect}</p>`,
         resolve, style === "danger" ? String(panic.number) : undefined);
     return html`<div><button class=${style} @click=${ask}>${title}…</button><p class="hint">${effect}</p></div>`;
 }

@@ -1,0 +1,243 @@
+// Panics, parked messages, stuck listeners and failed tasks by cause. One action repairs a whole group.
+import { linkTo, linkWith, parameter } from "../address.js";
+import { confirm } from "../confirm.js";
+import * as format from "../format.js";
+import { getJson, path, post, Problem } from "../http.js";
+import { html, nothing } from "../lit-html.js";
+import { draw, poll, source } from "../live.js";
+import { card, empty, heading, instanceLink, loaded, missing, table, value, warning } from "../parts.js";
+import { access, allSystems, counter, isCluster, panics, sum, within } from "../system.js";
+import { panicsView, stateAndStack } from "./panics.js";
+import { choicesFor, failures, KINDS, outcomeText } from "./repair-words.js";
+/** @import {State, Unanswered} from "../answers.js" */
+/** @import {Live} from "../live.js" */
+/** @import {Choice, Outcome} from "./repair-words.js" */
+
+/** @typedef {{id: string, since: string, attempts: number, diverged: boolean, reason?: unknown}} Failed */
+/** Those of the endpoint kay have evidence, and those of kayevents a failure.
+ * @typedef {{id?: string, key?: unknown, domain?: number, evidence?: string, time?: string, failure?: Failed}} Member */
+/** @typedef {{id: string, seen: string, kind: string, type?: string, name?: string, message: string,
+ *     exception: string, place: string, count: number, oldest: string, newest: string, scope?: string,
+ *     waiting?: number, actions: string[], members: Member[]}} Group */
+/** @typedef {{groups: Group[], notGrouped: number, unanswered: Unanswered[]}} Groups */
+/** @typedef {{groups: Group[], notGrouped: number, unanswered: {kind: string, detail: string}[], write: boolean}} EventGroups */
+/** @typedef {{message?: unknown, exceptionMessage?: unknown, attempts?: number}} Sample */
+/** @typedef {{panic?: Sample, parked?: Sample, before: State, after: State, stackTrace: string[]}} Evidence */
+
+const PARKED = "KayParked";
+const MOST_MEMBERS = 100;
+const MANY = 5000;
+
+/** The address of the endpoint kayevents from that of kay; "unexposed"; or empty without kay-events. */
+const EVENTS = document.querySelector("meta[name=kay-events]")?.getAttribute("content") ?? "";
+const hasEvents = EVENTS.startsWith("../");
+
+/** The last action, which stays on the page after its group has gone.
+ * @type {{group: Group, text: string, good: boolean} | undefined} */
+let last;
+
+/** The viewer may lack the right to kayevents, and is then not to ask for it every other second.
+ * @template T @param {string} route @param {(data: T) => number} seconds @returns {Live<T | {refused: string}>} */
+const fromEvents = (route, seconds) => source(EVENTS + route, async (live, signal) => {
+    try {
+        const data = await getJson(EVENTS + route, signal);
+        live.data = data;
+        return seconds(data);
+    } catch (failure) {
+        if (![401, 403, 404].includes(Problem.of(failure).status)) {
+            throw failure;
+        }
+        live.data = { refused: Problem.of(failure).message };
+        return 64;
+    }
+});
+
+/** It needs no grouping, as each view shows it. */
+export function repairCount() {
+    /** @type {Live<{backlogs: {failing: number}[]} | {refused: string}>} */
+    const { data } = hasEvents ? fromEvents("", () => 8) : {};
+    return panics().length + counter("instances", PARKED)
+        + (data && "backlogs" in data ? sum(data.backlogs, backlog => backlog.failing) : 0);
+}
+
+export function repairView() {
+    if (parameter("panic")) {
+        return panicsView();
+    }
+    /** @type {Live<Groups>} */
+    const own = poll(path([...within(), "repair"], { limit: MOST_MEMBERS, seconds: 30 }),
+        counter("instances", PARKED) < MANY ? 2 : 16);
+    /** @type {Live<EventGroups | {refused: string}>} */
+    const live = hasEvents
+        ? fromEvents("/groups", (/** @type {EventGroups} */ data) => sum(data.groups, one => one.count) < MANY ? 2 : 16)
+        : {};
+    const events = live.data && "groups" in live.data ? live.data : undefined;
+    const groups = [...own.data?.groups ?? [], ...events?.groups ?? []];
+    const notGrouped = (own.data?.notGrouped ?? 0) + (events?.notGrouped ?? 0);
+    const unknown = eventWarnings(live);
+    const whole = !unknown.length && !own.problem && !own.data?.unanswered.length;
+    return [
+        heading("Repair", "what has failed, by cause"),
+        last ? outcome(last) : nothing, unknown.map(warning), missing(own.data?.unanswered), olderPanics(own.data),
+        warning(notGrouped ? `${format.count(notGrouped)} more failures do not fit into this list.` : ""),
+        loaded({ data: hasEvents && !live.data && !live.problem ? undefined : own.data, problem: own.problem },
+            () => groups.length ? causes(groups, Boolean(events?.write))
+                : card("Causes", "", empty(whole ? "Nothing to repair." : "No failure among what could be read."))),
+    ];
+}
+
+/** @param {Live<EventGroups | {refused: string}>} live */
+function eventWarnings({ data, problem }) {
+    const hidden = "Listeners and tasks are not shown";
+    if (EVENTS === "unexposed") {
+        return [`${hidden}: add kayevents to management.endpoints.web.exposure.include.`];
+    }
+    if (problem) {
+        return [`Listeners and tasks are missing or out of date. ${problem.message}`];
+    }
+    return data && "refused" in data ? [`${hidden}, as the endpoint kayevents refuses you. ${data.refused}`]
+        : data?.unanswered.map(({ kind, detail }) => `The failures of the kind ${kind} are unknown: ${detail}`) ?? [];
+}
+
+/** A machine of an older version has no groups, but has panics. @param {Groups} [answer] */
+function olderPanics(answer) {
+    const panic = panics().find(({ domain }) => answer?.unanswered.some(one => one.domain === domain));
+    return panic ? html`<p><a href=${linkWith({ panic: `${panic.domain}.${panic.number}` })}>See the panics one by
+        one</a></p>` : nothing;
+}
+
+/** @param {NonNullable<typeof last>} action */
+function outcome({ group, text, good }) {
+    const dismiss = () => {
+        last = undefined;
+        draw();
+    };
+    return html`<div class="outcome ${good ? "good" : "warn"}" role="status">
+        <p><b>${title(group)}.</b> ${text}</p><button @click=${dismiss}>Dismiss</button></div>`;
+}
+
+/** @param {Group} group */
+const title = ({ type, name, message }) => `${type ?? name} on ${format.simpleName(message)}`;
+
+/** @param {string} time */
+const age = time => format.age(Date.now() - Date.parse(time));
+
+/** @param {Group} group */
+const shortPlace = ({ place, exception }) => exception ? /[^.]+\.[^.]+\(.*\)$/.exec(place)?.[0] ?? place : place;
+
+/** @param {Group[]} groups @param {boolean} eventsWritable */
+function causes(groups, eventsWritable) {
+    const chosen = groups.find(group => group.id === parameter("group")) ?? groups[0];
+    return [
+        groups.length < 2 ? nothing : card("Causes", format.count(groups.length), html`<div class="causes">${
+            table("Causes", groups, [
+                ["count", group => html`<b>${format.count(group.count)}</b>`, "number"],
+                ["kind", group => KINDS[group.kind].title],
+                ["cause", group => html`<a href=${linkWith({ group: group.id })}
+                    aria-current=${group === chosen ? "true" : nothing}>${title(group)}</a>`],
+                ["exception", group => format.simpleName(group.exception)],
+                ["place", group => value(shortPlace(group) || undefined)],
+                ["oldest", group => age(group.oldest), "number"], ["newest", group => age(group.newest), "number"],
+            ])}</div>`),
+        details(chosen, chosen.type ? Boolean(access().data?.write) : eventsWritable),
+    ];
+}
+
+/** @param {Group} group */
+const thrown = ({ exception, place }) => exception
+    ? html`<b>${exception}</b> ${place ? html`at ${value(place)}` : nothing}` : place || "Nothing was thrown.";
+
+/** @param {Group} group */
+function consequence({ kind, scope, type, count, waiting }) {
+    const instances = count === 1 ? "The instance stands still." : "These instances stand still.";
+    return kind === "panic" ? html`${{ INSTANCE: instances, TYPE: `The type ${type} stands still.` }[scope ?? ""]
+            ?? (isCluster() ? "The whole domain of each stands still." : "The whole system stands still.")}
+        <a href=${linkTo(["inboxes"], { type })}>Queued for ${type}: ${format.count(counter("inboxMessages", type))}</a>`
+        : `${KINDS[kind].meanwhile} ${waiting === undefined ? "" : `Waiting in all: ${format.count(waiting)}.`}`;
+}
+
+/** @param {Group} group @param {boolean} writable */
+function details(group, writable) {
+    const [first] = group.members;
+    const hint = `${title(group)} · since ${format.time(group.oldest)} (${age(group.oldest)})`;
+    return [
+        card(failures(group), hint, html`
+            <p class="alert"><span>${thrown(group)}</span></p>
+            <p>${consequence(group)}</p>
+            ${first.failure?.diverged ? html`<p class="hint">Compare the data of kay and the database. Then accept the
+                position at the endpoint <code>kayevents</code>.</p>` : nothing}
+            ${writable ? html`<div class="actions">${choicesFor(group).map(choice => button(group, choice))}</div>`
+            : html`<p class="hint">To repair it from here, set
+                <code>management.endpoint.${group.type ? "kay" : "kayevents"}.access=unrestricted</code>.</p>`}`),
+        first.evidence ? sample(group, first) : nothing,
+        card("Members", group.count > group.members.length ? `the oldest ${group.members.length}` : "",
+            html`<div class="causes">${group.type ? instances(group) : attempts(group)}</div>`),
+    ];
+}
+
+/** A masked key opens nothing, and a recipient that is still to be born has no id.
+ * @param {Group} group @param {Member} member */
+const link = ({ type }, { id, key }) => id || key !== "******" ? instanceLink(type, id, key) : value(key);
+
+/** @param {Group} group @param {Member} member */
+function sample(group, member) {
+    /** @type {Live<Evidence>} */
+    const live = poll(`${path(within(member.domain))}/${member.evidence}`.replace(/^\//, ""), 8);
+    if (live.problem?.status === 404) { // it is repaired or being retried, and the next list has another one
+        return nothing;
+    }
+    return loaded(live, evidence => {
+        const { message, exceptionMessage } = evidence.panic ?? evidence.parked ?? {};
+        return [
+            card("Sample", "the oldest", html`<p>${group.type} ${link(group, member)} threw on ${value(message)}</p>
+                <p><b>${format.simpleName(group.exception)}</b> ${value(exceptionMessage ?? "")}</p>`),
+            stateAndStack(evidence),
+        ];
+    });
+}
+
+/** @param {Group} group */
+const instances = group => table("Members", group.members, [
+    ["instance", member => link(group, member)],
+    ["since", member => format.time(String(member.time))],
+    ["where", ({ domain }) => format.origin(allSystems().data?.find(one => one.domain === domain)
+        ?? { domain: Number(domain) }), "hint"],
+    ["evidence", ({ domain, evidence = "" }) => group.kind === "panic"
+        ? html`<a href=${linkWith({ panic: `${domain}.${evidence.split("/")[1]}` })}>Panic ${evidence.split("/")[1]}</a>`
+        : value(evidence)],
+]);
+
+/** @param {Group} group */
+const attempts = group => table("Members", group.members, [
+    [group.kind === "task" ? "publisher" : "instance", member => instanceLink(undefined, member.id)],
+    ["since", member => format.time(String(member.failure?.since))],
+    ["attempts", member => format.count(member.failure?.attempts), "number"],
+    ["reason", member => value(member.failure?.reason)],
+    ["id", member => value(member.failure?.id)],
+]);
+
+/** The question keeps the group as it was drawn, so the action leaves out what fails while it is open.
+ * @param {Group} group @param {Choice} choice */
+function button(group, choice) {
+    const route = group.type ? path([...within(), "repair", group.id, group.seen])
+        : `${EVENTS}/${path(["groups", group.id, group.seen])}`;
+    const repair = async () => {
+        try {
+            /** @type {Outcome} */
+            const result = await (await post(route, { action: choice.action })).json();
+            last = { group, text: outcomeText(choice, result),
+                good: result.done === group.count && result.remaining === 0 && !result.failedAgain && !result.pending };
+        } catch (failure) {
+            const { status, message } = Problem.of(failure);
+            if (status >= 400 && status < 500) { // refused, so nothing has changed
+                throw failure;
+            }
+            last = { group, good: false, text: `${message} A part may be done, so look before you repeat it.` };
+        }
+    };
+    const ask = () => confirm(choice.title, html`<p>${failures(group)}: ${title(group)}</p><p>${thrown(group)}</p>
+        <p>${choice.effect}</p><p class="hint">Failures after ${format.time(group.newest)} are left as they are.</p>`,
+    repair, choice.style === "danger" ? String(group.count) : undefined);
+    return html`<div><button class=${choice.style} @click=${ask}>${choice.title}…</button>
+        <p class="hint">${choice.effect}</p></div>`;
+}

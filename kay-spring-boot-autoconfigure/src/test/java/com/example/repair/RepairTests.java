@@ -257,13 +257,10 @@ class RepairTests {
             IntStream.range(1, 100_000).forEach(_ -> city.system().send(till, new Till.Sell(1)));
             await().forever().until(() -> city.context().getBean(ParkedMessages.class).count().join() == 100_000);
 
-            long t0 = System.nanoTime();
             JsonNode group = awaitGroups(city, 100_000);
-            long t1 = System.nanoTime();
             assertThat(group.toString()).hasSizeLessThan(4000);
             assertThat(repair(city, group, "retry"))
                     .isEqualTo("200 done 100000, failedAgain 100000, pending false, gone 0, remaining 100000");
-            System.out.println("TIMES " + (t1 - t0) / 1000000 + " " + (System.nanoTime() - t1) / 1000000);
             mend(1);
             assertThat(repair(city, group, "retry")).startsWith("200 done 100000, failedAgain 0");
             assertThat(city.system().ask(till, new Till.Total()).join()).isEqualTo(100_000);

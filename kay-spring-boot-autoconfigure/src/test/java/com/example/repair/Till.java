@@ -58,7 +58,7 @@ public abstract class Till implements Actor<Till> {
             throw new IllegalStateException("No price for " + name());
         }
         if (!MENDED.contains(name())) {
-            String text = "No price for " + name();
+            String text = "No price for " + name() + (name().endsWith("7") ? "\nin two lines" : "");
             throw amount == 0 ? new IllegalArgumentException(text)
                     : REFUSING.get() ? new RefusedException(text) : new IllegalStateException(text);
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.kay.ActorSystem;
@@ -22,6 +23,10 @@ record PanicGroups(GroupOperations domain) {
     /** Stands for an exception of an earlier process, and has a text that begins with the name of its class. */
     private static final String RESTORED = "io.kay.panic.RestoredCause";
 
+    /** What precedes that name if the text had to be cut, or was made one line. */
+    private static final Pattern STAND_INS =
+            Pattern.compile("^(io\\.kay\\.(guard\\.PrintableException|panic\\.RestoredCause): )+");
+
     private ActorSystem system() {
         return domain.instances().system();
     }
@@ -29,7 +34,8 @@ record PanicGroups(GroupOperations domain) {
     private static Fingerprint cause(Panic panic) {
         String exception = panic.cause().getClass().getName();
         if (exception.equals(RESTORED)) {
-            exception = Objects.requireNonNullElse(Text.message(panic.cause()), exception).split(":", 2)[0];
+            String text = Objects.requireNonNullElse(Text.message(panic.cause()), exception);
+            exception = STAND_INS.matcher(text).replaceFirst("").split(":", 2)[0];
         }
         return new Fingerprint("panic", panic.type(), panic.subject(), exception, Fingerprint.place(panic.cause()));
     }

@@ -96,6 +96,7 @@ class RepairViewTests extends InBrowser {
             browser.sees("nav", "Repair 67");
             browser.sees(card("Causes"), "60 panic Account on Credit IllegalStateException Account.credit(",
                     "1 panic Account on Credit IllegalArgumentException", "2 parked message", "3 task", "1 listener");
+            browser.activate("Account on Credit");
             browser.sees(card("Sample"), "No rate for c");
             browser.sees(".actions .primary", "Roll back and drop 60 messages");
             browser.assertAccessible("repair");

@@ -36,9 +36,9 @@ export function confirm(title, explanation, action, typed) {
             <h2>${title}?</h2>
             ${explanation}
             ${typed ? html`<label>Type ${typed} to confirm <input autocomplete="off"></label>` : nothing}
-            ${warning(problem)}
+            ${warning(busy ? "This is under way, and goes on if you close the question." : problem)}
             <div class="tools">
-                <button type="button" @click=${() => dialog.close()}>Cancel</button>
+                <button type="button" @click=${() => dialog.close()}>${busy ? "Close" : "Cancel"}</button>
                 <button class=${typed ? "danger" : "primary"} ?disabled=${busy}>${title}</button>
             </div>
         </form>`, dialog);

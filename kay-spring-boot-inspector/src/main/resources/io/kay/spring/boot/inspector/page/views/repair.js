@@ -36,6 +36,9 @@ const hasEvents = EVENTS.startsWith("../");
  * @type {{group: Group, text: string, good: boolean} | undefined} */
 let last;
 
+/** The group on screen keeps its place when another one outgrows it. */
+let shownId = "";
+
 /** The viewer may lack the right to kayevents, and is then not to ask for it every other second.
  * @template T @param {string} route @param {(data: T) => number} seconds @returns {Live<T | {refused: string}>} */
 const fromEvents = (route, seconds) => source(EVENTS + route, async (live, signal) => {
@@ -75,12 +78,13 @@ export function repairView() {
     const groups = [...own.data?.groups ?? [], ...events?.groups ?? []];
     const notGrouped = (own.data?.notGrouped ?? 0) + (events?.notGrouped ?? 0);
     const unknown = eventWarnings(live);
+    const awaited = hasEvents && !live.data && !live.problem;
     const whole = !unknown.length && !own.problem && !own.data?.unanswered.length;
     return [
         heading("Repair", "what has failed, by cause"),
-        last ? outcome(last) : nothing, unknown.map(warning), missing(own.data?.unanswered), olderPanics(own.data),
+        last ? outcome(last) : nothing, unknown.map(warning), missing(own.data?.unanswered), ungrouped(own.data),
         warning(notGrouped ? `${format.count(notGrouped)} more failures do not fit into this list.` : ""),
-        loaded({ data: hasEvents && !live.data && !live.problem ? undefined : own.data, problem: own.problem },
+        loaded({ data: groups.length ? groups : awaited ? undefined : own.data, problem: own.problem },
             () => groups.length ? causes(groups, Boolean(events?.write))
                 : card("Causes", "", empty(whole ? "Nothing to repair." : "No failure among what could be read."))),
     ];
@@ -99,9 +103,10 @@ function eventWarnings({ data, problem }) {
         : data?.unanswered.map(({ kind, detail }) => `The failures of the kind ${kind} are unknown: ${detail}`) ?? [];
 }
 
-/** A machine of an older version has no groups, but has panics. @param {Groups} [answer] */
-function olderPanics(answer) {
-    const panic = panics().find(({ domain }) => answer?.unanswered.some(one => one.domain === domain));
+/** Panics can be seen without their groups, which an older machine lacks and a busy one delays.
+ * @param {Groups} [answer] */
+function ungrouped(answer) {
+    const panic = panics().find(({ domain }) => !answer || answer.unanswered.some(one => one.domain === domain));
     return panic ? html`<p><a href=${linkWith({ panic: `${panic.domain}.${panic.number}` })}>See the panics one by
         one</a></p>` : nothing;
 }
@@ -127,7 +132,9 @@ const shortPlace = ({ place, exception }) => exception ? /[^.]+\.[^.]+\(.*\)$/.e
 
 /** @param {Group[]} groups @param {boolean} eventsWritable */
 function causes(groups, eventsWritable) {
-    const chosen = groups.find(group => group.id === parameter("group")) ?? groups[0];
+    const chosen = groups.find(group => group.id === parameter("group"))
+        ?? groups.find(group => group.id === shownId) ?? groups[0];
+    shownId = chosen.id;
     return [
         groups.length < 2 ? nothing : card("Causes", format.count(groups.length), html`<div class="causes">${
             table("Causes", groups, [
@@ -169,7 +176,9 @@ function details(group, writable) {
             ${writable ? html`<div class="actions">${choicesFor(group).map(choice => button(group, choice))}</div>`
             : html`<p class="hint">To repair it from here, set
                 <code>management.endpoint.${group.type ? "kay" : "kayevents"}.access=unrestricted</code>.</p>`}`),
-        first.evidence ? sample(group, first) : nothing,
+        first.evidence ? sample(group, first)
+            : card("Sample", "the oldest", html`<p>${value(first.failure?.reason)}</p>
+                <p class="hint">The log has the stack trace.</p>`),
         card("Members", group.count > group.members.length ? `the oldest ${group.members.length}` : "",
             html`<div class="causes">${group.type ? instances(group) : attempts(group)}</div>`),
     ];

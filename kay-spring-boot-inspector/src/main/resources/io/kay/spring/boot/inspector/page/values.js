@@ -14,8 +14,6 @@ const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/;
 /** An id or a time in the text of a record, such as Park[car=0.1.17.1]. */
 const COMPONENT = /(?<=[=[]|, | of )(\d+\.\d+\.\d+\.\d+|\d{4}-\d\d-\d\dT[\d:.]+Z)(?=[,\]}=])/;
 const NUMBER = /^(BYTE|SHORT|INT|LONG|FLOAT|DOUBLE|DECIMAL)$/;
-/** Of a list or map within a line. */
-const MOST_INLINE = 10;
 const MOST_PLACES = 100;
 
 const none = () => html`<span class="value hint">none</span>`;
@@ -118,9 +116,8 @@ function textView(text, kind) {
 /** @param {unknown} parts */
 const line = parts => html`<span class="value parts">${parts}</span>`;
 
-/** @template T @param {T[]} list @param {(element: T) => unknown} view @param {number} most */
-const listed = (list, view, most = MOST_INLINE) => [list.slice(0, most).map((each, at) => [at ? ", " : "", view(each)]),
-    list.length > most ? ` and ${format.count(list.length - most)} more` : ""];
+/** @template T @param {T[]} list @param {(element: T) => unknown} view */
+const listed = (list, view) => list.map((each, at) => [at ? ", " : "", view(each)]);
 
 /** Any value of state or of a message, within a line. @param {unknown} shown @param {Shape} [field] @returns {unknown} */
 export function value(shown, field) {
@@ -137,10 +134,9 @@ export function value(shown, field) {
     if (!field && addressed(shown)) {
         return instanceLink(addressed(shown), undefined, shown.key);
     }
-    const entries = isMap(field)
-        ? listed(Object.entries(shown), ([key, each]) => [value(key, keyShape(field)), ": ", value(each, elementShape(field))])
-        : listed(Object.entries(shown), ([name, each]) => [value(name), ": ", value(each, componentShape(field, name))], 100);
-    return line(["{", entries, "}"]);
+    return line(["{", listed(Object.entries(shown), ([name, each]) => isMap(field)
+        ? [value(name, keyShape(field)), ": ", value(each, elementShape(field))]
+        : [value(name), ": ", value(each, componentShape(field, name))]), "}"]);
 }
 
 /** The elements of a list or the entries of a map; undefined for any other value.

@@ -16,6 +16,7 @@ module io.kay.engine {
     exports io.kay.domain;
     exports io.kay.engine;
     exports io.kay.failure;
+    exports io.kay.hidden;
     exports io.kay.index;
     exports io.kay.inspect;
     exports io.kay.parking;

@@ -57,6 +57,7 @@ module io.kay.engine {
     exports io.kay.parking.run to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.pool to io.kay.cluster;
     exports io.kay.publish to io.kay.events, io.kay.spring.boot.starter.test, io.kay.test;
+    exports io.kay.redact to io.kay.bookings, io.kay.events, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.reply to io.kay.bookings, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.store to io.kay.cluster, io.kay.test;
     exports io.kay.timer to io.kay.test;

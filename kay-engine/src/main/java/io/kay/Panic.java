@@ -11,8 +11,9 @@ import java.util.SequencedMap;
  * @param scope what it pauses
  * @param type name of the actor type
  * @param id the instance whose handler threw; {@link Id#none()} if the function of a reply or the engine itself threw
- * @param message the message, or a text if there was none
- * @param before the state before the handler, as in {@link Instance#state()}; empty if there was no instance
+ * @param message the message, with its hidden components, or a text if there was none
+ * @param before the state before the handler, as in {@link Instance#state()}, but with {@code ******} for each hidden
+ *     value; empty if there was no instance
  * @param after the state as the handler left it; empty if there was no instance
  * @param cause what was thrown
  * @param partition number of the partition within the type

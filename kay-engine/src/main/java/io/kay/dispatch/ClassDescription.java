@@ -205,13 +205,14 @@ final class ClassDescription {
         return all;
     }
 
-    /** Those of kay. */
+    /** Those of kay, but for {@code @Hidden}, on which no generated code depends. */
     private SortedSet<String> annotations(AttributedElement element) {
         List<Annotation> all = new ArrayList<>();
         element.findAttribute(Attributes.runtimeVisibleAnnotations()).ifPresent(it -> all.addAll(it.annotations()));
         element.findAttribute(Attributes.runtimeInvisibleAnnotations()).ifPresent(it -> all.addAll(it.annotations()));
         return all.stream()
                 .filter(annotation -> annotation.classSymbol().packageName().startsWith("io.kay."))
+                .filter(annotation -> !annotation.classSymbol().packageName().equals("io.kay.hidden"))
                 .map(this::annotation)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -1,9 +1,11 @@
 package io.kay.guard;
 
 import java.lang.reflect.Array;
+import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,7 @@ public final class Text {
 
     /**
      * The text of an object. For arrays and the JDK's collections and maps, it shows the first elements and their
-     * number. For anything else, it is the result of {@code toString}, if that returns.
+     * number. A record with hidden components shows the others. For anything else, it is the result of {@code toString}, if that returns.
      */
     public static String of(@Nullable Object object) {
         try {
@@ -40,14 +42,25 @@ public final class Text {
         }
     }
 
+    /** The whole text of a message, as a test prints it; only one with hidden components is made by {@link #of}. */
+    public static String ofMessage(Object message) {
+        return HiddenComponents.mayHide(message.getClass()) ? of(message) : String.valueOf(message);
+    }
+
     /** The text of an exception: its class, and its message if it has one. */
     public static String of(Throwable thrown) {
         String message = message(thrown);
         return message == null ? thrown.getClass().getName() : thrown.getClass().getName() + ": " + message;
     }
 
-    /** The message of an exception; null if it has none; if it is unavailable, the reason instead. */
+    /** The message of an exception, without hidden values; null if it has none; if it is unavailable, the reason. */
     public static @Nullable String message(Throwable thrown) {
+        String blanked = BlankedMessages.of(thrown);
+        return blanked == null ? messageAsThrown(thrown) : line(blanked, MAX_LENGTH);
+    }
+
+    /** The same with nothing blanked, for whoever has asked: a mask in their own input would confirm a guess. */
+    public static @Nullable String messageAsThrown(Throwable thrown) {
         String message = BoundedDescriptions.messageOf(thrown);
         return message == null ? null : line(message, MAX_LENGTH);
     }
@@ -70,7 +83,7 @@ public final class Text {
     }
 
     private static boolean isHarmless(Throwable thrown, int left) {
-        if (left == 0 || !BoundedDescriptions.isPlain(thrown)) {
+        if (left == 0 || !BoundedDescriptions.isPlain(thrown) || BlankedMessages.of(thrown) != null) {
             return false;
         }
         String message = thrown.getMessage();
@@ -162,6 +175,11 @@ public final class Text {
                     append(text, entry.getKey(), depth);
                     text.append('=');
                     append(text, entry.getValue(), depth);
+                } else if (object instanceof Optional<?> optional && optional.isPresent()) {
+                    append(text.append("Optional["), optional.get(), depth);
+                    text.append(']');
+                } else if (object instanceof Record record && HiddenComponents.mayHide(record.getClass())) {
+                    appendComponents(text, record, depth);
                 } else {
                     appendSaid(text, object);
                 }
@@ -171,6 +189,19 @@ public final class Text {
 
     private static boolean isOfPlatform(Object object) {
         return object.getClass().getClassLoader() == null;
+    }
+
+    /** As {@code toString} would, which knows nothing of what is hidden. */
+    private static void appendComponents(StringBuilder text, Record record, int depth) {
+        text.append(record.getClass().getSimpleName()).append('[');
+        String separator = "";
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            text.append(separator).append(component.getName()).append('=');
+            append(text, HiddenComponents.isHidden(component) ? HiddenComponents.MASK
+                    : HiddenComponents.read(record, component), depth + 1);
+            separator = ", ";
+        }
+        text.append(']');
     }
 
     private static void appendArray(StringBuilder text, Object array, int depth) {

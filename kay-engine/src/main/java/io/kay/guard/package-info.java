@@ -1,6 +1,6 @@
 /**
- * Protects kay from what users pass to it: extreme values, and code that may do anything. Depends on no other package
- * of kay.
+ * Protects kay from what users pass to it: extreme values, and code that may do anything. Of kay's other packages it
+ * knows only annotations.
  */
 @Internal
 @NullMarked

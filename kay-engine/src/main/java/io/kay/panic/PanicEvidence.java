@@ -6,6 +6,7 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.redact.HiddenFields;
 import io.kay.route.EncodedMessage;
 import io.kay.state.RowView;
 import io.kay.state.StateBefore;
@@ -49,19 +50,19 @@ public record PanicEvidence(Throwable cause, Id<?> instance, Object message, @Nu
         return new PanicEvidence(cause, instance, message, encoded, kind, earlier, before, after);
     }
 
-    SequencedMap<String, Object> showBefore() {
-        return show(before);
+    SequencedMap<String, Object> showBefore(Class<?> actor) {
+        return show(before, actor);
     }
 
-    SequencedMap<String, Object> showAfter() {
-        return show(after);
+    SequencedMap<String, Object> showAfter(Class<?> actor) {
+        return show(after, actor);
     }
 
     /** A failure here must not hide the panic. */
-    private SequencedMap<String, Object> show(@Nullable RowView view) {
+    private SequencedMap<String, Object> show(@Nullable RowView view, Class<?> actor) {
         if (view != null) {
             try {
-                return view.read();
+                return HiddenFields.of(actor).maskState(view.read());
             } catch (Throwable whileLooking) {
                 noteFailure(cause, whileLooking);
             }

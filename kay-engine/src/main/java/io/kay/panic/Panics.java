@@ -78,9 +78,10 @@ public final class Panics {
         PanicCase recorded;
         synchronized (this) {
             PanicScope scope = scope(mailbox.type(), wanted);
+            Class<?> actor = mailbox.type().definition().type();
             Panic panic =
                     new Panic(++numbers, time.now(), scope, mailbox.type().name(), evidence.instance(),
-                            evidence.message(), evidence.showBefore(), evidence.showAfter(), evidence.cause(),
+                            evidence.message(), evidence.showBefore(actor), evidence.showAfter(actor), evidence.cause(),
                             mailbox.index(), turn, worker);
             boolean kept = scope == PanicScope.INSTANCE || further() < MAX_KEPT;
             recorded = new PanicCase(panic, mailbox, evidence, kept);

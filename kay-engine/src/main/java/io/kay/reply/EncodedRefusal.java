@@ -40,7 +40,7 @@ public final class EncodedRefusal {
 
     /** Encodes a refusal. Its handler has ended, so a record that cannot be encoded is logged and left out. */
     static byte[] of(RefusedException refusal) {
-        String text = String.valueOf(Text.message(refusal));
+        String text = String.valueOf(Text.messageAsThrown(refusal));
         Record reason = refusal.reason();
         if (reason != null) {
             UserCode.Outcome<byte[]> typed = UserCode.call(() -> typed(text, reason));

@@ -59,7 +59,7 @@ public record KeptOutcome(int question, int format, boolean refused, byte[] payl
     /** Keeps only its text. */
     public static KeptOutcome ofText(MessageType asked, RefusedException refusal) {
         return new KeptOutcome(asked.codec().nameHash(), format(asked), true,
-                String.valueOf(Text.message(refusal)).getBytes(StandardCharsets.UTF_8));
+                String.valueOf(Text.messageAsThrown(refusal)).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Keeps the refusal of a handle whose instance has ended without an answer. */

@@ -2,6 +2,7 @@ package io.kay.route;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.BlankedMessages;
 import io.kay.guard.UserCode;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator.Scope;
@@ -34,7 +35,8 @@ public final class Tracing {
     /** Gives the calling thread its former context. */
     public void close(@Nullable Scope scope, @Nullable Throwable failure) {
         if (scope != null) {
-            UserCode.run("ContextPropagator.Scope.close", propagator, () -> scope.close(failure));
+            UserCode.run("ContextPropagator.Scope.close", propagator, 
+                    () -> scope.close(failure == null ? null : BlankedMessages.applied(failure)));
         }
     }
 

@@ -230,6 +230,7 @@ public final class BroadcastPass {
                 clock = 0;
                 int failed = count == 1 ? row
                         : row + (int) ((turn.dispatcher().row() - store.offset(row)) / store.layout().step());
+                FailureRedaction.apply(turn, thrown, store.id(failed), message);
                 turn.probe().failed(thrown);
                 turn.probe().after(failed - row + 1);
                 turn.counters().handled += failed - row;
@@ -281,6 +282,7 @@ public final class BroadcastPass {
                     store.remove(row);
                 }
             } catch (Throwable thrown) { // any of them: JVM errors are panics too
+                FailureRedaction.apply(turn, thrown, ids[i], message);
                 turn.probe().failed(thrown);
                 turn.probe().after(1);
                 if (failed(thrown, ids[i], () -> Arrays.copyOfRange(ids, rest, ids.length))) {

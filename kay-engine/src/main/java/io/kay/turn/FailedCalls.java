@@ -84,6 +84,7 @@ public final class FailedCalls {
 
     /** Ends a call for one of many instances that are asked, whatever the policy. Returns what to tell the asker. */
     public KayException askedOfMany(Throwable thrown, long instance, EncodedMessage question) {
+        FailureRedaction.apply(turn, thrown, instance, question);
         return isUndone(turn, thrown) && !isRefusal(thrown, question.type())
                 ? KayException.inDoubt(asked(thrown, instance, question))
                 : panics.failed(thrown, instance, question);
@@ -147,6 +148,7 @@ public final class FailedCalls {
     void alarm(Throwable thrown, long instance, int alarm) {
         Alarms alarms = turn.alarms();
         AlarmRules rules = alarms.rules();
+        FailureRedaction.apply(turn, thrown, instance, null);
         var _ = rollBack(thrown, instance, rules.subject(alarm), false);
         int row = store.find(instance);
         long now = alarms.now() - (rules.isIdle(alarm) ? alarms.expiryLag() : 0);

@@ -152,6 +152,7 @@ final class MessageLoop {
                     }
                 }
             } catch (Throwable thrown) { // everything: JVM errors are panics too
+                FailureRedaction.apply(turn, thrown, messages, named, block, current);
                 probe.failed(thrown);
                 probe.after(1);
                 failed(thrown, from, block, current);
@@ -353,6 +354,7 @@ final class MessageLoop {
                     turn.world());
         } catch (Throwable thrown) { // rethrown, after recording which message failed
             int failed = dispatcher.reached();
+            FailureRedaction.apply(turn, thrown, messages, named, block, batch.offset(failed));
             probe.failed(thrown);
             probe.after(failed - first + 1);
             counters.handled += failed - first;

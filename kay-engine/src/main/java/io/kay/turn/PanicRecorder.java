@@ -107,6 +107,7 @@ public final class PanicRecorder {
 
     /** Records that the handler of an alarm threw. Its scope is paused from now on. */
     PanickedException panicOnAlarm(Throwable thrown, long instance, String alarm) {
+        FailureRedaction.apply(turn, thrown, instance, null);
         return panic(thrown, instance, alarm, null, PanicEvidence.Kind.ALARM);
     }
 

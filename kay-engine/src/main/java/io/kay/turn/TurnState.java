@@ -14,6 +14,7 @@ import io.kay.inbox.InboxReader;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.MessageKind;
 import io.kay.panic.PanicEvidence;
+import io.kay.redact.HiddenFields;
 import io.kay.route.Counters;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
@@ -335,8 +336,9 @@ public final class TurnState {
 
     /** The image of the instance in a row. */
     <A> Instance<A> image(int shown) {
-        return new Instance<>(new Id<>(store.id(shown)), StateReader.excerpt(type.definition().layout(),
-                store.chunk(shown), store.offset(shown), store.tails()));
+        return new Instance<>(new Id<>(store.id(shown)), HiddenFields.of(type.definition().type())
+                .maskedInPrint(StateReader.excerpt(type.definition().layout(), store.chunk(shown), store.offset(shown),
+                        store.tails())));
     }
 
     /**

@@ -154,7 +154,8 @@ record ClassDescription(Mirrors mirrors, List<String> listed) {
         SortedSet<String> found = new TreeSet<>();
         for (AnnotationMirror annotation : element.getAnnotationMirrors()) {
             TypeElement type = mirrors.element(annotation.getAnnotationType());
-            if (mirrors.packageOf(type).getQualifiedName().toString().startsWith("io.kay.") && !isSourceOnly(type)) {
+            if (mirrors.packageOf(type).getQualifiedName().toString().startsWith("io.kay.") && !isSourceOnly(type)
+                    && !mirrors.is(type, Names.HIDDEN)) { // no generated code depends on it
                 found.add(annotation(annotation));
             }
         }

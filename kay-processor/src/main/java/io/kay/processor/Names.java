@@ -27,6 +27,7 @@ final class Names {
     static final ClassName EXPIRE_WHEN_IDLE = ClassName.get("io.kay.annotation", "ExpireWhenIdle");
     static final ClassName FORMERLY = ClassName.get("io.kay.annotation", "Formerly");
     static final ClassName FROM_BROWSER = ClassName.get("io.kay.annotation", "FromBrowser");
+    static final ClassName HIDDEN = ClassName.get("io.kay.hidden", "Hidden");
     static final ClassName IN_BROWSER = ClassName.get("io.kay.annotation", "InBrowser");
     static final ClassName INDEX = ClassName.get("io.kay.index", "Index");
     static final ClassName KEY = ClassName.get("io.kay.annotation", "Key");

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.LimitExceededException;
 import io.kay.RefusedException;
 import io.kay.api.Internal;
+import io.kay.guard.Text;
 import io.kay.turn.SetAsideException;
 
 /** Faults to inject into a simulation, all of them possible in a real system. Initially all off. One thread. */
@@ -129,7 +130,7 @@ public final class SimulationFaults {
         }
         if (panicOn != null && panicOn.test(message)) {
             panicOn = null;
-            throw new PlannedPanic("planned for a message like " + message);
+            throw new PlannedPanic("planned for a message like " + Text.ofMessage(message));
         }
     }
 

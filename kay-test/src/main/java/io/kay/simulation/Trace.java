@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
 import io.kay.Id;
+import io.kay.guard.Text;
 
 /** The messages sent and handled in a simulation, in order. One thread. */
 public final class Trace {
@@ -39,7 +40,14 @@ public final class Trace {
      * @param key the key that named the recipient; null if its id did. The recipient is then no instance, but has its type
      * @param message a message, question or spawning record
      */
-    public record Event(long step, Kind kind, Id<?> from, Id<?> to, @Nullable String key, Object message) {}
+    public record Event(long step, Kind kind, Id<?> from, Id<?> to, @Nullable String key, Object message) {
+
+        @Override
+        public String toString() {
+            return "Event[step=" + step + ", kind=" + kind + ", from=" + from + ", to=" + to + ", key=" + key
+                    + ", message=" + Text.ofMessage(message) + "]";
+        }
+    }
 
     /** {@return all events so far} The list grows as the simulation continues. */
     public List<Event> events() {

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.guard.Text;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.Trace.Event;
 import io.kay.simulation.Trace.Kind;
@@ -61,9 +62,9 @@ final class Probes {
     String show(Event event) {
         String to = event.key() == null ? show(event.to()) : simulation.typeName(event.to()) + " " + event.key();
         String what = switch (event.kind()) {
-            case SENT -> show(event.from()) + " sends " + event.message() + " to " + to;
-            case HANDLED -> to + " handles " + event.message();
-            case DEAD -> event.message() + " finds " + to + " dead";
+            case SENT -> show(event.from()) + " sends " + Text.ofMessage(event.message()) + " to " + to;
+            case HANDLED -> to + " handles " + Text.ofMessage(event.message());
+            case DEAD -> Text.ofMessage(event.message()) + " finds " + to + " dead";
         };
         return event.step() + ": " + what;
     }

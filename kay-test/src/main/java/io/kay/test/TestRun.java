@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.KeyedSpawning;
 import io.kay.Panic;
 import io.kay.engine.Engine;
+import io.kay.guard.BlankedMessages;
 import io.kay.guard.Text;
 import io.kay.parking.run.ParkingLot;
 import io.kay.parking.run.ParkingReport;
@@ -124,7 +125,9 @@ final class TestRun {
     private void requireNoPanic(Engine engine) {
         for (Panic panic : engine.panics()) {
             if (!isPlanned(panic.cause())) {
-                throw failure(panic.type() + " panicked on " + panic.message() + ": " + panic.cause(), panic.cause());
+                throw failure(panic.type() + " panicked on " + Text.ofMessage(panic.message()) + ": "
+                        + (BlankedMessages.of(panic.cause()) == null ? panic.cause() : Text.of(panic.cause())),
+                        panic.cause());
             }
         }
     }
@@ -184,7 +187,7 @@ final class TestRun {
         String crashes = crashing == null || crashing.crashes() == 0 ? "" : ", after crash " + crashing.crashes();
         return new ActorTestFailure(
                 name + ", step " + step + crashes + ": " + text + "\nreplay with " + replay + "; " + probes.seen(),
-                step, cause);
+                step, cause == null ? null : BlankedMessages.applied(cause));
     }
 
     /** Stops the systems; queued messages are dropped. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.guard.Text;
 import io.kay.image.ShownValues;
 import io.kay.message.TraceContext;
+import io.kay.redact.HiddenFields;
 import io.kay.state.RowView;
 
 /**
@@ -36,14 +37,16 @@ record Evidence(long micros, String causeClass, String causeMessage, String trac
             Pattern.compile("(?i)(?:traceparent=\\p{XDigit}{2}-|\\bb3=|trace-?id=)(\\p{XDigit}{16,32})");
 
     static Evidence of(long micros, Throwable cause, @Nullable TraceContext trace, @Nullable RowView before,
-            @Nullable RowView after) {
+            @Nullable RowView after, HiddenFields hidden) {
         SequencedMap<String, Object> was = before == null ? new LinkedHashMap<>() : before.read();
         SequencedMap<String, Object> changed = after == null || before == null ? new LinkedHashMap<>() : after.read();
         changed.entrySet().removeIf(field -> Objects.deepEquals(field.getValue(), was.get(field.getKey())));
-        shorten(was, changed);
+        SequencedMap<String, Object> shownBefore = hidden.maskState(was);
+        SequencedMap<String, Object> shownChanged = hidden.maskState(changed);
+        shorten(shownBefore, shownChanged);
         return new Evidence(micros, cause.getClass().getName(),
                 Text.line(Objects.requireNonNullElse(Text.message(cause), ""), TEXT_LENGTH),
-                trace == null || trace.text().length() > TRACE_LENGTH ? "" : trace.text(), was, changed);
+                trace == null || trace.text().length() > TRACE_LENGTH ? "" : trace.text(), shownBefore, shownChanged);
     }
 
     /** Changed fields get the room first. */

@@ -17,6 +17,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.message.TraceContext;
 import io.kay.parking.ParkedMessage;
+import io.kay.redact.HiddenFields;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.Outbox;
@@ -102,7 +103,8 @@ final class Intake implements Parking {
         Letter letter = Letter.read(bytes, registry.messages());
         long digest = traces.add(cause);
         ParkedBirth birth = new ParkedBirth(letter.bytes(),
-                Evidence.of(turn.time().micros(), cause, outbox.trace(), before, after).bytes(), digest,
+                Evidence.of(turn.time().micros(), cause, outbox.trace(), before, after,
+                        HiddenFields.of(turn.type().definition().type())).bytes(), digest,
                 traces.unlessStored(digest), attempts, automatic);
         int size = birth.letter().length + birth.evidence().length;
         String obstacle = occupancy.take(turn.type(), size, attempts > 1);

@@ -1,6 +1,7 @@
 package io.kay.parking.run;
 
 import io.kay.Spawning;
+import io.kay.hidden.Hidden;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
 
@@ -15,7 +16,7 @@ import io.kay.message.MessageCodec;
  * @param automatic whether kay retries it by itself
  */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
-record ParkedBirth(byte[] letter, byte[] evidence, long digest, byte[] stackTrace, int attempts, boolean automatic)
+record ParkedBirth(@Hidden byte[] letter, @Hidden byte[] evidence, long digest, byte[] stackTrace, int attempts, boolean automatic)
         implements Spawning<Parked> {
 
     static final MessageCodec<ParkedBirth> CODEC = new Codec();

@@ -1,0 +1,223 @@
+package io.kay.redact;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Excerpt;
+import io.kay.IdMap;
+import io.kay.LongMap;
+import io.kay.RecordList;
+import io.kay.TextMap;
+import io.kay.guard.HiddenComponents;
+import io.kay.hidden.Hidden;
+
+/**
+ * What is hidden in the state of an actor type, or in one part of that state. Values are as in
+ * {@link io.kay.Instance#state()}. It is read from the classes and is no part of a layout, so it changes nothing that is
+ * stored or compared between machines. Immutable.
+ */
+public final class HiddenFields {
+
+    /** Nothing is hidden. */
+    public static final HiddenFields NONE = new HiddenFields(Map.of(), null);
+
+    private static final HiddenFields WHOLE = new HiddenFields(Map.of(), null);
+    private static final Set<Class<?>> COLLECTIONS =
+            Set.of(RecordList.class, LongMap.class, IdMap.class, TextMap.class);
+
+    private static final ClassValue<HiddenFields> OF_ACTORS = new ClassValue<>() {
+        @Override
+        protected HiddenFields computeValue(Class<?> type) {
+            try {
+                Map<String, HiddenFields> fields = new HashMap<>();
+                addAccessors(type, Map.of(), fields);
+                return ofParts(fields);
+            } catch (LinkageError | TypeNotPresentException e) {
+                LoggerFactory.getLogger(Hidden.class)
+                        .warn("A method of {} names a class that is missing ({}), so kay cannot tell which fields are"
+                                + " @Hidden, and hides all. Add that class, or move the method to another class",
+                                type.getName(), e.getMessage());
+                return WHOLE;
+            }
+        }
+    };
+
+    /** Of a record or an actor type: only those that hide something. */
+    private final Map<String, HiddenFields> parts;
+    /** Of a list or a map. */
+    private final @Nullable HiddenFields elements;
+
+    private HiddenFields(Map<String, HiddenFields> parts, @Nullable HiddenFields elements) {
+        this.parts = parts;
+        this.elements = elements;
+    }
+
+    /** Those of an actor type. */
+    public static HiddenFields of(Class<?> actor) {
+        return OF_ACTORS.get(actor);
+    }
+
+    private static HiddenFields ofParts(Map<String, HiddenFields> parts) {
+        parts.values().removeIf(HiddenFields::isEmpty);
+        return parts.isEmpty() ? NONE : new HiddenFields(Map.copyOf(parts), null);
+    }
+
+    /** Adds what a class and its supertypes declare. {@code variables} has what their type arguments hide. */
+    private static void addAccessors(Type type, Map<Type, HiddenFields> variables, Map<String, HiddenFields> fields) {
+        Class<?> raw = raw(type);
+        Map<Type, HiddenFields> own = arguments(type, variables, new HashSet<>());
+        for (Method method : raw.getDeclaredMethods()) {
+            if (Modifier.isAbstract(method.getModifiers())) {
+                fields.merge(method.getName(),
+                        method.isAnnotationPresent(Hidden.class) ? WHOLE
+                                : ofValue(method.getGenericReturnType(), own, new HashSet<>()),
+                        (one, other) -> one.isEmpty() || other.isWhole() ? other : one);
+            }
+        }
+        if (raw.getGenericSuperclass() != null) {
+            addAccessors(raw.getGenericSuperclass(), own, fields);
+        }
+        for (Type implemented : raw.getGenericInterfaces()) {
+            addAccessors(implemented, own, fields);
+        }
+    }
+
+    private static HiddenFields ofValue(Type type, Map<Type, HiddenFields> variables, Set<Class<?>> around) {
+        Class<?> raw = raw(type);
+        if (COLLECTIONS.contains(raw) && type instanceof ParameterizedType generic) {
+            Type[] arguments = generic.getActualTypeArguments();
+            HiddenFields element = ofValue(arguments[arguments.length - 1], variables, around);
+            return element.isEmpty() ? NONE : new HiddenFields(Map.of(), element);
+        }
+        if (!HiddenComponents.mayHide(raw) || around.contains(raw)) { // a record that contains itself is no state
+            return variables.getOrDefault(type, NONE);
+        }
+        Map<Type, HiddenFields> own = arguments(type, variables, around);
+        Map<String, HiddenFields> components = new HashMap<>();
+        around.add(raw);
+        for (RecordComponent component : raw.getRecordComponents()) {
+            components.put(component.getName(),
+                    HiddenComponents.isHidden(component) ? WHOLE : ofValue(component.getGenericType(), own, around));
+        }
+        around.remove(raw);
+        return ofParts(components);
+    }
+
+    private static Map<Type, HiddenFields> arguments(Type type, Map<Type, HiddenFields> variables,
+            Set<Class<?>> around) {
+        Map<Type, HiddenFields> bound = new HashMap<>();
+        if (type instanceof ParameterizedType generic) {
+            Type[] arguments = generic.getActualTypeArguments();
+            for (int i = 0; i < arguments.length; i++) {
+                bound.put(raw(type).getTypeParameters()[i], ofValue(arguments[i], variables, around));
+            }
+        }
+        return bound;
+    }
+
+    private static Class<?> raw(Type type) {
+        return switch (type) {
+            case Class<?> plain -> plain;
+            case ParameterizedType generic -> (Class<?>) generic.getRawType();
+            default -> Object.class;
+        };
+    }
+
+    /** Whether nothing is hidden. */
+    public boolean isEmpty() {
+        return equals(NONE);
+    }
+
+    /** Whether all is hidden. */
+    public boolean isWhole() {
+        return equals(WHOLE);
+    }
+
+    /** What is hidden at a path such as {@code login.hash}. A path does not lead into a list or map. */
+    public HiddenFields at(String path) {
+        if (isEmpty() || isWhole()) {
+            return this;
+        }
+        int dot = path.indexOf('.');
+        return dot < 0 ? parts.getOrDefault(path, NONE) : at(path.substring(0, dot)).at(path.substring(dot + 1));
+    }
+
+    /** The state of an instance, or some of its fields, with a mask for each hidden value. */
+    public SequencedMap<String, Object> maskState(SequencedMap<String, Object> state) {
+        if (isEmpty()) {
+            return state;
+        }
+        SequencedMap<String, Object> masked = new LinkedHashMap<>();
+        state.forEach((name, value) -> masked.put(name, at(name).mask(value)));
+        return masked;
+    }
+
+    /** The same values, but {@code toString} masks the hidden ones. */
+    public SequencedMap<String, Object> maskedInPrint(SequencedMap<String, Object> state) {
+        return isEmpty() ? state : new PrintedMasked(state, this);
+    }
+
+    /** A value with a mask for each hidden part. A mask tells neither a length nor whether there is a value. */
+    public Object mask(Object value) {
+        return isWhole() ? HiddenComponents.MASK : isEmpty() ? value : switch (value) {
+            case Excerpt excerpt -> new Excerpt(mask(excerpt.first()), excerpt.shown(), excerpt.size());
+            case List<?> list -> list.stream().map(element -> inside("").mask(element)).toList();
+            case Map<?, ?> map -> {
+                Map<Object, Object> masked = map instanceof SortedMap ? new TreeMap<>() : new LinkedHashMap<>();
+                map.forEach((key, each) -> masked.put(key, inside(key).mask(each)));
+                yield masked;
+            }
+            default -> value;
+        };
+    }
+
+    /** Passes on each hidden part of a value, with its name. */
+    void forEach(String name, Object value, BiConsumer<String, Object> hidden) {
+        if (isWhole()) {
+            hidden.accept(name, value);
+        } else if (!isEmpty()) {
+            switch (value) {
+                case Excerpt excerpt -> forEach(name, excerpt.first(), hidden);
+                case List<?> list -> list.forEach(element -> inside("").forEach(name, element, hidden));
+                case Map<?, ?> map -> map.forEach((key, each) -> inside(key).forEach(key.toString(), each, hidden));
+                default -> { /* it has no parts */ }
+            }
+        }
+    }
+
+    private HiddenFields inside(Object key) {
+        return elements == null ? at(key.toString()) : elements;
+    }
+
+    private static final class PrintedMasked extends LinkedHashMap<String, Object> {
+        private static final long serialVersionUID = 1;
+
+        private final transient HiddenFields hidden;
+
+        PrintedMasked(SequencedMap<String, Object> state, HiddenFields hidden) {
+            super(state);
+            this.hidden = hidden;
+        }
+
+        @Override
+        public String toString() {
+            return hidden.maskState(this).toString();
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package io.kay.redact;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.RecordComponent;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Excerpt;
+import io.kay.Id;
+import io.kay.RefusedException;
+import io.kay.guard.BlankedMessages;
+import io.kay.guard.HiddenComponents;
+import io.kay.guard.Text;
+
+/**
+ * The hidden values of one call, to blank them in the text of its exception. They are found as they print. One that was
+ * cut, encoded or otherwise changed is not. One thread.
+ */
+public final class HiddenValues {
+
+    /** A shorter value is in many texts by chance, and the place of its mask would give it away. */
+    private static final int MIN_LENGTH = 4;
+    /** Of a longer text nothing is shown anyway. */
+    private static final int SEARCHED = 2 * Text.MAX_LENGTH;
+
+    private final Set<Quote> quotes = new HashSet<>();
+    private boolean unknown;
+
+    /**
+     * A text to look for.
+     *
+     * @param kept how many of its first characters stay
+     * @param open whether it is only the beginning of a value, so that all after it is blanked too
+     */
+    private record Quote(String text, int kept, boolean open) {}
+
+    /** The text of a refusal without the hidden components of its record. */
+    public static String textOf(RefusedException refusal) {
+        HiddenValues values = new HiddenValues();
+        values.addRecord(refusal.reason());
+        return values.blank(String.valueOf(refusal.getMessage()));
+    }
+
+    /** An exception for a log or a trace: itself, or a stand-in if it or one of its causes quotes a hidden value. */
+    public static Throwable loggable(Throwable thrown) {
+        new HiddenValues().blankIn(thrown);
+        return BlankedMessages.applied(thrown);
+    }
+
+    /** Adds the hidden components of a record, at any depth. Anything else has none. */
+    public void addRecord(@Nullable Object record) {
+        try {
+            if (record != null && HiddenComponents.mayHide(record.getClass())) {
+                add("", record, false, false);
+            }
+        } catch (RuntimeException | StackOverflowError _) {
+            addUnknown();
+        }
+    }
+
+    /** Adds the hidden fields of an instance. */
+    public void addState(HiddenFields hidden, Map<String, Object> state) {
+        hidden.forEach("", state, (name, value) -> add(name, value, true, true));
+    }
+
+    /** Notes that there are hidden values which cannot be read, so that a text is blanked whole. */
+    public void addUnknown() {
+        unknown = true;
+    }
+
+    private void add(String name, @Nullable Object value, boolean hidden, boolean inState) {
+        switch (value) {
+            case null -> { /* nothing to quote */ }
+            case byte[] _ -> { /* nor do bytes print */ }
+            case Excerpt(String first, int _, long _) -> quotes.add(new Quote(first, 0, true));
+            case Excerpt excerpt -> add(name, excerpt.first(), hidden, inState);
+            case Optional<?> optional -> add(name, optional.orElse(null), hidden, inState);
+            case Collection<?> elements -> elements.forEach(element -> add(name, element, hidden, inState));
+            case Map<?, ?> entries -> entries.forEach((key, each) -> {
+                // In state a record is a map too, but not a sorted one. The names of its components are no secret.
+                if (!inState || !(key instanceof String) || entries instanceof SortedMap) {
+                    add(name, key, hidden, inState);
+                }
+                add(String.valueOf(key), each, hidden, inState);
+            });
+            case Record record when !(record instanceof Id<?>) -> {
+                for (RecordComponent component : record.getClass().getRecordComponents()) {
+                    add(component.getName(), HiddenComponents.read(record, component),
+                            hidden || HiddenComponents.isHidden(component), inState);
+                }
+            }
+            case char[] chars -> add(name, new String(chars), hidden, inState);
+            case Object array when array.getClass().isArray() -> {
+                for (int i = 0; i < Array.getLength(array) && (hidden || array instanceof Object[]); i++) {
+                    add(name, Array.get(array, i), hidden, inState);
+                }
+            }
+            default -> {
+                if (hidden) {
+                    addText(name, value instanceof Enum<?> constant ? constant.name() : value.toString());
+                }
+            }
+        }
+    }
+
+    private void addText(String name, String text) {
+        if (text.length() >= MIN_LENGTH) {
+            quotes.add(new Quote(text, 0, false));
+        } else if (!text.isEmpty()) { // as a record prints it
+            quotes.add(new Quote(name + "=" + text, name.length() + 1, false));
+        }
+    }
+
+    /** Has {@link Text} leave these values out of an exception's messages, and those of any refusal in it. */
+    public void blankIn(Throwable thrown) {
+        for (Throwable each : BlankedMessages.withRelated(thrown)) {
+            if (each instanceof RefusedException refusal) {
+                addRecord(refusal.reason());
+            }
+        }
+        if (unknown || !quotes.isEmpty()) {
+            BlankedMessages.blank(thrown, this::blank);
+        }
+    }
+
+    private String blank(String text) {
+        if (unknown) {
+            return HiddenComponents.MASK;
+        }
+        if (quotes.isEmpty()) {
+            return text;
+        }
+        int end = Math.min(text.length(), SEARCHED);
+        BitSet hidden = new BitSet();
+        for (Quote quote : quotes) {
+            int limit = (int) Math.min(text.length(), (long) end + quote.text.length());
+            for (int at = text.indexOf(quote.text, 0, limit); at >= 0; at = text.indexOf(quote.text, at + 1, limit)) {
+                hidden.set(at + quote.kept, Math.max(at + quote.kept, quote.open ? end : at + quote.text.length()));
+            }
+        }
+        if (hidden.isEmpty()) {
+            return text;
+        }
+        StringBuilder blanked = new StringBuilder();
+        for (int at = 0; at < end; at = hidden.get(at) ? hidden.nextClearBit(at) : at + 1) {
+            blanked.append(hidden.get(at) ? HiddenComponents.MASK : text.charAt(at));
+        }
+        return hidden.length() < text.length() && end < text.length() ? blanked + "…" : blanked.toString();
+    }
+}

@@ -35,6 +35,7 @@ import io.kay.Timer;
 import io.kay.api.Internal;
 import io.kay.guard.UserCode;
 import io.kay.observation.KayObservationContext.Operation;
+import io.kay.redact.HiddenValues;
 import io.kay.route.Watchable;
 import io.kay.route.WatchedQuestion;
 
@@ -235,7 +236,7 @@ public final class ObservedActorSystem implements ActorSystem, Watchable {
     private static void stop(Observation observation, @Nullable Throwable failure) {
         UserCode.run("Observation.stop", observation, () -> {
             if (failure != null && !(failure instanceof CancellationException)) {
-                observation.error(failure);
+                observation.error(HiddenValues.loggable(failure));
             }
             observation.stop();
         });

@@ -18,6 +18,7 @@ import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.query.Query;
+import io.kay.redact.HiddenFields;
 
 /** Makes repositories. Spring Boot calls it for each one that it finds; so can a test, with the test kit's system. */
 public final class KayRepositories {
@@ -51,7 +52,8 @@ public final class KayRepositories {
     @SuppressWarnings("NullAway") // an interceptor may return null, which the checker does not see in every build
     private static <A, R> R create(Actors<A> actors, Class<R> repository) {
         Query<A> all = Query.from(actors);
-        MethodNames names = new MethodNames(all.schema(), ActorTypeDefinitions.of(actors.type()).key());
+        MethodNames names = new MethodNames(all.schema(), ActorTypeDefinitions.of(actors.type()).key(),
+                HiddenFields.of(actors.type()));
         Map<Method, Function<Object[], @Nullable Object>> methods = new HashMap<>();
         for (Method method : repository.getMethods()) {
             try {

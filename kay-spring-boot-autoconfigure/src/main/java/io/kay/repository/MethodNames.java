@@ -18,6 +18,7 @@ import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Spelling;
 import io.kay.query.FieldPath;
 import io.kay.query.QuerySchema;
+import io.kay.redact.HiddenFields;
 
 /**
  * Has Spring Data parse the names of methods. It looks properties up as Java fields or JavaBeans getters, and an actor
@@ -31,8 +32,10 @@ final class MethodNames {
     /** Beside a field {@code addressCity}, only {@code Address_City} means {@code address.city}. */
     private final Map<String, String> aliasBySpelling = new LinkedHashMap<>();
     private final Class<?> standIn;
+    private final HiddenFields hidden;
 
-    MethodNames(QuerySchema schema, @Nullable KeyDefinition key) {
+    MethodNames(QuerySchema schema, @Nullable KeyDefinition key, HiddenFields hidden) {
+        this.hidden = hidden;
         this.schema = schema;
         this.key = key;
         schema.stored().stream().filter(name -> !name.contains(".")).forEach(name -> add(name, name));
@@ -53,6 +56,11 @@ final class MethodNames {
                         .flatMap(name -> Stream.of(name, StringUtils.capitalize(name))) // "XPos" keeps its capital
                         .distinct()
                         .forEach(name -> type.withField(name, ConstantDescs.CD_Object, ClassFile.ACC_PUBLIC))));
+    }
+
+    /** Whether a field of the schema is hidden, or is the size of one that is. */
+    boolean isHidden(String field) {
+        return hidden.at(schema.path(field).stored().name()).isWhole();
     }
 
     private void add(String path, String field) {

@@ -10,6 +10,7 @@ import org.springframework.data.domain.ScrollPosition;
 import org.springframework.data.domain.Window;
 
 import io.kay.query.InvalidQueryException;
+import io.kay.query.Ordering;
 import io.kay.query.Query;
 import io.kay.query.Row;
 import io.kay.scroll.InvalidPositionException;
@@ -50,6 +51,13 @@ final class Windows<A> {
     }
 
     private CompletableFuture<Object> atKeys(KeysetScrollPosition position) {
+        for (Ordering<?> key : query.order()) {
+            if (names.isHidden(key.field())) {
+                throw new InvalidQueryException(key.field() + " is @Hidden, and a keyset position would carry its"
+                        + " values to the client; order by another field, or start at ScrollPosition.offset()",
+                        key.field());
+            }
+        }
         Keyset keyset = new Keyset(query.schema(), names, query.order());
         boolean backward = position.scrollsBackward();
         return query.select(Stream.concat(query.selected().stream(), keyset.fields().stream()).toList())

@@ -37,6 +37,7 @@ import io.kay.SnapshotException;
 import io.kay.UnknownMessageException;
 import io.kay.failure.HandlerFailedException;
 import io.kay.query.InvalidQueryException;
+import io.kay.redact.HiddenValues;
 import io.kay.scroll.InvalidPositionException;
 
 /**
@@ -83,7 +84,7 @@ final class Problems {
 
     /** The exception, or null if its text quotes the request. */
     static @Nullable Throwable loggable(Throwable thrown) {
-        return thrown instanceof BindingResult ? null : thrown;
+        return thrown instanceof BindingResult ? null : HiddenValues.loggable(thrown);
     }
 
     private static ProblemDetail withEffect(ProblemDetail problem, boolean mayTakeEffect) {

@@ -20,7 +20,7 @@ import io.kay.inspect.RowReader;
 import io.kay.state.StateField;
 
 /**
- * Finds the fields of a type that are masked, by which nobody may filter, order, group or colour. A
+ * Finds the fields of a type that are masked or hidden, by which nobody may filter, order, group or colour. A
  * {@code SanitizingFunction} judges single values, so it is shown a made-up one and those of the first instances.
  * Neither depends on a query, whose refusal therefore tells nothing about its matches.
  */
@@ -102,7 +102,7 @@ record FieldMasks(InstanceOperations instances, String type, boolean show) {
             if (masked.contains(field)) {
                 throw KayEndpointException.forbidden("The values of " + field + " are masked, so nothing is filtered,"
                         + " ordered, counted or drawn by them. Set management.endpoint.kay.show-values, or change the"
-                        + " SanitizingFunction");
+                        + " SanitizingFunction. A field with @Hidden stays masked");
             }
         }
     }

@@ -93,7 +93,7 @@ public class KayEndpoint {
             @Nullable ConnectedPages pages) {
         Waiting waiting = new Waiting(Durations.requirePositive("timeout", timeout));
         this.inspector = inspector;
-        this.sanitizer = new StateSanitizer(sanitizingFunctions);
+        this.sanitizer = new StateSanitizer(sanitizingFunctions, system::types);
         this.panics = new PanicOperations(system, sanitizer, waiting);
         this.parked = new ParkedOperations(system, sanitizer, waiting);
         this.instances = new InstanceOperations(system, inspector, keys, sanitizer, waiting);

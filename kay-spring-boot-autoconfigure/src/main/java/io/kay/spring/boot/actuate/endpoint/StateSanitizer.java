@@ -2,12 +2,15 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.lang.reflect.Array;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,7 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.Sanitizer;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 
+import io.kay.Actors;
 import io.kay.Answer;
 import io.kay.Excerpt;
 import io.kay.Id;
@@ -29,10 +33,12 @@ import io.kay.inspect.QueueView;
 import io.kay.inspect.SentMessage;
 import io.kay.inspect.WatchedMessage;
 import io.kay.query.Summary;
+import io.kay.redact.HiddenFields;
 
 /**
  * Creates the descriptors that contain an application's data. Each value is sanitized under a key made of type and
- * accessors, such as {@code Car.owner.password}.
+ * accessors, such as {@code Car.owner.password}. What is {@link io.kay.hidden.Hidden} is masked first, so no function
+ * sees it.
  */
 final class StateSanitizer {
 
@@ -41,31 +47,45 @@ final class StateSanitizer {
     private final AtomicBoolean failed;
     private final boolean hasFunctions;
     private final boolean shortens;
+    private final HiddenKeys hidden;
 
     StateSanitizer(Iterable<SanitizingFunction> functions) {
-        this(new Sanitizer(functions), new AtomicBoolean(), functions.iterator().hasNext(), true);
+        this(functions, List::of);
     }
 
-    private StateSanitizer(Sanitizer sanitizer, AtomicBoolean failed, boolean hasFunctions, boolean shortens) {
+    /** The types are asked for when the first value is shown. */
+    StateSanitizer(Iterable<SanitizingFunction> functions, Supplier<? extends Collection<Actors<?>>> types) {
+        this(new Sanitizer(functions), new AtomicBoolean(), functions.iterator().hasNext(), true,
+                new HiddenKeys(types));
+    }
+
+    private StateSanitizer(Sanitizer sanitizer, AtomicBoolean failed, boolean hasFunctions, boolean shortens,
+            HiddenKeys hidden) {
         this.sanitizer = sanitizer;
         this.failed = failed;
         this.hasFunctions = hasFunctions;
         this.shortens = shortens;
+        this.hidden = hidden;
     }
 
     /** The same, but it shows large values whole. */
     StateSanitizer whole() {
-        return new StateSanitizer(sanitizer, failed, hasFunctions, false);
+        return new StateSanitizer(sanitizer, failed, hasFunctions, false, hidden);
     }
 
     boolean hasFunctions() {
         return hasFunctions;
     }
 
-    /** Whether a function changes a value, or any part of it. */
+    /** Whether a field, such as {@code Car.owner}, is hidden wholly or in part. */
+    boolean isHidden(String key) {
+        return !hidden.at(key).isEmpty();
+    }
+
+    /** Whether a value, or any part of it, is hidden or changed by a function. */
     boolean changes(String key, @Nullable Object value) {
-        return hasFunctions && !Objects.equals(sanitize(key, value, true),
-                new StateSanitizer(new Sanitizer(), failed, false, shortens).sanitize(key, value, true));
+        return isHidden(key) || (hasFunctions && !Objects.equals(sanitize(key, value, true),
+                new StateSanitizer(new Sanitizer(), failed, false, shortens, hidden).sanitize(key, value, true)));
     }
 
     InstanceDescriptor describe(String type, Instance<?> instance, boolean showValues) {
@@ -95,13 +115,16 @@ final class StateSanitizer {
 
     StatisticsDescriptor describe(FieldStatistics found, @Nullable Summary<Object, Object> exact, boolean showValues) {
         String key = found.type() + "." + found.field();
-        boolean hidden = hides(key, found.min(), showValues) || hides(key, found.max(), showValues)
+        if (isHidden(key)) {
+            FieldMasks.requireShown(List.of(found.field()), Set.of(found.field()));
+        }
+        boolean masked = hides(key, found.min(), showValues) || hides(key, found.max(), showValues)
                 || (exact != null && (hides(key, exact.min(), showValues) || hides(key, exact.max(), showValues)));
         return new StatisticsDescriptor(found.type(), found.field(), found.count(), found.notNumbers(),
                 number(key, exact == null ? found.min() : exact.min(), showValues),
                 number(key, exact == null ? found.max() : exact.max(), showValues),
                 number(key, exact == null ? found.mean() : exact.mean(), showValues),
-                hidden ? List.of()
+                masked ? List.of()
                         : found.histogram()
                                 .stream()
                                 .map(bucket -> new StatisticsDescriptor.Bucket(bucket.from(), bucket.to(),
@@ -156,7 +179,8 @@ final class StateSanitizer {
             case null -> null;
             case InspectionException tooLarge -> tooLarge.getMessage();
             case Throwable thrown -> sanitize(type + "." + message.type() + ".notShown",
-                    "cannot be decoded: " + thrown, showValues);
+                    "cannot be decoded: " + (hidden.isInMessage(type, message.type()) ? thrown.getClass().getName()
+                            : thrown), showValues);
         };
     }
 
@@ -203,7 +227,12 @@ final class StateSanitizer {
 
     @Nullable
     Object sanitize(String key, @Nullable Object value, boolean showValues) {
-        return switch (shortens ? excerpt(value) : value) {
+        HiddenFields parts = hidden.at(key);
+        if (parts.isWhole()) {
+            return SanitizableData.SANITIZED_VALUE;
+        }
+        Object visible = value == null ? null : parts.mask(value);
+        return switch (shortens ? excerpt(visible) : visible) {
             case Excerpt beginning -> beginning(key, beginning, showValues);
             case Map<?, ?> entries when hidesKeys(key, entries, showValues) -> SanitizableData.SANITIZED_VALUE;
             case Map<?, ?> nested -> sanitize(key, nested, showValues);
@@ -211,7 +240,7 @@ final class StateSanitizer {
             case Id<?> id -> sanitized(key, id.toString(), showValues);
             case Answer<?> handle -> sanitized(key, handle.toString(), showValues);
             case Record components -> sanitizeRecord(key, MessageComponents.of(components), showValues);
-            case null, default -> sanitized(key, value, showValues);
+            case null, default -> sanitized(key, visible, showValues);
         };
     }
 

@@ -83,6 +83,7 @@ final class Compilation {
                 types.stream().flatMap(type -> MessageDeclaration.of(type, mirrors).stream()).toList();
         types.forEach(browserPlacement::check);
         types.forEach(keyPlacement::check);
+        types.forEach(new HiddenPlacement(mirrors, diagnostics, sources)::check);
         types.forEach(new IndexReader(mirrors, diagnostics, sources)::checkPlacement);
         types.forEach(new BackfillCheck(mirrors, diagnostics)::check);
         types.forEach(new RequestReader(mirrors, diagnostics)::checkPlacement);

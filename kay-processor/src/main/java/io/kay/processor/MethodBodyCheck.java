@@ -68,6 +68,7 @@ final class MethodBodyCheck implements TaskListener {
             new PageCallScanner(trees, mirrors, this::warn, this::refuse).scan(path, null);
             new KeyedSpawnScanner(trees, mirrors, this::refuse).scan(path, null);
             new RefusalScanner(trees, mirrors, this::refuse).scan(path, null);
+            new HiddenFlowScanner(trees, mirrors, this::warn).scan(path, null);
             new PublishScanner(trees, mirrors, this::refuse).scan(path, null);
         }
     }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class StoredTexts {
 
     /** The methods of lists and maps whose last argument becomes an element. */
-    private static final List<String> INSERTIONS = List.of("add", "insert", "set", "put");
+    static final List<String> INSERTIONS = List.of("add", "insert", "set", "put");
 
     /** A stored text, by the accessors that lead to it from the message. */
     record Text(List<String> path, int maxLength) {}

@@ -1,0 +1,34 @@
+package io.kay.processor;
+
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.RecordComponentElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+
+/** Tells what {@code @Hidden} marks, by the rules of the engine, which reads the annotation when it runs. */
+record HiddenMarks(Mirrors mirrors) {
+
+    /** Whether a class or one of its supertypes marks a getter, setter or accessor of this name. */
+    boolean hides(TypeElement type, CharSequence name) {
+        return mirrors.hierarchy(type)
+                .stream()
+                .flatMap(each -> ElementFilter.methodsIn(each.getEnclosedElements()).stream())
+                .anyMatch(method -> method.getSimpleName().contentEquals(name) && mirrors.has(method, Names.HIDDEN))
+                || type.getRecordComponents()
+                        .stream()
+                        .anyMatch(component -> component.getSimpleName().contentEquals(name)
+                                && mirrors.has(component, Names.HIDDEN));
+    }
+
+    boolean hides(TypeElement record, RecordComponentElement component) {
+        return hides(record, component.getSimpleName());
+    }
+
+    /** Whether a method is the accessor of a record's component. */
+    static boolean isAccessor(ExecutableElement method) {
+        return method.getParameters().isEmpty() && Members.declaring(method)
+                .getRecordComponents()
+                .stream()
+                .anyMatch(component -> component.getSimpleName().equals(method.getSimpleName()));
+    }
+}

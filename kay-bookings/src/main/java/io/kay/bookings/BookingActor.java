@@ -38,6 +38,7 @@ import io.kay.bookings.protocol.Participant.Wanted;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.failure.OnFailure;
+import io.kay.hidden.Hidden;
 
 /**
  * One booking. It collects a vote for each part, decides once, and collects an acknowledgement for each part.
@@ -78,7 +79,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     record Find() implements Question<BookingActor, Optional<Booking>> {}
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Outcome(Booking booking, byte[] refusal) {}
+    record Outcome(Booking booking, @Hidden byte[] refusal) {}
 
     /** The reply to a {@link Prepare}, or else a {@link Settle}, has failed. */
     record Hint(int part, boolean preparing, Kind kind, Thrown thrown) implements Message<BookingActor> {
@@ -171,6 +172,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     abstract void declined(Declined value);
 
+    @Hidden
     abstract byte[] refusal();
 
     abstract void refusal(byte[] value);

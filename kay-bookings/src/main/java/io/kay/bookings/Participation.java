@@ -16,6 +16,7 @@ import io.kay.bookings.protocol.Participant.Prepare;
 import io.kay.bookings.protocol.Participant.Settle;
 import io.kay.bookings.protocol.Participant.Thrown;
 import io.kay.bookings.protocol.Participant.Wanted;
+import io.kay.redact.HiddenValues;
 
 /**
  * The handlers of {@link Holdable}, for one call. Each sends last, as the policy {@code panic} does not withdraw what a
@@ -62,7 +63,7 @@ final class Participation {
             instance.hold(hold, world);
         } catch (RefusedException refusal) {
             throw new RefusedException(new Thrown(typeName(), hold.item(), false,
-                    Texts.shortened(String.valueOf(refusal.getMessage())), StoredRefusal.write(refusal)));
+                    Texts.shortened(HiddenValues.textOf(refusal)), StoredRefusal.write(refusal)));
         } catch (Exception e) {
             throw failed("hold", hold, "the booking is declined", e);
         }

@@ -16,6 +16,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.api.Internal;
+import io.kay.hidden.Hidden;
 
 /**
  * The state and the messages that {@link Claimant} brings. {@link Changes} explains them. The methods become members of
@@ -43,7 +44,7 @@ public interface Owner {
 
     /** What a caller wants. */
     record Wish(Purpose purpose, @MaxLength(Unique.MAX_NAME) String name,
-            @MaxLength(Spelling.MAX_LENGTH) String value, UUID key) {}
+            @Hidden @MaxLength(Spelling.MAX_LENGTH) String value, UUID key) {}
 
     /** A wish that waits. Its number is random, and becomes the ticket of a new value. */
     record Change(long number, Wish wish, Answer<String> answer, int retries) {}
@@ -62,7 +63,7 @@ public interface Owner {
 
     /** The refusal is encoded, and empty if {@code claimed} has thrown something else. */
     @SuppressWarnings("ArrayRecordComponent") // a message is copied, and never compared
-    record NotAdopted(long change, byte[] refusal) implements Message<Owner> {}
+    record NotAdopted(long change, @Hidden byte[] refusal) implements Message<Owner> {}
 
     /** Changes nothing: the alarm repeats the step. */
     record Interrupted() implements Message<Owner> {}

@@ -13,6 +13,7 @@ import io.kay.RecordList;
 import io.kay.TextList;
 import io.kay.annotation.ActorTrait;
 import io.kay.failure.Refusal;
+import io.kay.hidden.Hidden;
 
 /**
  * An instance, as a booking sees it. A <em>part</em> of a booking is all that it wants of one address.
@@ -56,7 +57,7 @@ public interface Participant {
      */
     @Refusal
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Thrown(String actor, long item, boolean failed, String text, byte[] refusal) {
+    record Thrown(String actor, long item, boolean failed, String text, @Hidden byte[] refusal) {
 
         @Override
         public String toString() {

@@ -9,6 +9,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import io.kay.redact.HiddenValues;
+
 /** Logs one warning and one error for each name in ten seconds at most, with the number of those left out. Any thread. */
 public final class FailureLog {
 
@@ -43,7 +45,7 @@ public final class FailureLog {
 
     private static void write(BiConsumer<String, @Nullable Throwable> level, String line, @Nullable Throwable thrown) {
         try {
-            level.accept(line, thrown);
+            level.accept(line, thrown == null ? null : HiddenValues.loggable(thrown));
         } catch (RuntimeException | StackOverflowError _) { // printing an exception runs the application's code
             level.accept(line, null);
         }

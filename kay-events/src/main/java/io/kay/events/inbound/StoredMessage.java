@@ -1,5 +1,6 @@
 package io.kay.events.inbound;
 
+import io.kay.hidden.Hidden;
 import io.kay.message.Block;
 
 /**
@@ -11,7 +12,7 @@ import io.kay.message.Block;
  * @param type the name of the message's class
  * @param json the message
  */
-public record StoredMessage(String recipient, String birthType, String birth, String type, String json) {
+public record StoredMessage(String recipient, String birthType, @Hidden String birth, String type, @Hidden String json) {
 
     /** The most bytes that it takes in a message. */
     public int bytes() {

@@ -26,6 +26,7 @@ import io.kay.events.runtime.Unthrottled;
 import io.kay.events.stored.StoredEvent;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.hidden.Hidden;
 
 /**
  * One ordered queue of a listener. Its events are in the head, which is being delivered, then in pages, then in the tail.
@@ -63,9 +64,9 @@ public abstract class Lane implements Actor<Lane> {
 
     record Open(@Key Name name) implements KeyedSpawning<Lane> {}
 
-    record Append(String line) implements Message<Lane> {}
+    record Append(@Hidden String line) implements Message<Lane> {}
 
-    record Fetched(String lines) implements Message<Lane> {}
+    record Fetched(@Hidden String lines) implements Message<Lane> {}
 
     record Judged(Verdict verdict) implements Message<Lane> {}
 
@@ -97,12 +98,14 @@ public abstract class Lane implements Actor<Lane> {
     abstract void phase(Phase value);
 
     /** Stored events, with line feeds between them. */
+    @Hidden
     abstract String head();
 
     abstract void head(String value);
 
     abstract IdList<Page> pages();
 
+    @Hidden
     abstract TextList tail();
 
     abstract int tailChars();

@@ -11,17 +11,19 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.hidden.Hidden;
 
 /** One batch of a lane's backlog. It is written once and read once, so no commit grows with the backlog. */
 @ActorType(name = "KayEventPage", partitions = 1)
 @OnFailure(value = FailurePolicy.UNDO, keepOrder = true)
 public abstract class Page implements Actor<Page> {
 
-    record Fill(String lines) implements Spawning<Page> {}
+    record Fill(@Hidden String lines) implements Spawning<Page> {}
 
     record HandBack(Id<Lane> lane) implements Message<Page> {}
 
     /** Stored events, with line feeds between them. */
+    @Hidden
     abstract String lines();
 
     abstract void lines(String value);

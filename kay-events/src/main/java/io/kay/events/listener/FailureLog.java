@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.events.KayListener;
 import io.kay.events.lane.Batch;
+import io.kay.redact.HiddenValues;
 
 /** Logs at most one failure a minute for each lane, as a lane tries again without end. Any thread. */
 final class FailureLog {
@@ -51,7 +52,7 @@ final class FailureLog {
 
     private static void warn(String text, @Nullable Throwable thrown) {
         try {
-            logger.warn(text, thrown);
+            logger.warn(text, thrown == null ? null : HiddenValues.loggable(thrown));
         } catch (RuntimeException _) { // printing an exception runs the application's code
             logger.warn(text);
         }

@@ -21,7 +21,10 @@ import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.SetupException;
 import io.kay.events.stored.StoredEvent;
+import io.kay.guard.HiddenComponents;
+import io.kay.guard.UserCode;
 import io.kay.publish.Publisher;
+import io.kay.redact.HiddenValues;
 
 /** One method with {@code @KayListener}. */
 final class Listener implements Destination {
@@ -147,6 +150,17 @@ final class Listener implements Destination {
             List<EventId> ids = stored.stream().map(event -> new EventId(event.id())).toList();
             return method.invoke(first, takesList ? ids : ids.getFirst());
         });
+    }
+
+    /** Blanks the hidden values of some events in what was thrown after their call, as by a commit. */
+    void blankHiddenIn(Throwable thrown, List<StoredEvent> stored) {
+        HiddenValues hidden = new HiddenValues();
+        for (StoredEvent event : stored) {
+            if (runtime.json().find(event.type()).filter(HiddenComponents::mayHide).isPresent()) {
+                hidden.addRecord(UserCode.call(() -> read(event)).value());
+            }
+        }
+        hidden.blankIn(thrown);
     }
 
     private Object read(StoredEvent stored) {

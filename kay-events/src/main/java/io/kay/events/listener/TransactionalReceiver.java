@@ -103,6 +103,9 @@ final class TransactionalReceiver implements Receiver {
         } catch (PositionTable.StillHeld _) {
             table.endStalledSessions();
             return from;
+        } catch (RuntimeException e) { // a database quotes the row that it refuses
+            listener.blankHiddenIn(e, batch.events().subList(from, to));
+            throw e;
         } finally {
             connections.release();
         }

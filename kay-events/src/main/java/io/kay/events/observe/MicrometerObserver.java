@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Observer;
 import io.kay.events.stored.StoredEvent;
+import io.kay.redact.HiddenValues;
 
 /**
  * Makes each call an observation. It continues the trace of its events if they all have the same, and begins one of its own
@@ -93,8 +94,9 @@ final class MicrometerObserver implements Observer {
         // Before the scope opens, or these spans would take the batch's baggage.
         Consumer<@Nullable Throwable> endMarks = mixed ? traces.mark(origins, context) : _ -> {};
         Observation.Scope scope = observation.openScope();
-        return failure -> {
+        return thrown -> {
             scope.close();
+            Throwable failure = thrown == null ? null : HiddenValues.loggable(thrown);
             if (failure != null) {
                 observation.error(failure);
             }

@@ -19,6 +19,8 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
+import io.kay.redact.HiddenValues;
+
 /**
  * An annotated method of a bean.
  *
@@ -85,6 +87,15 @@ public record BeanMethod<A extends Annotation>(ConfigurableListableBeanFactory b
         try {
             return invocable.invoke(target, arguments);
         } catch (InvocationTargetException e) {
+            HiddenValues hidden = new HiddenValues();
+            for (Object argument : arguments) {
+                if (argument instanceof List<?> events) {
+                    events.forEach(hidden::addRecord);
+                } else {
+                    hidden.addRecord(argument);
+                }
+            }
+            hidden.blankIn(e.getTargetException());
             ReflectionUtils.rethrowException(e.getTargetException());
             throw e;
         }

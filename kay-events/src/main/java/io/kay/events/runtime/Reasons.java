@@ -1,5 +1,7 @@
 package io.kay.events.runtime;
 
+import io.kay.guard.BlankedMessages;
+
 /** Why a call has failed, as a text that can be stored. */
 public final class Reasons {
 
@@ -7,11 +9,12 @@ public final class Reasons {
 
     private Reasons() {}
 
-    /** One line of bounded length, which begins with the name of the exception's class. */
+    /** One line of bounded length without hidden values, which begins with the name of the exception's class. */
     public static String of(Throwable thrown) {
         String message;
         try {
-            message = thrown.getMessage();
+            String blanked = BlankedMessages.of(thrown);
+            message = blanked == null ? thrown.getMessage() : blanked;
         } catch (RuntimeException _) { // it is the application's code
             message = null;
         }

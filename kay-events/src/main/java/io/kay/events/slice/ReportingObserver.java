@@ -5,10 +5,12 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Observer;
 import io.kay.events.stored.StoredEvent;
+import io.kay.guard.HiddenComponents;
 import io.kay.publish.DeliveryFailures;
 
 /** Reports each call of the application's methods that throws. */
@@ -31,10 +33,15 @@ record ReportingObserver(DeliveryFailures failures) implements Observer {
         }
     }
 
+    private static boolean mayHide(StoredEvent event) {
+        return !ClassUtils.isPresent(event.type(), null)
+                || HiddenComponents.mayHide(ClassUtils.resolveClassName(event.type(), null));
+    }
+
     private static String on(List<StoredEvent> events) {
         return switch (events.size()) {
             case 0 -> "";
-            case 1 -> " on " + events.getFirst().type() + " " + events.getFirst().json();
+            case 1 -> " on " + events.getFirst().type() + (mayHide(events.getFirst()) ? "" : " " + events.getFirst().json());
             default -> " on " + events.size() + " events";
         };
     }

@@ -17,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.LimitExceededException;
 import io.kay.annotation.Formerly;
+import io.kay.guard.HiddenComponents;
 
 /**
  * Writes and reads the records that this module stores. It has a mapper of its own, so that no setting for the
@@ -118,8 +119,13 @@ public final class EventJson {
             JsonNode stored = mapper.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
             return form.reader().readValue(JsonUpgrade.upgraded(stored, form.type()));
         } catch (JacksonException e) {
-            throw new IllegalArgumentException("What was stored does not fit " + form.type().getSimpleName()
-                    + "; keep a version that can read it until none waits. " + e.getMessage(), e);
+            String problem = "What was stored does not fit " + form.type().getSimpleName()
+                    + "; keep a version that can read it until none waits. ";
+            // Jackson quotes values, and the rest of a path may have the keys of a map.
+            throw HiddenComponents.mayHide(form.type())
+                    ? new IllegalArgumentException(problem + e.getClass().getSimpleName()
+                            + (e.getPath().isEmpty() ? "" : " at " + e.getPath().getFirst().getPropertyName()))
+                    : new IllegalArgumentException(problem + e.getMessage(), e);
         }
     }
 }

@@ -33,6 +33,7 @@ import io.kay.events.stored.StoredEvent;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.guard.Fingerprint;
+import io.kay.hidden.Hidden;
 
 /**
  * One task, in the domain of its publisher. It tells the publisher and dies in one call, so that happens exactly once.
@@ -63,7 +64,7 @@ public abstract class OpenTask implements Actor<OpenTask> {
         CALLING
     }
 
-    record Begin(String name, String line, String reference, Id<TaskPublisher> publisher)
+    record Begin(String name, @Hidden String line, String reference, Id<TaskPublisher> publisher)
             implements Spawning<OpenTask> {}
 
     record Admitted() implements Message<OpenTask> {}
@@ -95,6 +96,7 @@ public abstract class OpenTask implements Actor<OpenTask> {
     abstract void name(String value);
 
     /** The stored event. */
+    @Hidden
     abstract String line();
 
     abstract void line(String value);

@@ -39,7 +39,8 @@ final class RefusalProblems {
             return ProblemDetail.forStatusAndDetail(HttpStatus.UNPROCESSABLE_CONTENT, HiddenValues.textOf(refusal));
         }
         ProblemDetail problem =
-                ProblemDetail.forStatusAndDetail(HttpStatusCode.valueOf(declared.status()), HiddenValues.textOf(refusal));
+                ProblemDetail.forStatusAndDetail(HttpStatusCode.valueOf(declared.status()),
+                        HiddenValues.textOf(refusal));
         String words = WORDS.matcher(reason.getClass().getSimpleName()).replaceAll(" ").toLowerCase(Locale.ROOT);
         problem.setType(URI.create(URI.create("/problems/" + words.replace(' ', '-')).toASCIIString()));
         problem.setTitle(StringUtils.capitalize(words));

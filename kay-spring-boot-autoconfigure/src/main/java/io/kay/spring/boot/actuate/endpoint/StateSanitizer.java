@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -115,9 +114,6 @@ final class StateSanitizer {
 
     StatisticsDescriptor describe(FieldStatistics found, @Nullable Summary<Object, Object> exact, boolean showValues) {
         String key = found.type() + "." + found.field();
-        if (isHidden(key)) {
-            FieldMasks.requireShown(List.of(found.field()), Set.of(found.field()));
-        }
         boolean masked = hides(key, found.min(), showValues) || hides(key, found.max(), showValues)
                 || (exact != null && (hides(key, exact.min(), showValues) || hides(key, exact.max(), showValues)));
         return new StatisticsDescriptor(found.type(), found.field(), found.count(), found.notNumbers(),
@@ -180,7 +176,8 @@ final class StateSanitizer {
             case InspectionException tooLarge -> tooLarge.getMessage();
             case Throwable thrown -> sanitize(type + "." + message.type() + ".notShown",
                     "cannot be decoded: " + (hidden.isInMessage(type, message.type()) ? thrown.getClass().getName()
-                            : thrown), showValues);
+                            : thrown),
+                    showValues);
         };
     }
 

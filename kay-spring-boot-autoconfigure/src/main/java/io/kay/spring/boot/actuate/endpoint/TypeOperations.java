@@ -3,6 +3,7 @@ package io.kay.spring.boot.actuate.endpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ record TypeOperations(InstanceOperations state, Inspector inspector, StateSaniti
 
     StatisticsDescriptor statistics(String type, String field, @Nullable Integer buckets, @Nullable Integer seconds,
             boolean showUnsanitized) {
+        requireNotHidden(type, field);
         Duration within = within(seconds);
         int bars = NumberParameter.BUCKETS.orDefault(buckets, DEFAULT_BUCKETS);
         FieldStatistics found = waiting.await(inspector.statistics(type, field, bars, within), withReserve(within));
@@ -44,12 +46,19 @@ record TypeOperations(InstanceOperations state, Inspector inspector, StateSaniti
 
     TopDescriptor top(String type, String field, @Nullable Integer k, @Nullable Order order,
             @Nullable Integer seconds, boolean showUnsanitized) {
+        requireNotHidden(type, field);
         Duration within = within(seconds);
         Order chosen = order == null ? Order.HIGHEST : order;
         int limit = NumberParameter.K.orDefault(k, DEFAULT_K);
         List<Instance<?>> found =
                 waiting.await(inspector.top(type, field, limit, chosen, within), withReserve(within));
         return describe(type, field, chosen, found, showUnsanitized);
+    }
+
+    private void requireNotHidden(String type, String field) {
+        if (sanitizer.isHidden(type + "." + field)) {
+            FieldMasks.requireShown(List.of(field), Set.of(field));
+        }
     }
 
     private Duration within(@Nullable Integer seconds) {

@@ -20,11 +20,12 @@ record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields) im
      *
      * @param column whether it has a column
      * @param masked whether it is masked for the viewer
+     * @param hidden whether it is masked for everybody, as it or a part of its elements is {@code @Hidden}
      * @param constants those of an enum
      * @param componentOf the record that it is a part of
      * @param element the fields of an element of a list or map; one that is no record has the name {@code this}
      */
-    record Field(String name, String kind, boolean numeric, boolean column, boolean masked,
+    record Field(String name, String kind, boolean numeric, boolean column, boolean masked, boolean hidden,
             @Nullable List<String> constants, @Nullable String componentOf, @Nullable List<Part> element) {}
 
     record Part(String name, String kind) {}
@@ -34,14 +35,15 @@ record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields) im
         Set<String> masked = new FieldMasks(instances, type, show).byName();
         return new TypeWithFields(domain.type(type), new RowReader(instances.inspector(), type).fields()
                 .stream()
-                .map(field -> describe(field, masked.contains(field.name())))
+                .map(field -> describe(field, masked.contains(field.name()),
+                        instances.sanitizer().isHidden(type + "." + field.name())))
                 .toList());
     }
 
-    private static Field describe(StateField field, boolean masked) {
+    private static Field describe(StateField field, boolean masked, boolean hidden) {
         int dot = field.name().lastIndexOf('.');
         return new Field(field.name(), field.kind().name(), ColumnSweep.isNumeric(field), ColumnSweep.supports(field),
-                masked, field.kind() == FieldKind.ENUM ? field.constants() : null,
+                masked, hidden, field.kind() == FieldKind.ENUM ? field.constants() : null,
                 dot < 0 ? null : field.name().substring(0, dot),
                 field.element().isEmpty() ? null
                         : field.element().stream().map(part -> new Part(part.name(), part.kind().name())).toList());

@@ -46,7 +46,7 @@ module io.kay.engine {
     exports io.kay.directory to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.door to io.kay.test;
     exports io.kay.file to io.kay.cluster, io.kay.jdbc, io.kay.test;
-    exports io.kay.guard to io.kay.cluster, io.kay.events, io.kay.gateway, io.kay.jdbc,
+    exports io.kay.guard to io.kay.cluster, io.kay.events, io.kay.gateway, io.kay.imports, io.kay.jdbc,
             io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.guest to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure;
     exports io.kay.image to io.kay.cluster;
@@ -57,7 +57,8 @@ module io.kay.engine {
     exports io.kay.parking.run to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.pool to io.kay.cluster;
     exports io.kay.publish to io.kay.events, io.kay.spring.boot.starter.test, io.kay.test;
-    exports io.kay.redact to io.kay.bookings, io.kay.events, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.redact to io.kay.bookings, io.kay.events, io.kay.imports, io.kay.spring.boot.autoconfigure,
+            io.kay.test;
     exports io.kay.reply to io.kay.bookings, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.store to io.kay.cluster, io.kay.test;
     exports io.kay.timer to io.kay.test;

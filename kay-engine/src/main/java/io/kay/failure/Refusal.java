@@ -17,7 +17,7 @@ import java.lang.annotation.Target;
  *
  * <p>It can have the components of a message, except answer handles. Request ids remember it, and it reaches askers on
  * other machines. Clients over HTTP and pages see its name, its components and its {@code toString()}, so these must
- * hold no secret.
+ * hold no secret. Only the problem details of HTTP leave out components that are {@code @Hidden}.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -58,7 +58,7 @@ public interface ParkedMessage {
     /** {@return the binary name of the class of the last exception} */
     String causeClass();
 
-    /** {@return the beginning of that exception's text; empty if it has none} */
+    /** {@return the beginning of that exception's text, without hidden values; empty if it has none} */
     String causeMessage();
 
     /** {@return the classes and frames of that exception and its causes, without their texts} */

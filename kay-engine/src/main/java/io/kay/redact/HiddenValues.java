@@ -75,6 +75,11 @@ public final class HiddenValues {
         unknown = true;
     }
 
+    /** Whether there is nothing to blank. */
+    public boolean isEmpty() {
+        return !unknown && quotes.isEmpty();
+    }
+
     private void add(String name, @Nullable Object value, boolean hidden, boolean inState) {
         switch (value) {
             case null -> { /* nothing to quote */ }
@@ -125,17 +130,15 @@ public final class HiddenValues {
                 addRecord(refusal.reason());
             }
         }
-        if (unknown || !quotes.isEmpty()) {
+        if (!isEmpty()) {
             BlankedMessages.blank(thrown, this::blank);
         }
     }
 
-    private String blank(String text) {
+    /** A text without these values. If it has any, only its beginning is left. */
+    public String blank(String text) {
         if (unknown) {
             return HiddenComponents.MASK;
-        }
-        if (quotes.isEmpty()) {
-            return text;
         }
         int end = Math.min(text.length(), SEARCHED);
         BitSet hidden = new BitSet();

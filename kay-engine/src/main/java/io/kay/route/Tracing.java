@@ -35,7 +35,7 @@ public final class Tracing {
     /** Gives the calling thread its former context. */
     public void close(@Nullable Scope scope, @Nullable Throwable failure) {
         if (scope != null) {
-            UserCode.run("ContextPropagator.Scope.close", propagator, 
+            UserCode.run("ContextPropagator.Scope.close", propagator,
                     () -> scope.close(failure == null ? null : BlankedMessages.applied(failure)));
         }
     }

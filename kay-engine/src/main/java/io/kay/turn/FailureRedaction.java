@@ -45,7 +45,9 @@ final class FailureRedaction {
             if (UserCode.attempt(() -> collect(turn, instance, message, values)) != null) {
                 values.addUnknown(); // as when the constructor of the message is what has thrown
             }
-            values.blankIn(thrown);
+            if (!values.isEmpty() || thrown instanceof RefusedException) {
+                values.blankIn(thrown);
+            }
         });
     }
 

@@ -2,7 +2,6 @@ package io.kay.processor;
 
 import java.util.List;
 import java.util.function.BiConsumer;
-
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.RecordComponentElement;

@@ -30,7 +30,7 @@ final class Compiler {
 
     private static final Path ENGINE_SOURCES = Path.of("..", "kay-engine", "src", "main", "java");
     private static final List<String> CONTRACT =
-            List.of("io/kay", "io/kay/annotation", "io/kay/api", "io/kay/guard", "io/kay/state",
+            List.of("io/kay", "io/kay/annotation", "io/kay/api", "io/kay/guard", "io/kay/hidden", "io/kay/state",
                     "io/kay/message", "io/kay/dispatch", "io/kay/query", "io/kay/index", "io/kay/upgrade",
                     "io/kay/failure");
 

@@ -104,7 +104,8 @@ final class Intake implements Parking {
         long digest = traces.add(cause);
         ParkedBirth birth = new ParkedBirth(letter.bytes(),
                 Evidence.of(turn.time().micros(), cause, outbox.trace(), before, after,
-                        HiddenFields.of(turn.type().definition().type())).bytes(), digest,
+                        HiddenFields.of(turn.type().definition().type())).bytes(),
+                digest,
                 traces.unlessStored(digest), attempts, automatic);
         int size = birth.letter().length + birth.evidence().length;
         String obstacle = occupancy.take(turn.type(), size, attempts > 1);

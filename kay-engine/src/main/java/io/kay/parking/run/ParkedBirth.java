@@ -16,7 +16,8 @@ import io.kay.message.MessageCodec;
  * @param automatic whether kay retries it by itself
  */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
-record ParkedBirth(@Hidden byte[] letter, @Hidden byte[] evidence, long digest, byte[] stackTrace, int attempts, boolean automatic)
+record ParkedBirth(@Hidden byte[] letter, @Hidden byte[] evidence, long digest, byte[] stackTrace, int attempts,
+        boolean automatic)
         implements Spawning<Parked> {
 
     static final MessageCodec<ParkedBirth> CODEC = new Codec();

@@ -12,7 +12,8 @@ import io.kay.message.Block;
  * @param type the name of the message's class
  * @param json the message
  */
-public record StoredMessage(String recipient, String birthType, @Hidden String birth, String type, @Hidden String json) {
+public record StoredMessage(String recipient, String birthType, @Hidden String birth, String type,
+        @Hidden String json) {
 
     /** The most bytes that it takes in a message. */
     public int bytes() {

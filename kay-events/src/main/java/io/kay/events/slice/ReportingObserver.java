@@ -41,7 +41,8 @@ record ReportingObserver(DeliveryFailures failures) implements Observer {
     private static String on(List<StoredEvent> events) {
         return switch (events.size()) {
             case 0 -> "";
-            case 1 -> " on " + events.getFirst().type() + (mayHide(events.getFirst()) ? "" : " " + events.getFirst().json());
+            case 1 ->
+                " on " + events.getFirst().type() + (mayHide(events.getFirst()) ? "" : " " + events.getFirst().json());
             default -> " on " + events.size() + " events";
         };
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kay.redact;
+
+import org.jspecify.annotations.NullMarked;

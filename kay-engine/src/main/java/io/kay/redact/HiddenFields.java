@@ -1,10 +1,13 @@
 package io.kay.redact;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,6 +28,7 @@ import io.kay.LongMap;
 import io.kay.RecordList;
 import io.kay.TextMap;
 import io.kay.guard.HiddenComponents;
+import io.kay.guard.UserCode;
 import io.kay.hidden.Hidden;
 
 /**
@@ -49,11 +53,7 @@ public final class HiddenFields {
                 addAccessors(type, Map.of(), fields);
                 return ofParts(fields);
             } catch (LinkageError | TypeNotPresentException e) {
-                LoggerFactory.getLogger(Hidden.class)
-                        .warn("A method of {} names a class that is missing ({}), so kay cannot tell which fields are"
-                                + " @Hidden, and hides all. Add that class, or move the method to another class",
-                                type.getName(), e.getMessage());
-                return WHOLE;
+                return withoutReflection(type, e);
             }
         }
     };
@@ -71,6 +71,46 @@ public final class HiddenFields {
     /** Those of an actor type. */
     public static HiddenFields of(Class<?> actor) {
         return OF_ACTORS.get(actor);
+    }
+
+    /**
+     * For a class with a method that names a missing class. If it marks no accessor, only its records can hide something,
+     * and the generated subclass has a getter for each.
+     */
+    private static HiddenFields withoutReflection(Class<?> actor, Throwable missing) {
+        HiddenFields found = UserCode.<HiddenFields>call(() -> {
+            Map<String, HiddenFields> fields = new HashMap<>();
+            for (Method getter : Class.forName(actor.getName().replace('$', '_') + "__ActorType$Row", false,
+                    actor.getClassLoader()).getDeclaredMethods()) {
+                if (getter.getParameterCount() == 0 && !getter.isSynthetic()) {
+                    fields.put(getter.getName(), ofValue(getter.getGenericReturnType(), Map.of(), new HashSet<>()));
+                }
+            }
+            return mentionsHidden(actor) ? WHOLE : ofParts(fields);
+        }).value();
+        if (found != null && !found.isWhole()) {
+            return found;
+        }
+        LoggerFactory.getLogger(Hidden.class)
+                .warn("A method of {} names a class that is missing ({}), so kay cannot tell which fields are @Hidden,"
+                        + " and hides all. Add that class, or move the method to another class", actor.getName(),
+                        missing.getMessage());
+        return WHOLE;
+    }
+
+    /** Whether the file of a class or of one of its supertypes has the name of the annotation. */
+    private static boolean mentionsHidden(@Nullable Class<?> type) throws IOException {
+        if (type == null || type.getClassLoader() == null) {
+            return false;
+        }
+        boolean found = mentionsHidden(type.getSuperclass());
+        for (Class<?> implemented : type.getInterfaces()) {
+            found |= mentionsHidden(implemented);
+        }
+        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+            return found || file == null || new String(file.readAllBytes(), StandardCharsets.ISO_8859_1)
+                    .contains(Hidden.class.descriptorString());
+        }
     }
 
     private static HiddenFields ofParts(Map<String, HiddenFields> parts) {

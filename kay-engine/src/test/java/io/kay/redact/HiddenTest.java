@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,9 +23,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.Actor;
 import io.kay.Id;
 import io.kay.Panic;
 import io.kay.SnapshotSettings;
+import io.kay.annotation.ActorType;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
@@ -195,6 +199,47 @@ class HiddenTest {
                 return failure -> Optional.ofNullable(failure).map(HiddenTest::printed).ifPresent(failures::add);
             }
         };
+    }
+
+    /** Has a method for an optional library. */
+    @ActorType
+    abstract static class Mailer implements Actor<Mailer> {
+        record Login(String user, @Hidden String password) {}
+
+        static final class Library {}
+
+        abstract Login login();
+
+        abstract void login(Login value);
+
+        void use(Library library) {}
+    }
+
+    @Test
+    void aMissingClassInAMethodHidesNeitherMoreNorLess() throws ClassNotFoundException {
+        ClassLoader lacking = new ClassLoader(getClass().getClassLoader()) {
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                if (!name.contains("Mailer")) {
+                    return super.loadClass(name, resolve);
+                }
+                try (InputStream file = getResourceAsStream(name.replace('.', '/') + ".class")) {
+                    if (file == null || name.endsWith("Library")) {
+                        throw new ClassNotFoundException(name);
+                    }
+                    byte[] bytes = file.readAllBytes();
+                    Class<?> loaded = findLoadedClass(name);
+                    return loaded == null ? defineClass(name, bytes, 0, bytes.length) : loaded;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        };
+        Class<?> mailer = lacking.loadClass(Mailer.class.getName());
+
+        assertThat(catchThrowable(mailer::getDeclaredMethods)).isInstanceOf(NoClassDefFoundError.class);
+        assertThat(HiddenFields.of(mailer).at("login.password").isWhole()).isTrue();
+        assertThat(HiddenFields.of(mailer).at("login.user").isEmpty()).isTrue();
     }
 
     interface HasToken {

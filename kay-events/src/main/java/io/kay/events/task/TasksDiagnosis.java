@@ -49,7 +49,7 @@ final class TasksDiagnosis implements DiagnosisPart {
                 .where(PUBLISHER.is(new Id<>(subject.instance().id().bits())))
                 .select(List.of("name", "event", "reference", "published", "phase", "attempts", "failure",
                         "failingSince", "stuck"))
-                .orderBy(FAILURE.descending(), PUBLISHED.ascending())
+                .orderBy(STUCK.descending(), FAILING_SINCE.descending(), PUBLISHED.ascending())
                 .limit(Listing.MAX_ENTRIES)
                 .page()
                 .thenApply(tasks -> finding(tasks, subject));
@@ -57,10 +57,11 @@ final class TasksDiagnosis implements DiagnosisPart {
 
     private static Finding finding(Matches<OpenTask> tasks, Subject subject) {
         var entries = new Listing<>(tasks.total(), tasks.rows(), null).map(task -> describe(task, subject));
-        if (tasks.rows().isEmpty() || tasks.rows().getFirst().get(FAILURE).isEmpty()) {
+        Row<OpenTask> failing =
+                tasks.rows().stream().filter(task -> !task.get(FAILURE).isEmpty()).findFirst().orElse(null);
+        if (failing == null) {
             return new Finding(entries, null, null);
         }
-        Row<OpenTask> failing = tasks.rows().getFirst();
         return new Finding(entries,
                 "its task " + failing.get(NAME)
                         + (failing.get(STUCK) ? " waits for a version that can carry it out"

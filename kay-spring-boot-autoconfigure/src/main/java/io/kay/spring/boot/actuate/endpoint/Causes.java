@@ -115,7 +115,12 @@ final class Causes {
      * @param passesOn whether another domain has taken its key over
      */
     Conclusion conclude(String type, @Nullable InstanceView view, Map<String, Listing<?>> parts, boolean passesOn) {
-        List<String> unread = parts.keySet().stream().filter(name -> parts.get(name).unknown() != null).toList();
+        List<String> unread =
+                parts.entrySet()
+                        .stream()
+                        .filter(part -> part.getValue().unknown() != null)
+                        .map(Map.Entry::getKey)
+                        .toList();
         long waiting = view == null ? 0 : view.waiting().found();
         boolean whole = view != null && view.waiting().unknown() == null;
         boolean absent = whole && view != null && view.instance() == null && !view.unborn()

@@ -60,6 +60,7 @@ module io.kay.engine {
     exports io.kay.redact to io.kay.bookings, io.kay.events, io.kay.imports, io.kay.spring.boot.autoconfigure,
             io.kay.test;
     exports io.kay.reply to io.kay.bookings, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.sample to io.kay.spring.boot.autoconfigure;
     exports io.kay.store to io.kay.cluster, io.kay.test;
     exports io.kay.timer to io.kay.test;
     exports io.kay.worker to io.kay.test;

@@ -13,6 +13,9 @@ record InspectOperation<V>(Partition partition, CompletableFuture<V> result,
 
     @Override
     public void run() {
+        if (result.isCancelled()) {
+            return; // looks pile up behind a handler that hangs
+        }
         Completions completions = partition.turn().completions();
         try {
             V seen = looking.apply(partition);

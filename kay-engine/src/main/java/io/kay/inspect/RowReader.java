@@ -1,5 +1,6 @@
 package io.kay.inspect;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,14 +14,17 @@ import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.guard.Spelling;
 import io.kay.query.Condition;
+import io.kay.sample.Ranking;
 import io.kay.scan.RowFilter;
 import io.kay.state.StateField;
 import io.kay.store.InstanceStore;
+import io.kay.store.KeyedRows;
 import io.kay.store.SlotCursor;
 import io.kay.store.SlotScan;
+import io.kay.turn.Backlog;
 
 /**
- * Reads the instances of one actor type by slot, between turns, also while the system is panicked. Any thread.
+ * Reads the instances of one actor type by slot or by rank, between turns, also while the system is panicked. Any thread.
  */
 @SuppressWarnings("doclint:missing")
 @Internal
@@ -30,6 +34,7 @@ public final class RowReader {
     private static final long SLICE_NANOS = 1_000_000;
     /** Instances between two clock reads. */
     private static final int STEP = 256;
+    private static final Duration LONGEST_SCAN = Duration.ofMinutes(1);
 
     private final Inspection inspection;
     private final ActorTypeDefinition<?> type;
@@ -103,6 +108,41 @@ public final class RowReader {
     /** The instance of this domain with a key. It overtakes queued messages. */
     public <A> CompletableFuture<Optional<Id<A>>> withKey(KeyAddress<A> key) {
         return inspection.find(key);
+    }
+
+    /** The instances that got the most messages and questions lately. It starts the sampling, or prolongs it. */
+    public Ranking.Calls hottest(int limit) {
+        return inspection.sampler().hottest(type, limit);
+    }
+
+    /** The instances of a partition for which the most messages wait. */
+    public CompletableFuture<Ranking> backlog(int partition, int limit) {
+        return inspection.read(type, partition, owner -> Backlog.of(owner, inspection.nanoTime(), limit));
+    }
+
+    /** The fields by which instances differ in size. */
+    public List<StateField> growing() {
+        return fields().stream().filter(LargestInstances::grows).toList();
+    }
+
+    /** The instances with the most bytes in their row and some {@link #growing} fields. Cancelling ends the scan. */
+    public CompletableFuture<Ranking> largest(List<StateField> measured, int limit) {
+        LargestInstances sink = new LargestInstances(type.layout().stride(), measured, limit);
+        return inspection.scan(type, scan -> scan.pass(sink).thenApply(LargestInstances::ranking), LONGEST_SCAN);
+    }
+
+    /** The key and the status of a ranked instance. */
+    public CompletableFuture<Ranking.Label> label(long id) {
+        return inspection.read(type, Id.slot(id) % partitions, owner -> {
+            int row = owner.store().find(id);
+            KeyedRows keys = owner.store().keys();
+            String key = keys == null || row == InstanceStore.NONE ? null : keys.showKeyOf(row);
+            if (owner.turn().paused().reason(id) != null) { // also after a failed birth, which leaves no row
+                return new Ranking.Label(key, Ranking.Status.PAUSED);
+            }
+            return new Ranking.Label(key, row == InstanceStore.NONE ? Ranking.Status.DEAD
+                    : owner.mailbox().isPaused() ? Ranking.Status.PAUSED : null);
+        });
     }
 
     /** The instance in a slot, which must not be negative. */

@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
+import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.lifecycle.TimeSource;
 import io.kay.route.DeadLetters;
 import io.kay.route.Registry;
+import io.kay.sample.HeavyHitters;
+import io.kay.sample.Ranking;
 import io.kay.sample.Sampling;
 import io.kay.sample.Second;
 import io.kay.timer.Timers;
@@ -23,6 +26,8 @@ import io.kay.turn.Watch;
 public final class Sampler {
 
     private static final int KEPT = 60;
+    /** Sketches of recipients are large, and are kept for fewer seconds. */
+    private static final int HOT_SECONDS = 10;
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -99,6 +104,30 @@ public final class Sampler {
         return due.take();
     }
 
+    /** The instances of a type that were called most in the last ten seconds and the current one. */
+    Ranking.Calls hottest(ActorTypeDefinition<?> definition, int limit) {
+        int type = registry.types()
+                .stream()
+                .filter(one -> one.definition().equals(definition))
+                .findFirst()
+                .orElseThrow()
+                .number();
+        List<HeavyHitters> sketches;
+        long began;
+        synchronized (this) {
+            look();
+            List<Second> window = seconds.reversed().stream().limit(HOT_SECONDS + 1).toList();
+            sketches = window.stream().map(second -> second.recipients().get(type)).filter(Objects::nonNull).toList();
+            began = window.getLast().began();
+        }
+        return new Ranking.Calls(Duration.ofNanos(time.nanoTime() - began), HeavyHitters.top(sketches, limit));
+    }
+
+    /** The number of sketches that are kept. */
+    synchronized int sketches() {
+        return seconds.stream().mapToInt(second -> second.recipients().size()).sum();
+    }
+
     /** Samples as long as a watch is active: only then do blocks name their senders. */
     synchronized void accompany(Watch watch) {
         look();
@@ -147,6 +176,7 @@ public final class Sampler {
         if (seconds.size() > KEPT) {
             seconds.removeFirst();
         }
+        seconds.reversed().stream().skip(HOT_SECONDS).forEach(old -> old.recipients().clear());
         beginSecond(now);
     }
 }

@@ -10,8 +10,10 @@ import io.kay.message.MessageKind;
  *
  * @param number differs from that of all others of its system
  * @param began by the system's clock, in nanoseconds
+ * @param recipients of single messages and questions, by the number of their type
  */
-public record Second(long number, long began, Map<Edge, Traffic> flow, Map<Handler, CallTimes> handlers) {
+public record Second(long number, long began, Map<Edge, Traffic> flow, Map<Handler, CallTimes> handlers,
+        Map<Integer, HeavyHitters> recipients) {
 
     /**
      * Messages of one class between two parties, which are numbered as by {@link io.kay.message.Origin}.
@@ -28,7 +30,7 @@ public record Second(long number, long began, Map<Edge, Traffic> flow, Map<Handl
     public record Handler(int type, MessageKind kind, int subject) {}
 
     public Second(long number, long began) {
-        this(number, began, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
+        this(number, began, new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
     }
 
     public Traffic of(Edge edge) {
@@ -39,7 +41,11 @@ public record Second(long number, long began, Map<Edge, Traffic> flow, Map<Handl
         return handlers.computeIfAbsent(handler, _ -> new CallTimes());
     }
 
-    /** Adds its samples to a sum that only the caller knows. */
+    public HeavyHitters recipientsOf(int type) {
+        return recipients.computeIfAbsent(type, _ -> new HeavyHitters());
+    }
+
+    /** Adds its flow and its handlers to a sum that only the caller knows. */
     public void addTo(Second sum) {
         flow.forEach((edge, traffic) -> traffic.addTo(sum.of(edge)));
         handlers.forEach((handler, times) -> times.addTo(sum.of(handler)));

@@ -135,6 +135,11 @@ public final class KeyedRows {
         return format.show(key);
     }
 
+    /** The key in a row, as people write it. */
+    public String showKeyOf(int row) {
+        return format.show(key(row));
+    }
+
     long bytes() {
         return index.bytes();
     }

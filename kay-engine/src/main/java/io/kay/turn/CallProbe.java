@@ -11,13 +11,14 @@ import io.kay.route.Routing;
 import io.kay.route.SentMessages;
 import io.kay.route.Tracing;
 import io.kay.route.TurnTrace;
+import io.kay.sample.RecipientSampler;
 import io.kay.sample.Sampling;
 import io.kay.sample.Second;
 import io.kay.sample.Thinning;
 
 /**
- * Times the handler calls of one partition, and learns for a watch who sent a message and what its handler sends. While
- * nobody looks, a batch of calls costs a few checks of one field. Owner only.
+ * Times the handler calls of one partition, counts their recipients, and learns for a watch who sent a message and what its
+ * handler sends. While nobody looks, a batch of calls costs a few checks of one field. Owner only.
  */
 public final class CallProbe {
 
@@ -43,6 +44,10 @@ public final class CallProbe {
     /** Of the running or last call, if it is watched. */
     private @Nullable SentMessages sent;
     private boolean recording;
+    private @Nullable RecipientSampler recipients;
+    /** The messages of the running calls, and the first of them; null for other calls. */
+    private @Nullable MessageBatch batch;
+    private int first;
 
     CallProbe(Mailbox mailbox, Routing routing, TimeSource time) {
         this.mailbox = mailbox;
@@ -69,6 +74,7 @@ public final class CallProbe {
             }
             runner = worker;
             timed = null;
+            batch = null;
             recording = false;
         } else if (runner != null) {
             runner = null;
@@ -117,6 +123,27 @@ public final class CallProbe {
             second.of(new Second.Edge(sender, ownOrigin, mailbox.type().number(), MessageKind.COLLECT, tag))
                     .add(1, 0, 1);
         }
+    }
+
+    /** The calls that follow are for the messages of a batch from one on. Only {@link #after} tells how many. */
+    void receives(MessageBatch messages, int from) {
+        batch = messages;
+        first = from;
+    }
+
+    /** Counts a message or a question to one instance. */
+    void called(long recipient) {
+        Second second = sampling.current();
+        if (second != null) {
+            recipients().called(second, recipient);
+        }
+    }
+
+    private RecipientSampler recipients() {
+        if (recipients == null) {
+            recipients = new RecipientSampler(mailbox.type().number(), mailbox.lane());
+        }
+        return recipients;
     }
 
     /** Calls of one handler follow. Returns whether they are traced, or rare enough to be timed, one by one. */
@@ -176,6 +203,10 @@ public final class CallProbe {
             }
             timed = null;
         }
+        if (batch != null) {
+            count(batch, calls);
+            batch = null;
+        }
         if (recording) {
             recording = false;
             worker.publishSent();
@@ -183,6 +214,13 @@ public final class CallProbe {
         }
         if (trace != null) {
             trace.afterCall(null);
+        }
+    }
+
+    private void count(MessageBatch messages, int calls) {
+        Second second = sampling.current();
+        for (int i = 0; second != null && i < calls; i++) {
+            recipients().called(second, messages.recipient(first + i));
         }
     }
 

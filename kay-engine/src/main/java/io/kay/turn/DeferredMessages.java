@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -177,6 +178,11 @@ public final class DeferredMessages {
     long count(long recipient) {
         PackedMessages waiting = byId.get(recipient);
         return waiting == null ? 0 : waiting.messages();
+    }
+
+    /** Shows the deferred messages of each recipient. They must not be changed. */
+    void forEach(BiConsumer<Long, PackedMessages> visitor) {
+        byId.forEach(visitor);
     }
 
     boolean isEmpty() {

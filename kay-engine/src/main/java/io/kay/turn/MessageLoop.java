@@ -294,13 +294,18 @@ final class MessageLoop {
                 turn.deferred().add(batch.recipient(message), block, batch.offset(message));
                 message++;
             } else {
-                boolean alone = probe.isOn() && turn.beforeCalls(MessageKind.MESSAGE,
-                        Envelope.tag(block, batch.offset(message)), batch.rows[message]);
+                boolean alone = probe.isOn() && announceMessages(block, message);
                 message = requests.takes(batch.handler(message)) ? receive(block, message)
                         : receive(block, message, alone ? message + 1 : batch.sameHandler(message));
                 turn.endCall();
             }
         }
+    }
+
+    /** Tells the probe of the calls from a message on. Returns whether it would rather time a single one. */
+    private boolean announceMessages(Block block, int first) {
+        probe.receives(batch, first);
+        return turn.beforeCalls(MessageKind.MESSAGE, Envelope.tag(block, batch.offset(first)), batch.rows[first]);
     }
 
     private boolean isDeferred(InboxReader from, long recipient) {
@@ -459,7 +464,9 @@ final class MessageLoop {
         dispatcher.at(store.chunk(row), store.offset(row));
         turn.beginCall();
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));
-        turn.beforeCalls(MessageKind.QUESTION, asked.tag(), row);
+        if (probe.isOn()) {
+            announceQuestion(asked, row);
+        }
         if (requests.takes(handler)) {
             handled(row, block, offset, requests.handleAsked(row, asked, question,
                     requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset))));
@@ -475,6 +482,11 @@ final class MessageLoop {
         }
         answers.answer(asked, Envelope.asker(block, offset), Envelope.number(block, offset), answer);
         turn.endCall();
+    }
+
+    private void announceQuestion(MessageType asked, int row) {
+        probe.called(store.id(row));
+        turn.beforeCalls(MessageKind.QUESTION, asked.tag(), row);
     }
 
     /** A question meets a paused instance. It waits for the resume, unless its type has the policy undo. */

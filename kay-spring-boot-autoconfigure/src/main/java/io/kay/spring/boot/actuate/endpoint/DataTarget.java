@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record DataTarget(@Nullable Integer domain, String type, Route route, @Nullable String name) {
 
     enum Route {
-        ACCESS, FIND, GROUPS, COLUMN, COLUMN_EVENTS, INSTANCE_EVENTS, KEY_EVENTS, KEYS, CSV, JSON_LINES
+        ACCESS, FIND, GROUPS, RANKING, COLUMN, COLUMN_EVENTS, INSTANCE_EVENTS, KEY_EVENTS, KEYS, CSV, JSON_LINES
     }
 
     /** Null if the path is left to {@link Target}. */
@@ -31,6 +31,10 @@ record DataTarget(@Nullable Integer domain, String type, Route route, @Nullable 
     }
 
     private static @Nullable DataTarget ofType(@Nullable Integer domain, List<String> path) {
+        DataTarget ranking = Rankings.parse(domain, path);
+        if (ranking != null) {
+            return ranking;
+        }
         if (path.size() < 3 || path.size() > 5 || !path.getFirst().equals("types")) {
             return null;
         }

@@ -35,6 +35,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
     private final boolean writable;
     private final DomainService service;
     private final KeysOfIds keys;
+    private final Rankings rankings;
     private final SharedSweeps<Picture> pictures = new SharedSweeps<>(System::nanoTime, Picture::nanos, Picture::size);
     private final SharedSweeps<byte[]> results = new SharedSweeps<>(System::nanoTime, _ -> 0, json -> json.length);
     private final OpenStreams streams = new OpenStreams(this::isRunning);
@@ -56,6 +57,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         this.writable = writable;
         this.service = new DomainService(endpoint, viewer -> viewer.sees(showValues, roles));
         this.keys = new KeysOfIds(endpoint, viewer -> viewer.sees(showValues, roles));
+        this.rankings = new Rankings(endpoint, viewer -> viewer.sees(showValues, roles));
     }
 
     /** In a cluster, begins to answer the other machines. */
@@ -64,6 +66,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         if (own.isClustered()) {
             own.requireCluster().views().offer(DomainService.NAME, service::serve);
             own.requireCluster().views().offer(KeysOfIds.NAME, keys::serve);
+            own.requireCluster().views().offer(Rankings.NAME, rankings::serve);
         }
     }
 
@@ -99,7 +102,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
     }
 
     private StreamedAnswer route(DataTarget target, Parameters parameters, Viewer viewer) {
-        if (target.route() != DataTarget.Route.ACCESS && target.route() != DataTarget.Route.KEYS) {
+        if (!target.type().isEmpty()) {
             own.requireType(target.type());
         }
         KnownParameters.require(target.route(), parameters.all().keySet());
@@ -111,6 +114,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
             case KEYS -> StreamedAnswer.json(keys.find(domains, parameters));
             case FIND -> result(queries, queries::find);
             case GROUPS -> result(queries, queries::groups);
+            case RANKING -> StreamedAnswer.json(rankings.answer(domains, target, parameters));
             case COLUMN -> StreamedAnswer.whole(200, "application/octet-stream",
                     picture(domains, column(target, parameters, parameters.flag("shared", true))).encode());
             case COLUMN_EVENTS -> {

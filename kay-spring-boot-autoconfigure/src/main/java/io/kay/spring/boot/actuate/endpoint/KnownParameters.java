@@ -22,6 +22,7 @@ final class KnownParameters {
         require(given, withSeconds(switch (route) {
             case FIND -> List.of("where", "order", "fields", "offset", "limit", "shared", "explain");
             case GROUPS -> List.of("where", "sum", "order", "limit", "shared");
+            case RANKING -> List.of("limit", "shared");
             case COLUMN -> List.of("where", "from", "to", "trim", "shared");
             case COLUMN_EVENTS -> List.of("where", "from", "to", "trim", "interval");
             case KEYS -> List.of("ids");

@@ -68,6 +68,7 @@ final class SystemRoutes {
                 + " types/{type}/find, types/{type}/groups/{field}, types/{type}/column/{field},"
                 + " types/{type}/export.csv, types/{type}/export.jsonl, pages,"
                 + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field}, timers,"
+                + " hot, backlogged, large, each also below types/{type},"
                 + " due, rates, flow, handlers, types/{type}/handlers, dead-letters,"
                 + " types/{type}/partitions/{n}/queue, panics, panics/{number}, parked, parked/{id},"
                 + " repair,"

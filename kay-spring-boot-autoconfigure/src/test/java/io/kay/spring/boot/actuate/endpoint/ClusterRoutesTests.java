@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterAll;
@@ -22,12 +23,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
+import tools.jackson.databind.JsonNode;
 
 import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
+import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.link.DomainCallException;
 import io.kay.vault.Coin;
 import io.kay.vault.Safe;
 
@@ -105,6 +109,37 @@ class ClusterRoutesTests {
     void eachDomainAnswersAnyView(String path) throws Exception {
         assertThat(kay.json("cluster/" + path).get("domains")).map(one -> one.get("machine").asString())
                 .containsExactlyInAnyOrder("city-0", "city-1", "city-2");
+    }
+
+    @Test
+    void rankingsAreOneListWithSharesOfTheWholeAndNameAMachineThatLacksThem() throws Exception {
+        List<Id<Safe>> ranked = List.of(on(2).getFirst(), on(0).getFirst(), on(1).getFirst());
+        await().forever().untilAsserted(() -> {
+            for (int call = 0; call < 100; call++) {
+                first.system().ask(ranked.get(call % 10 < 7 ? 0 : call % 10 < 9 ? 1 : 2), new Safe.Weigh()).join();
+            }
+            JsonNode hot = kay.json("hot?limit=3&shared=false");
+            assertThat(hot.findValuesAsString("key"))
+                    .isEqualTo(ranked.stream().map(id -> "s" + safes.indexOf(id)).toList());
+            assertThat(hot.at("/instances/0/share").asDouble()).isBetween(0.65, 0.75);
+            assertThat(kay.json(below(2) + "types/Safe/hot").at("/instances/0/share").asDouble(0)).isGreaterThan(0.9);
+        });
+        assertThat(kay.json("cluster/types/Safe/large?limit=100").get("instances")).hasSameSizeAs(safes);
+
+        cluster.cities()
+                .get(1)
+                .context()
+                .getBean(Engine.class)
+                .endpoint()
+                .calls()
+                .serve(Rankings.NAME,
+                        _ -> CompletableFuture
+                                .failedFuture(new DomainCallException(DomainCallException.Reason.UNSUPPORTED,
+                                        "It is older")));
+
+        JsonNode large = kay.json("large?limit=100");
+        assertThat(large.get("instances")).hasSize(safes.size() - on(1).size());
+        assertThat(large.get("unanswered").findValuesAsString("machine")).containsExactly("city-1");
     }
 
     @Test

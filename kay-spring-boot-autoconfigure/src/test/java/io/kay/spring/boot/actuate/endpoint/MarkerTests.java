@@ -45,6 +45,7 @@ class MarkerTests {
             "types/Safe/slots/{slot}", "types/Safe/keys/" + TEXT, "types/Safe/statistics/weight",
             "types/Safe/instances/{id}/diagnosis", "types/Safe/keys/" + TEXT + "/diagnosis",
             "types/Safe/partitions/0/queue", "types/Safe/find", "types/Safe/export.csv", "types/Safe/export.jsonl");
+    private static final List<String> RANKINGS = List.of("hot", "backlogged", "types/Safe/large");
     private static final List<String> PARKED =
             List.of("parked", "parked/types/Safe", "parked/classes/Crack", "parked/{id}", "repair");
     private static final List<String> STREAMS = List.of("types/Safe/instances/{id}/events",
@@ -88,12 +89,21 @@ class MarkerTests {
                 return watch.isDone();
             });
             answers.put(WATCH, watch.get());
+            answers.put("hot", await().forever().until(() -> {
+                system.send(safe, fill);
+                return kay.text("hot");
+            }, text -> text.contains("\"key\"")));
             system.timer(TEXT).sendAfter(Duration.ofDays(1), safe, fill);
             await().forever().until(() -> kay.text("dead-letters").contains("Fill") && !system.timers().isEmpty());
             system.send(safe, new Safe.Crack(TEXT));
             await().forever().until(() -> !system.panics().isEmpty());
             system.send(system.actors(Safe.class).key(TEXT), fill);
             await().forever().until(() -> kay.text("types/Safe/partitions/0/queue").contains("Fill"));
+            for (String path : RANKINGS.subList(1, 3)) { // no instance is listed by the size of masked fields
+                answers.put(path, await().forever()
+                        .until(() -> kay.text(path), text -> text.contains("\"key\"")
+                                || text.contains("\"masked\":[\"")));
+            }
             for (String path : WITH_VALUES) {
                 answers.put(path, kay.text(at.apply(path)));
             }
@@ -141,7 +151,8 @@ class MarkerTests {
     @Test
     void noRouteIsLeftOut() {
         List<String[]> paths = Stream
-                .of(WITH_VALUES, PARKED, STREAMS, WITHOUT_VALUES, List.of(WATCH, "types/Safe/" + REVEALING.getFirst()))
+                .of(WITH_VALUES, RANKINGS, PARKED, STREAMS, WITHOUT_VALUES,
+                        List.of(WATCH, "types/Safe/" + REVEALING.getFirst()))
                 .flatMap(List::stream)
                 .map(path -> path.replaceAll("\\?.*", "").split("/", -1))
                 .toList();

@@ -1,0 +1,45 @@
+package com.example.hot;
+
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.kay.Actor;
+import io.kay.KeyedSpawning;
+import io.kay.Message;
+import io.kay.TextList;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.annotation.Receive;
+import io.kay.annotation.Spawn;
+
+/** Has a key of two parts, a secret, and a handler that can hang. */
+@ActorType
+public abstract class Printer implements Actor<Printer> {
+
+    /** What {@link Jam} does. */
+    public static final AtomicReference<Runnable> JAM = new AtomicReference<>();
+
+    public record Place(int floor, int room) {}
+
+    public record Install(@Key Place place, String password) implements KeyedSpawning<Printer> {}
+
+    public record Jam() implements Message<Printer> {}
+
+    @Key
+    protected abstract Place place();
+
+    protected abstract TextList jobs();
+
+    protected abstract String password();
+
+    protected abstract void password(String text);
+
+    @Spawn
+    void install(Install install) {
+        password(install.password());
+    }
+
+    @Receive
+    void jam(Jam jam) {
+        JAM.get().run();
+    }
+}

@@ -4,6 +4,7 @@ import { parameter } from "../address.js";
 import { getColumn, path } from "../http.js";
 import { source } from "../live.js";
 import { sum, within } from "../system.js";
+import { ranking, RANKS, rankScale } from "./ranks.js";
 import { Scale } from "./scale.js";
 /** @import {Column, Field, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
@@ -43,11 +44,16 @@ export function population(type) {
         ?? fields.find(field => field.constants) ?? fields.find(field => field.name !== type.key);
     const shown = [parameter("colour") ? chosen("colour") : telling, chosen("x"), chosen("x") && chosen("y")];
     const columns = shown.map((field, at) => field || at === 0 ? column(type, field) : {});
-    const [colour, x, y] = columns.map(({ data }, at) => data && new Scale(shown[at], data));
+    const [plain, x, y] = columns.map(({ data }, at) => data && new Scale(shown[at], data));
+    const rank = RANKS.find(each => each.colour === parameter("colour"));
+    const colour = rank && plain ? rankScale(rank, ranking(rank, type.name).data?.instances, plain.column) : plain;
     const matches = parameter("where") ? column(type, undefined, parameter("where")).data : undefined;
     const read = [...new Set([...columns.map(({ data }) => data), matches])].filter(data => data !== undefined);
     return {
         fields, shown, colour, x, y, matches,
+        colouring: rank?.colour ?? shown[0]?.name ?? "-",
+        colourings: [["-", "none"], ...RANKS.map(each => [each.colour, `${each.route} instances`]),
+            ...fields.map(field => field.name)],
         problem: columns.find(each => each.problem)?.problem,
         seconds: colour && secondsBetween(colour.column),
         cost: sum(read, data => data.sweepMillis / 1000 / secondsBetween(data)),

@@ -80,25 +80,31 @@ export function sorted(column, by, aspect) {
 }
 
 /** At two fields. Instances with the same bytes are scattered over the area that these stand for, so a crowd looks
- * dense. Where two meet, a match lies on top.
- * @param {Column} column @param {Scale} x @param {Scale} y @param {number} aspect @param {Uint8Array} [matches] */
-export function plotted(column, x, y, aspect, matches) {
+ * dense. Where two meet, a match lies on top, and a marked instance on top of that.
+ * @param {Column} column @param {Scale} x @param {Scale} y @param {number} aspect @param {Uint8Array} [matches]
+ * @param {number[]} marked the most important first */
+export function plotted(column, x, y, aspect, matches, marked = []) {
     const width = Math.max(128, Math.min(765, widthFor(instancesOf(column), aspect)));
     const height = Math.ceil(width / aspect);
     const grid = emptyGrid(width, height);
     const [xs, ys] = [aligned(x.column, column), aligned(y.column, column)];
     const [across, up] = [x.spread(), y.spread()];
-    for (let index = 0; index < xs.length; index++) {
+    /** @param {number} index @param {boolean} onTop */
+    const place = (index, onTop) => {
         if (column.bytes[index] && xs[index] && ys[index]) {
             const mixed = Math.imul(index + 1, 0x9E3779B1);
             const hash = Math.imul(mixed ^ mixed >>> 15, 0x85EBCA6B);
             const left = Math.floor(width * (across.starts[xs[index]] + (hash >>> 16) / 65536 / across.steps));
             const above = Math.floor(height * (up.starts[ys[index]] + (hash & 65535) / 65536 / up.steps));
             const cell = (height - 1 - above) * width + left;
-            if (grid.cells[cell] === EMPTY || matches?.[index] === MATCH) {
+            if (grid.cells[cell] === EMPTY || onTop) {
                 grid.cells[cell] = index;
             }
         }
+    };
+    for (let index = 0; index < xs.length; index++) {
+        place(index, matches?.[index] === MATCH);
     }
+    marked.toReversed().forEach(index => place(index, true));
     return grid;
 }

@@ -12,6 +12,8 @@ import { aligned, indexOf, slotAt } from "./slots.js";
 const MOST_RINGS = 200;
 const LARGEST_CELL = 48;
 const CLICK_DISTANCE = 4;
+/** The radius of the dot of a marked instance with the lowest and with the highest colour. */
+const [SMALLEST_DOT, LARGEST_DOT] = [2, 9];
 
 /** As ImageData has it on a little-endian machine. @param {number[]} colour */
 const pixel = ([red, green, blue], alpha = 255) => alpha << 24 | blue << 16 | green << 8 | red;
@@ -21,6 +23,20 @@ const contextOf = canvas => /** @type {CanvasRenderingContext2D} */ (canvas.getC
 
 /** @param {Scene} [scene] */
 const columnsOf = scene => [scene?.colour.column, scene?.x?.column, scene?.y?.column, scene?.matches];
+
+/** @param {Scale} scale @param {Grid} grid */
+function dotsOf(scale, { cells }) {
+    const { bytes } = scale.column;
+    const dots = [];
+    for (let cell = 0; scale.marked.length > 0 && cell < cells.length; cell++) {
+        const byte = cells[cell] === EMPTY ? 0 : bytes[cells[cell]];
+        if (byte > 1) {
+            const radius = SMALLEST_DOT + (LARGEST_DOT - SMALLEST_DOT) * byte / 255;
+            dots.push({ cell, radius, colour: css(scale.colour(byte)) });
+        }
+    }
+    return dots.sort((a, b) => a.radius - b.radius);
+}
 
 /** Fires "pick" with the domain and slot of an instance. */
 class Picture extends HTMLElement {
@@ -34,6 +50,8 @@ class Picture extends HTMLElement {
     #grid = { width: 1, height: 1, cells: Int32Array.of(EMPTY), bands: [] };
     /** @type {number[]} */
     #ringed = [];
+    /** The most important last, so that it lies on top. @type {{cell: number, radius: number, colour: string}[]} */
+    #dots = [];
     #selected = EMPTY;
     #cursor = EMPTY;
     /** The visible part; left and top are fractions of the grid. */
@@ -82,11 +100,12 @@ class Picture extends HTMLElement {
         const { column } = colour;
         const matches = this.#scene.matches && aligned(this.#scene.matches, column);
         const aspect = this.clientWidth / this.clientHeight;
-        this.#grid = x && y ? plotted(column, x, y, aspect, matches)
+        this.#grid = x && y ? plotted(column, x, y, aspect, matches, colour.marked)
             : x ? sorted(column, x, aspect) : bySlot(column, aspect);
         const index = selected ? indexOf(column, selected) : undefined;
         this.#selected = index === undefined ? EMPTY : this.#grid.cells.indexOf(index);
         this.#colour(colour, matches);
+        this.#dots = dotsOf(colour, this.#grid);
         this.#paint();
         this.#canvas.ariaLabel = `${format.instances(instancesOf(column))} of ${type}. Arrows move the cursor,`
             + " Enter opens an instance, plus and minus zoom, 0 shows all.";
@@ -148,6 +167,12 @@ class Picture extends HTMLElement {
                 context.clearRect(0, Math.round(at), clientWidth, gap);
             }
         }
+        for (const { cell, radius, colour } of this.#dots.filter(dot => 2 * dot.radius > dx)) {
+            context.beginPath();
+            context.arc(x + (cell % width + 0.5) * dx, y + (Math.floor(cell / width) + 0.5) * dy, radius, 0, 2 * Math.PI);
+            Object.assign(context, { strokeStyle: "#000", lineWidth: 2 }).stroke();
+            Object.assign(context, { fillStyle: colour }).fill();
+        }
         if (dx < 7) {
             this.#ringed.forEach(cell => this.#ring(cell, css(MATCH_COLOUR), 3));
         }
@@ -184,7 +209,8 @@ class Picture extends HTMLElement {
         const distance = cell => Math.hypot(cell % width - column, Math.floor(cell / width) - row);
         const near = offsets.flatMap(down => offsets.map(right => (row + down) * width + column + right))
             .filter(cell => cells[cell] >= 0 && distance(cell) <= reach).sort((a, b) => distance(a) - distance(b));
-        return near.find(cell => this.#ringed.includes(cell)) ?? near[0] ?? EMPTY;
+        const dot = this.#dots.findLast(({ cell, radius }) => distance(cell) * dx <= radius);
+        return dot?.cell ?? near.find(cell => this.#ringed.includes(cell)) ?? near[0] ?? EMPTY;
     }
 
     /** @param {number} cell */
@@ -197,9 +223,8 @@ class Picture extends HTMLElement {
         this.#cursor = cell;
         const at = this.#instanceAt(cell);
         const scale = this.#scene?.colour;
-        this.#readout.textContent = at && scale ? [at.machine, `slot ${at.slot}`, scale.field
-            && `${scale.field.name} ${scale.reading(scale.column.bytes[at.index])}`,
-        ].filter(Boolean).join(" · ") : "";
+        this.#readout.textContent = at && scale ? [at.machine, `slot ${at.slot}`, scale.readout(at.index)]
+            .filter(Boolean).join(" · ") : "";
         this.#paint();
     }
 

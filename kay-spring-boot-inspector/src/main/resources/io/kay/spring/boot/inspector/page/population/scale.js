@@ -30,6 +30,9 @@ export class Scale {
         /** The places that the values of a decimal have, which a column does not tell. */
         this.places = 0;
         this.isTime = /INSTANT|ALARM|DATE/.test(field?.kind ?? "");
+        /** The indexes of the few instances that are drawn larger than a pixel, the most important first.
+         * @type {number[]} */
+        this.marked = [];
     }
 
     /** @param {number} byte also with a fraction */
@@ -56,9 +59,11 @@ export class Scale {
         return (!this.isOpen(byte) ? "" : byte === 1 ? "≤ " : "≥ ") + this.text(this.value(byte));
     }
 
-    /** What a byte says of one instance, after the name of the field. @param {number} byte */
-    reading(byte) {
-        return (this.categories ? "= " : this.isOpen(byte) ? "" : "≈ ") + this.label(byte);
+    /** What the colour says of one instance. @param {number} index */
+    readout(index) {
+        const byte = this.column.bytes[index];
+        return this.field
+            && `${this.field.name} ${this.categories ? "= " : this.isOpen(byte) ? "" : "≈ "}${this.label(byte)}`;
     }
 
     /** @param {number} value */

@@ -14,6 +14,7 @@ import { watched } from "../watch.js";
 import { distributionCard, groupsCard } from "./distribution.js";
 import { findForm, isSearch, matchesCard, placesOf } from "./find.js";
 import { instancePanel } from "./instance.js";
+import { ranksCard } from "./ranks.js";
 /** @import {Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {Population} from "../population/columns.js" */
@@ -38,6 +39,7 @@ export function typeView(name) {
                 <div class="search">${openForm(type)}${findForm(type)}</div>
                 ${isSearch() ? matchesCard(type) : nothing}
                 ${populationCard(type, all, watch?.data?.id)}
+                ${all.colour && ranksCard(name)}
                 <div class="pair">${distributionCard(all)}${all.colour && groupsCard(type)}</div>
                 ${isSearch() ? nothing : matchesCard(type)}
             </div>
@@ -60,11 +62,12 @@ function openForm({ name, key }) {
 }
 
 /** @param {Type} type @param {Population} all @param {string} [selected] */
-function populationCard({ name }, { fields, shown, colour, x, y, matches, problem, seconds, cost }, selected) {
+function populationCard({ name }, all, selected) {
+    const { fields, shown, colouring, colourings, colour, x, y, matches, problem, seconds, cost } = all;
     const names = fields.map(field => field.name);
-    const tools = names.length === 0 ? nothing : html`
-        ${select("colour", "colour", shown[0]?.name ?? "-", [["-", "none"], ...names])}
-        ${select("across", "x", shown[1]?.name ?? "", [["", "by slot"], ...names])}
+    const tools = html`
+        ${select("colour", "colour", colouring, colourings)}
+        ${names.length ? select("across", "x", shown[1]?.name ?? "", [["", "by slot"], ...names]) : nothing}
         ${shown[1] ? select("up", "y", shown[2]?.name ?? "", [["", "none"], ...names]) : nothing}`;
     /** An instance may have died since the picture. @param {CustomEvent<{domain: number, slot: number}>} event */
     const pick = ({ detail }) => getJson(path([...within(detail.domain), "types", name, "slots", detail.slot]))

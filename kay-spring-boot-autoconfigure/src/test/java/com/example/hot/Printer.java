@@ -10,8 +10,9 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.hidden.Hidden;
 
-/** Has a key of two parts, a secret, and a handler that can hang. */
+/** Has a key of two parts, secrets, and a handler that can hang. */
 @ActorType
 public abstract class Printer implements Actor<Printer> {
 
@@ -20,7 +21,7 @@ public abstract class Printer implements Actor<Printer> {
 
     public record Place(int floor, int room) {}
 
-    public record Install(@Key Place place, String password) implements KeyedSpawning<Printer> {}
+    public record Install(@Key Place place, @Hidden String password) implements KeyedSpawning<Printer> {}
 
     public record Jam() implements Message<Printer> {}
 
@@ -33,9 +34,15 @@ public abstract class Printer implements Actor<Printer> {
 
     protected abstract void password(String text);
 
+    @Hidden
+    protected abstract String token();
+
+    protected abstract void token(String text);
+
     @Spawn
     void install(Install install) {
         password(install.password());
+        token(install.password());
     }
 
     @Receive

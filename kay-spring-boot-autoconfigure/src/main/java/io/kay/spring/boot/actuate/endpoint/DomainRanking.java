@@ -194,13 +194,23 @@ final class DomainRanking {
 
     /** A key is masked with its field, or with any part of that. */
     private @Nullable Object key(TypeView type, String key) {
-        boolean masked = maskedKeys.computeIfAbsent(type.name(),
-                name -> new FieldMasks(instances, name, show).byName()
-                        .stream()
-                        .anyMatch(field -> field.equals(type.key()) || field.startsWith(type.key() + ".")));
+        boolean masked = maskedKeys.computeIfAbsent(type.name(), _ -> isKeyMasked(type));
         StateSanitizer sanitizer = instances.sanitizer().whole(); // a key has at most 4 KiB
         return masked || sanitizer.changes(type.name() + "." + type.key(), key) ? SanitizableData.SANITIZED_VALUE
                 : sanitizer.sanitize(type.name() + ".key", key, show);
+    }
+
+    /** Also if the instances by which masks are found cannot be read in time. */
+    private boolean isKeyMasked(TypeView type) {
+        InstanceOperations briefly = new InstanceOperations(instances.system(), instances.inspector(), instances.keys(),
+                instances.sanitizer(), new Waiting(PARTITION_TIMEOUT));
+        try {
+            return new FieldMasks(briefly, type.name(), show).all()
+                    .stream()
+                    .anyMatch(field -> field.equals(type.key()) || field.startsWith(type.key() + "."));
+        } catch (KayEndpointException _) {
+            return true;
+        }
     }
 
     private RowReader reader(TypeView type) {

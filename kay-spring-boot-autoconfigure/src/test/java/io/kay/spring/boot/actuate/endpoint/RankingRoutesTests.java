@@ -102,7 +102,7 @@ class RankingRoutesTests {
     }
 
     @Test
-    void theLargestIsListedButNeitherTheSizeOfAMaskedFieldNorAMaskedPartOfAKey() throws Exception {
+    void theLargestIsListedButNeitherTheSizeOfAMaskedOrHiddenFieldNorAMaskedPartOfAKey() throws Exception {
         system.send(build(CITY, "large", 1), new Safe.Fill("x".repeat(10_000), 1, Map.of()));
         system.findOrSpawn(new Printer.Install(new Printer.Place(2, 987_654), "p".repeat(50_000))).join();
         system.findOrSpawn(new Printer.Install(new Printer.Place(3, 987_654), "p")).join();
@@ -113,7 +113,7 @@ class RankingRoutesTests {
 
             assertThat(largest.path("key").asString()).isEqualTo("large");
             assertThat(largest.get("value").asInt()).isBetween(20_000, 30_000);
-            assertThat(printers.at("/types/0/masked").toString()).isEqualTo("[\"password\"]");
+            assertThat(printers.at("/types/0/masked").toString()).isEqualTo("[\"password\",\"token\"]");
             assertThat(printers.get("instances")).hasSizeGreaterThan(1).allSatisfy(row -> {
                 assertThat(row.get("value")).isEqualTo(printers.at("/instances/0/value"));
                 assertThat(row.path("key").asString()).isEqualTo("******");

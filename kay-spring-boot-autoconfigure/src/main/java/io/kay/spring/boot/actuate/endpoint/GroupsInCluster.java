@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 import io.kay.cluster.ClusterDomain;
@@ -76,8 +77,7 @@ final class GroupsInCluster {
         Map<Integer, CompletableFuture<OperationResponseBody>> asked = new LinkedHashMap<>();
         for (int domain : request.seen().marks().keySet()) {
             asked.put(domain, CompletableFuture.supplyAsync(() -> repair.apply(domain), Thread::startVirtualThread)
-                    .exceptionally(failure -> ProblemDescriptor.of(KayEndpointException.unavailable(
-                            "It has failed with " + failure.getCause().getClass().getName()))));
+                    .exceptionally(failure -> failed(domain, failure)));
         }
         return asked.entrySet().stream().map(part -> switch (part.getValue().join()) {
             case RepairedDescriptor own -> own;
@@ -85,5 +85,12 @@ final class GroupsInCluster {
                     new Unanswered(part.getKey(), machines.get(part.getKey()), reason(problem.detail())));
             case OperationResponseBody view -> Json.MAPPER.convertValue(view, RepairedDescriptor.class);
         }).reduce(RepairedDescriptor.nothing(request.action()), RepairedDescriptor::plus);
+    }
+
+    /** The other domains have done their part, and the answer must say so. */
+    private static ProblemDescriptor failed(int domain, Throwable failure) {
+        LoggerFactory.getLogger(GroupsInCluster.class)
+                .error("The repair of a group in domain {} failed", domain, failure);
+        return ProblemDescriptor.of(KayEndpointException.unavailable("It has failed; see the log"));
     }
 }

@@ -76,8 +76,10 @@ class RepairViewTests extends InBrowser {
     }
 
     private static void choose(String cause, String card) {
-        browser.activate(cause);
-        browser.sees(card(card), cause);
+        eventually(() -> { // the rows move up when a repaired group leaves the list
+            browser.activate(cause);
+            assertThat(browser.text(card(card))).contains(cause);
+        });
         browser.sees("main", HOSTILE);
         assertThat(browser.script("return document.querySelector('#injected')")).isNull();
     }

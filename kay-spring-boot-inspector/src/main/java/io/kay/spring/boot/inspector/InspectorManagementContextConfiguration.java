@@ -3,6 +3,7 @@ package io.kay.spring.boot.inspector;
 import java.io.IOException;
 
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -21,9 +22,11 @@ class InspectorManagementContextConfiguration {
     private static final int BEFORE_ACTUATOR = -101;
 
     @Bean
-    PageFiles kayInspectorFiles(KayInspectorEndpoint endpoint, KayInspectorProperties properties) throws IOException {
+    PageFiles kayInspectorFiles(KayInspectorEndpoint endpoint, KayInspectorProperties properties, BeanFactory beans)
+            throws IOException {
         LoggerFactory.getLogger(KayInspectorEndpoint.class).info("The inspector is at {}", endpoint.path());
-        return new PageFiles(endpoint.path(), properties.frameAncestors(), endpoint.eventsAddress());
+        return new PageFiles(endpoint.path(), properties.frameAncestors(),
+                endpoint.eventsAddress(beans.containsBean("kayEventsOverview")));
     }
 
     @Configuration(proxyBeanMethods = false)

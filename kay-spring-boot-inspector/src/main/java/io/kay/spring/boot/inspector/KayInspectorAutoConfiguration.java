@@ -1,6 +1,5 @@
 package io.kay.spring.boot.inspector;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
@@ -28,8 +27,7 @@ public final class KayInspectorAutoConfiguration {
 
     @Bean
     KayInspectorEndpoint kayInspectorEndpoint(ObjectProvider<PathMappedEndpoints> paths, EndpointAccessResolver access,
-            Environment environment, BeanFactory beans) {
-        return new KayInspectorEndpoint(paths::getObject, access, environment.getProperty("spring.application.name"),
-                beans.containsBean("kayEventsOverview"));
+            Environment environment) {
+        return new KayInspectorEndpoint(paths::getObject, access, environment.getProperty("spring.application.name"));
     }
 }

@@ -31,11 +31,9 @@ public class KayInspectorEndpoint {
     private final Supplier<PathMappedEndpoints> paths;
     private final EndpointAccessResolver access;
     private final @Nullable String application;
-    private final boolean hasEvents;
 
     KayInspectorEndpoint(Supplier<PathMappedEndpoints> paths, EndpointAccessResolver access,
-            @Nullable String application, boolean hasEvents) {
-        this.hasEvents = hasEvents;
+            @Nullable String application) {
         this.paths = paths;
         this.access = access;
         this.application = application;
@@ -68,7 +66,7 @@ public class KayInspectorEndpoint {
     }
 
     /** The address of {@code kayevents} from below {@code kay}; {@code unexposed}; or empty without kay-events. */
-    String eventsAddress() {
+    String eventsAddress(boolean hasEvents) {
         return paths.get().getRootPath(EVENTS) != null ? address(DATA, EVENTS) : hasEvents ? "unexposed" : "";
     }
 

@@ -17,8 +17,8 @@ public final class ImportException extends RuntimeException {
         CONFLICT,
         /** A panic, a timeout, an interrupt or the end of the system has stopped it. Some rows may be born. */
         STOPPED,
-        /** {@link ImportResult#orThrow} has found errors. */
-        ERRORS
+        /** {@link ImportResult#orThrow} has found problems. */
+        PROBLEMS
     }
 
     /** Why there is no result. */

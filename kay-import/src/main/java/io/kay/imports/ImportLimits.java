@@ -5,18 +5,18 @@ package io.kay.imports;
  *
  * @param maxBytes its size
  * @param maxRows the number of its rows
- * @param maxErrors how many errors a result lists; it counts all
+ * @param maxProblems how many problems a result lists; it counts all
  */
-public record ImportLimits(long maxBytes, long maxRows, int maxErrors) {
+public record ImportLimits(long maxBytes, int maxRows, int maxProblems) {
 
-    /** 2 GiB, 20 million rows and 100 errors. */
+    /** 2 GiB, 20 million rows and 100 problems. */
     public static final ImportLimits DEFAULT = new ImportLimits(2L << 30, 20_000_000, 100);
 
     /** Checks that each limit is 1 or more. */
     public ImportLimits {
         requirePositive("maxBytes", maxBytes);
         requirePositive("maxRows", maxRows);
-        requirePositive("maxErrors", maxErrors);
+        requirePositive("maxProblems", maxProblems);
     }
 
     private static void requirePositive(String name, long value) {

@@ -1,18 +1,29 @@
 package io.kay.imports;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
+
+import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
+import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.dispatch.Dependencies;
+import io.kay.engine.ActorSystemBuilder;
 
 /** Imports CSV and JSON Lines as births. A Spring application has it as a bean. Any thread may use it, but no handler. */
 public final class Imports {
 
-    private final ActorSystem system;
+    private final Supplier<ActorSystem> system;
     private final ImportLimits limits;
+    private final SingletonSupplier<BirthTypes> births;
 
-    private Imports(ActorSystem system, ImportLimits limits) {
+    /** It looks the system up late, so that a bean which actors depend on may have it. */
+    Imports(Supplier<ActorSystem> system, ImportLimits limits) {
         this.system = system;
         this.limits = limits;
+        this.births = SingletonSupplier.of(() -> new BirthTypes(
+                system.get().types().stream().map(type -> ActorTypeDefinitions.of(type.type())).toList()));
     }
 
     /**
@@ -31,7 +42,25 @@ public final class Imports {
      * @param limits the largest file
      */
     public static Imports of(ActorSystem system, ImportLimits limits) {
-        return new Imports(system, limits);
+        return new Imports(() -> system, limits);
+    }
+
+    /**
+     * Adds the actor type that keeps the records of imports, and waits for their commit. A Spring application does that
+     * by itself.
+     *
+     * @param builder of the system
+     */
+    public static void addTo(ActorSystemBuilder builder) {
+        if (builder.actorTypes().stream().anyMatch(type -> type.type() == Batch.class)) {
+            return;
+        }
+        builder.actorType(ActorTypeDefinitions.of(Batch.class), new Dependencies() {
+            @Override
+            public <T> T get(int index, Class<T> parameter) { // the builder has all its types by then
+                return parameter.cast(new BirthTypes(builder.actorTypes()));
+            }
+        });
     }
 
     /**
@@ -41,12 +70,22 @@ public final class Imports {
      * @throws IllegalArgumentException if no actor type of the system is born from it
      */
     public Import of(Class<? extends Record> birth) {
-        return new Import();
+        BirthType type = births.obtain().named(birth.getName());
+        if (type == null) {
+            throw new IllegalArgumentException(birth.getName() + " spawns no actor type of this system; use one of "
+                    + births().stream().map(Class::getName).toList());
+        }
+        return new Import(new Plan(system, limits, type));
     }
 
     /** {@return the births of the application's actor types, sorted by name} */
     public List<Class<? extends Record>> births() {
-        throw new UnsupportedOperationException(system.toString());
+        return births.obtain()
+                .all()
+                .stream()
+                .<Class<? extends Record>>map(BirthType::record)
+                .sorted(Comparator.comparing(Class::getName))
+                .toList();
     }
 
     /** {@return the largest file} */

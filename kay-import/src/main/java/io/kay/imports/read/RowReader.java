@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a file of CSV or JSON Lines, which it tells apart by their content. One thread uses it, and the caller
- * closes the stream. What a row becomes depends on the row, the header and the options, and never on other rows.
+ * closes the stream. What a value means depends on its row, the header and the options, and never on its place.
  */
 public interface RowReader<B> {
 
@@ -19,7 +19,7 @@ public interface RowReader<B> {
      * @throws IllegalArgumentException if the class is no record, or an option names a component that it lacks
      */
     static <B> RowReader<B> open(InputStream in, Class<B> birth, ReadOptions options) throws IOException {
-        throw new UnsupportedOperationException();
+        return Formats.open(in, new Births<>(birth, options));
     }
 
     /**

@@ -1,0 +1,56 @@
+package io.kay.imports.read;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.kay.Id;
+
+/** Makes the births of one file from cells, whatever its format. */
+final class Births<B> {
+
+    final ReadOptions options;
+    final Numbers numbers;
+    final Columns columns;
+    final RecordShape shape;
+
+    private final Class<B> type;
+    private final Consumer<Object> keyCheck;
+    private final List<BadValue> failures = new ArrayList<>();
+
+    Births(Class<B> type, ReadOptions options) {
+        this.type = type;
+        this.options = options;
+        this.numbers = new Numbers(options.decimalSign());
+        this.columns = new Columns(options);
+        this.shape = new Shapes(numbers, new Times(options.dateOrder(), options.zone()), columns).ofBirth(type);
+        this.keyCheck = Shapes.keyCheck(type);
+        columns.requireTargets(shape);
+    }
+
+    /** Whether the first column of an export would give its ids to a component that is no id, and nobody asked for it. */
+    boolean mistakesIds(Binding binding) {
+        Shape first = binding.shapeOf(0);
+        return first != null && !(first instanceof Shape.Word word && word.type == Id.class)
+                && !columns.renames(shape, binding.names.getFirst(), binding.names);
+    }
+
+    Row<B> row(long line, Binding binding, List<?> cells) {
+        failures.clear();
+        Object birth = binding.read(cells, failures);
+        numbers.requireOneSign(line);
+        if (birth == null) {
+            return failed(line, failures);
+        }
+        try {
+            keyCheck.accept(birth);
+            return new Row<>(line, type.cast(birth), List.of());
+        } catch (BadValue bad) {
+            return failed(line, List.of(bad));
+        }
+    }
+
+    Row<B> failed(long line, List<BadValue> reasons) {
+        return new Row<>(line, null, reasons.stream().map(bad -> bad.at(line)).toList());
+    }
+}

@@ -1,0 +1,343 @@
+package io.kay.imports.read;
+
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/** Makes the values of one component, of a cell or of JSON. {@link Shapes} finds it for a type. */
+abstract class Shape {
+
+    /** What an export has in place of a value that its reader may not see. */
+    private static final String MASK = "******";
+
+    /** Whether its text may hold a hidden value, and so must not be shown. */
+    final boolean secret;
+
+    Shape(boolean secret) {
+        this.secret = secret;
+    }
+
+    abstract Object readCell(String cell);
+
+    abstract Object readJson(Json json);
+
+    /** Whether an empty cell is a value. */
+    boolean mayBeEmpty() {
+        return false;
+    }
+
+    final Object ofCell(String cell) {
+        requireUnmasked(cell);
+        return readCell(cell);
+    }
+
+    final Object ofJson(Json json) {
+        if (json instanceof Json.Text(String text)) {
+            requireUnmasked(text);
+        }
+        return readJson(json);
+    }
+
+    private static void requireUnmasked(String text) {
+        if (text.equals(MASK)) {
+            throw new BadValue("is masked, so the file does not have the value",
+                    "fill it in, or export again as a user who may see it");
+        }
+    }
+
+    /** Adds the value to a problem, if it may be shown. */
+    final BadValue about(String text, BadValue bad) {
+        return secret ? bad : bad.of(text);
+    }
+
+    static BadValue unexpected(Json json, String expected) {
+        return json == Json.Literal.NULL ? new BadValue("is null", "fill it in, or declare the component as Optional")
+                : new BadValue("is " + switch (json) {
+                    case Json.Text _ -> "a text";
+                    case Json.Digits _ -> "a number";
+                    case Json.Elements _ -> "a list";
+                    case Json.Members _ -> "an object";
+                    case Json.Literal _ -> "true or false";
+                } + " in JSON", "write " + expected);
+    }
+
+    /** A cell that holds a list, a map or a record. */
+    final Json parsed(String cell, String example) {
+        String text = Names.trim(cell);
+        if (!text.startsWith("[") && !text.startsWith("{")) {
+            throw about(cell, new BadValue(text.isEmpty() ? "is empty" : "is not JSON", "write it as " + example));
+        }
+        try {
+            return Json.parse(text);
+        } catch (BadValue bad) {
+            throw about(cell, bad);
+        }
+    }
+
+    /** A {@code String} or a {@code char}, taken as it stands. */
+    static final class Text extends Shape {
+
+        private final int maxLength;
+        private final boolean single;
+
+        Text(boolean secret, int maxLength, boolean single) {
+            super(secret);
+            this.maxLength = maxLength;
+            this.single = single;
+        }
+
+        @Override
+        boolean mayBeEmpty() {
+            return !single;
+        }
+
+        @Override
+        Object readCell(String cell) {
+            if (single && cell.length() != 1) {
+                throw about(cell, new BadValue("is not one character", "write one, and a blank in quotes"));
+            }
+            if (cell.length() > maxLength) {
+                throw about(cell, new BadValue("has more than " + maxLength + " characters", "shorten it"));
+            }
+            return single ? (Object) cell.charAt(0) : cell;
+        }
+
+        @Override
+        Object readJson(Json json) {
+            return switch (json) {
+                case Json.Text(String text) -> readCell(text);
+                case Json.Digits(String text) when text.chars().allMatch(Character::isDigit) -> readCell(text);
+                default -> throw unexpected(json, "a text in quotes");
+            };
+        }
+    }
+
+    /** A number, a time or another value that is one word. */
+    static final class Word extends Shape {
+
+        /** Its boxed class. */
+        final Class<?> type;
+        private final Function<String, Object> ofText;
+        /** For a number of JSON, whose decimal sign is certain. */
+        private final Function<String, Object> ofDigits;
+        private final @Nullable Object empty;
+
+        Word(boolean secret, Class<?> type, Function<String, Object> ofText, Function<String, Object> ofDigits,
+                @Nullable Object empty) {
+            super(secret);
+            this.type = type;
+            this.ofText = ofText;
+            this.ofDigits = ofDigits;
+            this.empty = empty;
+        }
+
+        @Override
+        boolean mayBeEmpty() {
+            return empty != null;
+        }
+
+        @Override
+        Object readCell(String cell) {
+            String text = Names.trim(cell);
+            if (!text.isEmpty()) {
+                return read(ofText, text);
+            }
+            if (empty == null) {
+                throw new BadValue("is empty", "fill it in, or declare the component as Optional");
+            }
+            return empty;
+        }
+
+        private Object read(Function<String, Object> reading, String text) {
+            try {
+                if (text.length() > Limits.VALUE_CHARS && type != byte[].class) {
+                    throw new BadValue("has more than 1,000 characters", "shorten it");
+                }
+                return reading.apply(text);
+            } catch (BadValue bad) {
+                throw about(text, bad);
+            }
+        }
+
+        @Override
+        Object readJson(Json json) {
+            return switch (json) {
+                case Json.Text(String text) -> readCell(text);
+                case Json.Digits(String text) when type != byte[].class -> read(ofDigits, text);
+                case Json.Literal literal when literal != Json.Literal.NULL && type == Boolean.class ->
+                    literal == Json.Literal.TRUE;
+                case Json.Literal literal when literal == Json.Literal.NULL && empty != null -> empty;
+                case Json.Elements elements when type == byte[].class -> bytes(elements);
+                default -> throw unexpected(json, "a value of the type " + type.getSimpleName());
+            };
+        }
+
+        private static byte[] bytes(Json.Elements elements) {
+            byte[] bytes = new byte[elements.values().size()];
+            for (int i = 0; i < bytes.length; i++) {
+                if (!(elements.values().get(i) instanceof Json.Digits(String text))) {
+                    throw unexpected(elements, "bytes as Base64");
+                }
+                bytes[i] = (byte) Numbers.whole(text, Byte.MIN_VALUE, 0xFF);
+            }
+            return bytes;
+        }
+    }
+
+    /** An {@code Optional} or a {@code KeyAddress}, which a file writes as what is inside. */
+    static final class Wrapper extends Shape {
+
+        final Shape inner;
+        final UnaryOperator<Object> wrap;
+        /** The value of an empty cell; null if the inner shape reads that too. */
+        final @Nullable Object empty;
+
+        Wrapper(Shape inner, UnaryOperator<Object> wrap, @Nullable Object empty) {
+            super(inner.secret);
+            this.inner = inner;
+            this.wrap = wrap;
+            this.empty = empty;
+        }
+
+        static Wrapper optional(Shape inner) {
+            return new Wrapper(inner, Optional::of, Optional.empty());
+        }
+
+        @Override
+        boolean mayBeEmpty() {
+            return empty != null || inner.mayBeEmpty();
+        }
+
+        @Override
+        Object readCell(String cell) {
+            return empty != null && cell.isEmpty() ? empty : wrap.apply(inner.readCell(cell));
+        }
+
+        @Override
+        Object readJson(Json json) {
+            boolean none = json == Json.Literal.NULL
+                    || (json instanceof Json.Text(String text) && text.isEmpty() && !(inner instanceof Text));
+            return empty != null && none ? empty : wrap.apply(inner.readJson(json));
+        }
+    }
+
+    /** A {@code List} or an array. */
+    static final class Sequence extends Shape {
+
+        /** An element of an array of PostgreSQL, such as {@code {a,"b c"}}, with the sign after it. */
+        private static final Pattern ELEMENT =
+                Pattern.compile("(?s)\\G(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^\"\\\\{},]++))(?:,(?=.)|}\\z)");
+
+        private final Shape element;
+        private final @Nullable Class<?> arrayOf;
+
+        Sequence(Shape element, @Nullable Class<?> arrayOf) {
+            super(element.secret);
+            this.element = element;
+            this.arrayOf = arrayOf;
+        }
+
+        @Override
+        boolean mayBeEmpty() {
+            return true;
+        }
+
+        @Override
+        Object readCell(String cell) {
+            return readJson(cell.isEmpty() || cell.equals("{}") ? new Json.Elements(List.of())
+                    : cell.startsWith("{") ? postgresArray(cell) : parsed(cell, "[1, 2] or [\"a\", \"b\"]"));
+        }
+
+        private Json postgresArray(String cell) {
+            List<Json> values = new ArrayList<>();
+            Matcher found = ELEMENT.matcher(cell).region(1, cell.length());
+            int end = 0;
+            while (found.find()) {
+                String bare = found.group(2);
+                values.add(bare == null ? new Json.Text(found.group(1).replaceAll("(?s)\\\\(.)", "$1"))
+                        : bare.toUpperCase(Locale.ROOT).equals("NULL") ? Json.Literal.NULL
+                                : new Json.Text(Names.trim(bare)));
+                end = found.end();
+            }
+            if (end < cell.length()) {
+                throw about(cell, new BadValue("is not a list", "write it as [1, 2] or [\"a\", \"b\"]"));
+            }
+            return new Json.Elements(values);
+        }
+
+        @Override
+        Object readJson(Json json) {
+            if (!(json instanceof Json.Elements(List<Json> values))) {
+                throw unexpected(json, "a list, as [1, 2]");
+            }
+            List<Object> list = new ArrayList<>(values.size());
+            for (Json value : values) {
+                try {
+                    list.add(element.ofJson(value));
+                } catch (BadValue bad) {
+                    throw bad.in("[" + list.size() + "]");
+                }
+            }
+            if (arrayOf == null) {
+                return List.copyOf(list);
+            }
+            Object array = Array.newInstance(arrayOf, list.size());
+            for (int i = 0; i < list.size(); i++) {
+                Array.set(array, i, list.get(i));
+            }
+            return array;
+        }
+    }
+
+    /** A {@code Map}. A problem gives the place of an entry and not its key, which is data. */
+    static final class Mapping extends Shape {
+
+        private final Shape key;
+        private final Shape value;
+
+        Mapping(Shape key, Shape value) {
+            super(key.secret || value.secret);
+            this.key = key;
+            this.value = value;
+        }
+
+        @Override
+        boolean mayBeEmpty() {
+            return true;
+        }
+
+        @Override
+        Object readCell(String cell) {
+            return cell.isEmpty() ? Map.of() : readJson(parsed(cell, "{\"a\": 1}"));
+        }
+
+        @Override
+        Object readJson(Json json) {
+            if (!(json instanceof Json.Members(List<String> names, List<Json> values))) {
+                throw unexpected(json, "an object, as {\"a\": 1}");
+            }
+            Map<Object, Object> map = new LinkedHashMap<>();
+            for (int i = 0; i < names.size(); i++) {
+                try {
+                    if (map.put(key.ofCell(names.get(i)), value.ofJson(values.get(i))) != null) {
+                        throw about(names.get(i), new BadValue("is a key that the map has twice", "delete one"));
+                    }
+                } catch (BadValue bad) {
+                    throw bad.in("[" + i + "]");
+                }
+            }
+            return Collections.unmodifiableMap(map);
+        }
+    }
+}

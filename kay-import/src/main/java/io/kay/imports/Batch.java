@@ -251,7 +251,7 @@ abstract class Batch implements Actor<Batch> {
                 flip(confirmed(), row, true);
             }
             case REFUSED, THREW, NOT_SENT -> markTaken(row, settle.hash(), has(confirmed(), row));
-            case PANICKED, IN_DOUBT -> {}
+            case PANICKED, QUEUED, IN_DOUBT -> {}
         }
         List<Waiter> waiting = waiters().get().orElse(List.of());
         for (int i = waiting.size() - 1; i >= 0; i--) {

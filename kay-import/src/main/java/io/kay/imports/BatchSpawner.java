@@ -3,14 +3,15 @@ package io.kay.imports;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystem;
+import io.kay.PanickedException;
 import io.kay.imports.Batch.Failure;
 import io.kay.imports.Batch.Status;
 import io.kay.imports.Batch.Taken;
@@ -134,31 +135,35 @@ final class BatchSpawner implements Spawner {
             tally.born += taken.born();
             tally.existed += taken.existed();
             tally.unconfirmed += taken.unconfirmed();
-            // A panic comes first, as it explains the failures of the other rows.
-            for (Failure failure : taken.failures()
-                    .stream()
-                    .sorted(Comparator.comparing(any -> any.verdict().kind() != Verdict.Kind.PANICKED))
-                    .toList()) {
-                long line = rows.stream().filter(entry -> entry.row() == failure.row()).findFirst().orElseThrow().line();
+            for (Failure failure : taken.failures()) {
                 if (failure.verdict().stops()) {
-                    throw window.stop(line, failure.verdict(), null);
+                    throw window.stop(failure.verdict(), null);
                 }
-                tally.fail(List.of(failure.verdict().problem(line)));
+                tally.fail(List.of(failure.verdict().problem(lineOf(entry -> entry.row() == failure.row()))));
             }
         }
 
         @Override
         public void failed(Throwable failure) {
-            throw window.stop(failure);
+            throw window.stop(Verdict.of(null, failure), failure);
         }
 
+        /** If the panic has paused the batch too, only its evidence tells the row. */
         @Override
-        public long lineOf(byte[] birth) {
-            return rows.stream()
-                    .filter(entry -> Arrays.equals(entry.birth(), birth))
-                    .mapToLong(Entry::line)
-                    .findFirst()
-                    .orElse(0);
+        public long panickedLine(@Nullable Taken taken, @Nullable Throwable failure) {
+            if (failure instanceof PanickedException paused
+                    && plan.birth().record().isInstance(paused.panic().message())) {
+                byte[] birth = encoder.encode(paused.panic().message());
+                return lineOf(entry -> Arrays.equals(entry.birth(), birth));
+            }
+            return taken == null ? 0
+                    : lineOf(entry -> taken.failures()
+                            .stream()
+                            .anyMatch(one -> one.row() == entry.row() && one.verdict().kind() == Verdict.Kind.PANICKED));
+        }
+
+        private long lineOf(Predicate<Entry> which) {
+            return rows.stream().filter(which).mapToLong(Entry::line).findFirst().orElse(0);
         }
     }
 }

@@ -7,6 +7,8 @@ import java.util.function.Supplier;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
+import io.kay.Actors;
+import io.kay.annotation.ActorType;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
@@ -23,7 +25,9 @@ public final class Imports {
         this.system = system;
         this.limits = limits;
         this.births = SingletonSupplier.of(() -> new BirthTypes(
-                system.get().types().stream().map(type -> ActorTypeDefinitions.of(type.type())).toList()));
+                system.get().types().stream().map(Actors::type)
+ .filter(type -> type.isAnnotationPresent(ActorType.class)) // the type of parked messages is not generated
+ .map(ActorTypeDefinitions::of).toList()));
     }
 
     /**

@@ -1,8 +1,9 @@
 package io.kay.imports;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystem;
 import io.kay.KeyedSpawning;
@@ -12,14 +13,12 @@ final class KeySpawner implements Spawner {
 
     private final ActorSystem system;
     private final BirthType type;
-    private final BirthType.Encoder encoder;
     private final Tally tally;
     private final Window window;
 
     KeySpawner(Plan plan, Tally tally) {
         this.system = plan.system().get();
         this.type = plan.birth();
-        this.encoder = type.encoder();
         this.tally = tally;
         this.window = new Window(plan);
     }
@@ -72,14 +71,13 @@ final class KeySpawner implements Spawner {
             switch (verdict.kind()) {
                 case BORN, EXISTED -> tally.existed++;
                 case REFUSED, THREW -> tally.fail(List.of(verdict.problem(line)));
-                case PANICKED, NOT_SENT -> throw window.stop(line, verdict, failure);
-                case IN_DOUBT -> throw window.stop(failure);
+                case PANICKED, QUEUED, NOT_SENT, IN_DOUBT -> throw window.stop(verdict, failure);
             }
         }
 
         @Override
-        public long lineOf(byte[] encoded) {
-            return Arrays.equals(encoder.encode(birth), encoded) ? line : 0;
+        public long panickedLine(@Nullable Object id, @Nullable Throwable failure) {
+            return failure != null && Verdict.of(birth, failure).kind() == Verdict.Kind.PANICKED ? line : 0;
         }
     }
 }

@@ -1,13 +1,17 @@
 package io.kay.imports;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.KayException;
 import io.kay.KeyTakenException;
 import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.failure.HandlerFailedException;
+import io.kay.guard.Text;
 import io.kay.hidden.Hidden;
 import io.kay.imports.read.Shown;
+import io.kay.redact.HiddenValues;
 
 /**
  * What has become of one birth.
@@ -25,13 +29,15 @@ record Verdict(Kind kind, @Hidden String text) {
         BORN, EXISTED, REFUSED, THREW,
         /** Its own handler has panicked. An operator decides whether it is born. */
         PANICKED,
+        /** It waits behind the panic of another message, and is handled when that is resolved. */
+        QUEUED,
         /** The system did not take it, for a reason that concerns the other rows too. */
         NOT_SENT,
         /** It may be born, or not. */
         IN_DOUBT
     }
 
-    static Verdict of(Object birth, Throwable failure) {
+    static Verdict of(@Nullable Object birth, Throwable failure) {
         return switch (failure) {
             case KeyTakenException _ -> EXISTED;
             case RefusedException _ -> of(Kind.REFUSED, birth, failure);
@@ -39,24 +45,27 @@ record Verdict(Kind kind, @Hidden String text) {
                 // Each later row would fail too, and take the last memory from the rest of the application.
                 failed.getCause() instanceof OutOfMemoryError full ? of(Kind.NOT_SENT, birth, full)
                         : of(Kind.THREW, birth, failure);
-            case QueuedBehindPanicException _ -> of(Kind.IN_DOUBT, birth, failure);
+            case QueuedBehindPanicException _ -> of(Kind.QUEUED, birth, failure);
             case PanickedException panicked when panicked.mayTakeEffect() -> of(Kind.PANICKED, birth, failure);
             case KayException known when !known.mayTakeEffect() -> of(Kind.NOT_SENT, birth, failure);
             default -> of(Kind.IN_DOUBT, birth, failure);
         };
     }
 
-    static Verdict of(Kind kind, Object birth, Throwable failure) {
+    static Verdict of(Kind kind, @Nullable Object birth, Throwable failure) {
         return new Verdict(kind, textOf(birth, failure));
     }
 
-    static String textOf(Object birth, Throwable failure) {
-        return Shown.text(HiddenTexts.mask(String.valueOf(failure.getMessage()), birth), TEXT_CHARS);
+    static String textOf(@Nullable Object birth, Throwable failure) {
+        HiddenValues hidden = new HiddenValues();
+        hidden.addRecord(birth);
+        hidden.blankIn(failure);
+        return Shown.text(String.valueOf(Text.message(failure)), TEXT_CHARS);
     }
 
     /** Whether the import cannot go on. */
     boolean stops() {
-        return kind == Kind.PANICKED || kind == Kind.NOT_SENT || kind == Kind.IN_DOUBT;
+        return kind == Kind.PANICKED || kind == Kind.QUEUED || kind == Kind.NOT_SENT || kind == Kind.IN_DOUBT;
     }
 
     ImportProblem problem(long line) {

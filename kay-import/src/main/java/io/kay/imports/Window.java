@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import io.kay.DomainLostException;
 import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.imports.ImportException.Reason;
+import io.kay.redact.HiddenValues;
 
 /**
  * The calls of one run that await their answer. It bounds their rows and bytes, and so the memory of an import. It begins
@@ -41,11 +43,20 @@ final class Window {
         /** Counts its rows, or throws if the import cannot go on. */
         void failed(Throwable failure);
 
-        /** The line of one of its births; 0 if it has no such birth. */
-        long lineOf(byte[] birth);
+        /** The line whose birth has panicked, by the answer or the failure of this call; 0 if there is none. */
+        long panickedLine(@Nullable R answer, @Nullable Throwable failure);
     }
 
-    private record Sent<R>(Call<R> call, CompletableFuture<? extends R> answer, long since, int attempt) {}
+    private record Sent<R>(Call<R> call, CompletableFuture<? extends R> answer, long since, int attempt) {
+
+        long awaitPanickedLine() {
+            try {
+                return call.panickedLine(answer.join(), null);
+            } catch (CompletionException e) {
+                return call.panickedLine(null, e.getCause());
+            }
+        }
+    }
 
     private final Plan plan;
     private final ArrayDeque<Sent<?>> open = new ArrayDeque<>();
@@ -115,27 +126,18 @@ final class Window {
         }
     }
 
-    /** Stops the run because a call has failed. If the birth of a later call has panicked, it names that line. */
-    ImportException stop(Throwable failure) {
-        if (failure instanceof PanickedException paused && plan.birth().record().isInstance(paused.panic().message())) {
-            byte[] birth = plan.birth().encoder().encode(paused.panic().message());
-            long line = open.stream().mapToLong(sent -> sent.call().lineOf(birth)).filter(any -> any > 0).findFirst().orElse(0);
-            if (line > 0) {
-                return panicked(line, new PanickedException(paused.panic()).getMessage(), failure);
-            }
-        }
-        return stopped(plan, failure);
-    }
-
-    /** Stops the run because of the verdict on one row. */
-    ImportException stop(long line, Verdict verdict, @Nullable Throwable cause) {
-        return verdict.kind() == Verdict.Kind.PANICKED ? panicked(line, verdict.text(), cause)
-                : stopped(plan, " at line " + line + ": " + verdict.text(), cause);
-    }
-
-    private ImportException panicked(long line, @Nullable String panic, @Nullable Throwable cause) {
-        return stopped(plan, ", as the birth of line " + line + " has panicked: " + panic
-                + ". Resolve the panic; with the failure policy undo, such a birth costs only its row", cause);
+    /**
+     * Stops the run because of the oldest call. A panic fails the calls before its own too, so it looks for the line
+     * in all that are under way.
+     */
+    ImportException stop(Verdict verdict, @Nullable Throwable cause) {
+        boolean panic = verdict.kind() == Verdict.Kind.PANICKED || verdict.kind() == Verdict.Kind.QUEUED;
+        long line = panic
+                ? open.stream().mapToLong(Sent::awaitPanickedLine).filter(any -> any > 0).findFirst().orElse(0)
+                : 0;
+        return stopped(plan, line == 0 ? ": " + verdict.text()
+                : ", as the birth of line " + line + " has panicked. Resolve the panic; with the failure policy undo,"
+                        + " such a birth costs only its row", cause);
     }
 
     static ImportException stopped(Plan plan, Throwable failure) {
@@ -146,11 +148,11 @@ final class Window {
         return stopped(plan, ", as its thread was interrupted", cause);
     }
 
-    /** The cause of a panic is left out: it is the application's exception, whose text may quote a hidden value. */
+    /** The cause of a panic is the application's exception, whose text may quote a hidden value. */
     private static ImportException stopped(Plan plan, String why, @Nullable Throwable cause) {
         return new ImportException(Reason.STOPPED,
                 "The import " + plan.title() + " has stopped" + why + ". Repeat it to continue; nobody is spawned twice",
-                cause instanceof PanickedException ? null : cause);
+                cause instanceof PanickedException paused ? HiddenValues.loggable(paused) : cause);
     }
 
     static Throwable causeOf(ExecutionException failure) {

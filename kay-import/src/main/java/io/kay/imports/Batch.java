@@ -63,6 +63,7 @@ abstract class Batch implements Actor<Batch> {
      * @param rows their places in the batch
      * @param births the encoded births, one after the other
      */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Take(@Hidden UUID file, @Hidden long checked, String birthClass, String schema, int[] rows,
             @Hidden byte[] births) implements Question<Batch, Taken> {}
 
@@ -76,6 +77,7 @@ abstract class Batch implements Actor<Batch> {
     /** For all batches. Those of other imports answer with an empty list. */
     record Look(String actorType, String name) implements Question<Batch, List<Status>> {}
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Status(int number, @Hidden UUID file, @Hidden long digest, long[] taken, long[] confirmed) {
 
         boolean isTaken(int row) {

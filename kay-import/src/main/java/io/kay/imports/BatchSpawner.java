@@ -23,6 +23,7 @@ final class BatchSpawner implements Spawner {
     /** Of a {@link Batch.Take} without rows and texts, with its key. */
     private static final int ENVELOPE_BYTES = 128;
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Entry(int row, long line, byte[] birth) {}
 
     private final Plan plan;
@@ -159,7 +160,8 @@ final class BatchSpawner implements Spawner {
             return taken == null ? 0
                     : lineOf(entry -> taken.failures()
                             .stream()
-                            .anyMatch(one -> one.row() == entry.row() && one.verdict().kind() == Verdict.Kind.PANICKED));
+                            .anyMatch(
+                                    one -> one.row() == entry.row() && one.verdict().kind() == Verdict.Kind.PANICKED));
         }
 
         private long lineOf(Predicate<Entry> which) {

@@ -72,7 +72,8 @@ public record ImportResult(Outcome outcome, long rows, long born, long existed, 
             case REJECTED -> "Nothing imported: " + problemCount + (problemCount == 1 ? " problem" : " problems")
                     + (rows == 0 ? "" : " in " + all);
             case IMPORTED -> all + ": " + born + " born, " + existed + " existed"
-                    + (unconfirmed == 0 ? "" : " (" + unconfirmed + " of them unconfirmed)") + ", " + failed + " failed";
+                    + (unconfirmed == 0 ? "" : " (" + unconfirmed + " of them unconfirmed)") + ", " + failed
+                    + " failed";
         };
     }
 }

@@ -25,9 +25,13 @@ public final class Imports {
         this.system = system;
         this.limits = limits;
         this.births = SingletonSupplier.of(() -> new BirthTypes(
-                system.get().types().stream().map(Actors::type)
- .filter(type -> type.isAnnotationPresent(ActorType.class)) // the type of parked messages is not generated
- .map(ActorTypeDefinitions::of).toList()));
+                system.get()
+                        .types()
+                        .stream()
+                        .map(Actors::type)
+                        .filter(type -> type.isAnnotationPresent(ActorType.class)) // the type of parked messages is not generated
+                        .map(ActorTypeDefinitions::of)
+                        .toList()));
     }
 
     /**

@@ -46,8 +46,9 @@ final class Ledger {
         this.plan = plan;
         ActorSystem system = plan.system().get();
         if (!isIn(system)) {
-            throw new IllegalStateException("The import " + plan.title() + " keeps a record, and the system has no actor"
-                    + " type for that; call Imports.addTo(builder)");
+            throw new IllegalStateException(
+                    "The import " + plan.title() + " keeps a record, and the system has no actor"
+                            + " type for that; call Imports.addTo(builder)");
         }
         await(plan,
                 () -> system.collect(system.all(Batch.class), new Batch.Look(plan.birth().actorType(), plan.name()),

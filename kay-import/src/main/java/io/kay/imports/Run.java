@@ -54,8 +54,9 @@ final class Run {
         this.tally = new Tally(plan.limits().maxProblems());
         ActorSystem system = plan.system().get();
         if (system instanceof Engine engine && (engine.isInHandler() || engine.phase() == LifeCycle.Phase.NEW)) {
-            throw new IllegalStateException("An import waits for the system, so it cannot run in a handler or before the"
-                    + " start; use another thread, or an ApplicationRunner");
+            throw new IllegalStateException(
+                    "An import waits for the system, so it cannot run in a handler or before the"
+                            + " start; use another thread, or an ApplicationRunner");
         }
         this.maxBirthBytes = (system instanceof Engine engine ? engine.maxMessageBytes() : MessageType.MAX_BYTES)
                 - (plan.isRecorded() ? BatchSpawner.overhead(type) : 0);

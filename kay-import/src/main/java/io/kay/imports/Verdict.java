@@ -70,7 +70,8 @@ record Verdict(Kind kind, @Hidden String text) {
 
     ImportProblem problem(long line) {
         return kind == Kind.REFUSED
-                ? new ImportProblem(line, null, null, "the birth was refused: " + text, "mend the row and repeat the import")
+                ? new ImportProblem(line, null, null, "the birth was refused: " + text,
+                        "mend the row and repeat the import")
                 : new ImportProblem(line, null, null, "the birth has failed: " + text,
                         "the log has the exception; mend the row or the handler, and repeat the import");
     }

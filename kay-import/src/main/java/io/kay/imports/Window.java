@@ -137,7 +137,8 @@ final class Window {
                 : 0;
         return stopped(plan, line == 0 ? ": " + verdict.text()
                 : ", as the birth of line " + line + " has panicked. Resolve the panic; with the failure policy undo,"
-                        + " such a birth costs only its row", cause);
+                        + " such a birth costs only its row",
+                cause);
     }
 
     static ImportException stopped(Plan plan, Throwable failure) {
@@ -151,7 +152,8 @@ final class Window {
     /** The cause of a panic is the application's exception, whose text may quote a hidden value. */
     private static ImportException stopped(Plan plan, String why, @Nullable Throwable cause) {
         return new ImportException(Reason.STOPPED,
-                "The import " + plan.title() + " has stopped" + why + ". Repeat it to continue; nobody is spawned twice",
+                "The import " + plan.title() + " has stopped" + why
+                        + ". Repeat it to continue; nobody is spawned twice",
                 cause instanceof PanickedException paused ? HiddenValues.loggable(paused) : cause);
     }
 

@@ -42,6 +42,8 @@ class ImportSliceTests {
     void aLimitOfZeroFailsTheStart() {
         new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(KayImportAutoConfiguration.class))
                 .withPropertyValues("kay.import.max-rows=0")
-                .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("kay.import.max-rows"));
+                .run(context -> assertThat(context).getFailure()
+                        .rootCause()
+                        .hasMessageContaining("kay.import.max-rows"));
     }
 }

@@ -191,7 +191,8 @@ class ImportTests {
         assertThat(refusal(Reason.STOPPED, () -> imports.of(kind.birth).from(csv(ROWS, Map.of(1500, "throw")))))
                 .contains("the birth of line 1502 has panicked", "Resolve the panic");
         system.rollBackAndDrop(_ -> true).join();
-        ImportResult repeated = imports.of(kind.birth).from(csv(ROWS, kind == KEYED ? Map.of() : Map.of(1500, "throw")));
+        ImportResult repeated =
+                imports.of(kind.birth).from(csv(ROWS, kind == KEYED ? Map.of() : Map.of(1500, "throw")));
 
         assertThat(repeated.born() + repeated.existed()).isEqualTo(ROWS);
         assertThat(repeated.unconfirmed() > 0).as("Whether rows are unconfirmed").isEqualTo(kind == UNKEYED);
@@ -309,7 +310,8 @@ class ImportTests {
         start(builder -> builder.maxMessageBytes(1024));
         String large = "300,fine," + "x".repeat(2000) + "\n";
 
-        ImportResult result = imports.of(kind.birth).named("n".repeat(100)).skipBadRows().from(stream(text(300, Map.of()) + large));
+        ImportResult result =
+                imports.of(kind.birth).named("n".repeat(100)).skipBadRows().from(stream(text(300, Map.of()) + large));
 
         assertCounts(result, 300, 0, 1);
         assertThat(result.toString()).contains("Line 302", "kay.max-message-size");
@@ -339,7 +341,8 @@ class ImportTests {
         start();
         Import rows = imports.of(kind.birth);
 
-        assertThat(refusal(Reason.STOPPED, () -> rows.onProgress(_ -> Thread.currentThread().interrupt()).from(csv(ROWS))))
+        assertThat(
+                refusal(Reason.STOPPED, () -> rows.onProgress(_ -> Thread.currentThread().interrupt()).from(csv(ROWS))))
                 .contains("interrupted");
         assertThat(Thread.interrupted()).isTrue();
         assertThat(refusal(Reason.STOPPED, () -> rows.onProgress(_ -> system.close()).from(csv(ROWS))))

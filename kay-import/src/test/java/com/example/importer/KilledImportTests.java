@@ -48,7 +48,6 @@ class KilledImportTests {
         return new Pod(folder, name, Warehouse.class, arguments);
     }
 
-
     private static <T, R> List<R> atOnce(List<T> items, Function<T, R> call) {
         return items.stream()
                 .map(item -> CompletableFuture.supplyAsync(() -> call.apply(item), Thread::startVirtualThread))

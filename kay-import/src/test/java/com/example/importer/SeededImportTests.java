@@ -46,7 +46,8 @@ class SeededImportTests {
     void instancesSpreadOverTheDomainsAndAnyMachineKnowsTheRecord(Kind kind) {
         int rows = 8 * 1024;
         ActorTestKit.of(Item.class, Visit.class).settings(Imports::addTo).machines(3).seeds(1, kay -> {
-            assertThat(Imports.of(kay.machine(0).system()).of(kind.birth).from(csv(rows, Map.of(40, "refuse"))).toString())
+            assertThat(
+                    Imports.of(kay.machine(0).system()).of(kind.birth).from(csv(rows, Map.of(40, "refuse"))).toString())
                     .contains("8191 born", "Line 42");
             assertThat(Imports.of(kay.machine(1).system()).of(kind.birth).from(csv(rows)).born()).isOne();
 

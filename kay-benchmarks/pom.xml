@@ -151,6 +151,13 @@
             <artifactId>postgresql</artifactId>
         </dependency>
         <dependency>
+            <!-- The driver's annotations. NullAway reads them, and javac warns if their classes are missing. -->
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+            <version>${checker-qual.version}</version>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-simple</artifactId>
             <scope>runtime</scope>

@@ -21,6 +21,7 @@ import io.kay.benchmarks.harness.Forks;
 import io.kay.benchmarks.harness.Report;
 import io.kay.benchmarks.harness.Table;
 import io.kay.benchmarks.idle.IdleTable;
+import io.kay.benchmarks.imports.ImportTable;
 import io.kay.benchmarks.keys.KeyTable;
 import io.kay.benchmarks.link.LinkTable;
 import io.kay.benchmarks.lookups.LookupTable;
@@ -56,6 +57,7 @@ public final class Benchmarks {
     private static final String ALL = "all";
     private static final String ENDURANCE = "endurance";
     private static final String EVENTS = "events";
+    private static final String IMPORTS = "imports";
     private static final String JMH = "jmh";
     private static final String LOOKUPS = "lookups";
     private static final String MODELS = "models";
@@ -96,8 +98,8 @@ public final class Benchmarks {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Say which table: " + tables().stream().map(Table::name).toList() + ", or " + ALL + ", or "
                                 + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + PODS + ", or " + EVENTS
-                                + ", or " + LOOKUPS + ", or " + SEATS + ", or " + MODELS + ", or " + JMH
-                                + " and its own options"));
+                                + ", or " + LOOKUPS + ", or " + SEATS + ", or " + IMPORTS + ", or " + MODELS + ", or "
+                                + JMH + " and its own options"));
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -126,6 +128,8 @@ public final class Benchmarks {
                 System.out.println(EventTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(SEATS)) {
                 System.out.println(SeatTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
+            } else if (arguments.length > 0 && arguments[0].equals(IMPORTS)) {
+                System.out.println(ImportTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else {
                 report(Arrays.asList(arguments));
             }

@@ -27,6 +27,7 @@ import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Table;
+import io.kay.benchmarks.imports.ImportTable;
 import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.seats.SeatTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
@@ -136,6 +137,14 @@ class BenchmarksTest {
         assertThat(section).contains("| 64 clients | kay, 1 domain |", "| 1 client | kay, 8 domains |",
                 "| 64 clients, hot event | PostgreSQL, transaction |", "| 64 clients | PostgreSQL, function |")
                 .doesNotContain("NaN");
+    }
+
+    @Test
+    void importsAreMeasuredOnEachSideAndAllRowsArrive() throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+
+        assertThat(ImportTable.measure(List.of("--count=256"))).contains("| PostgreSQL, COPY | 2,560 |",
+                "| kay, keyed, in PostgreSQL | 256 |", "| kay, unkeyed, in a directory | 2,560 |");
     }
 
     private static List<String> metrics(Table table) {

@@ -53,14 +53,16 @@ public final class ImportTable {
         }
         Scale scale = options.scale(SCALE);
         List<String> flags = Stream.concat(HEAP.stream(), JvmFlags.of(arguments).stream()).toList();
-        StringBuilder table = new StringBuilder(String.format(Locale.ROOT, """
-                ## Imports
+        StringBuilder table = new StringBuilder(String.format(Locale.ROOT,
+                """
+                        ## Imports
 
-                `kay-benchmarks/run %s`, %s, %s, flags `%s`
+                        `kay-benchmarks/run %s`, %s, %s, flags `%s`
 
-                | side | rows | seconds | rows a second | CPU µs a row | of the database | time to a tenth | time to COPY |
-                | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
-                """, String.join(" ", Stream.concat(Stream.of("imports"), arguments.stream()).toList()),
+                        | side | rows | seconds | rows a second | CPU µs a row | of the database | time to a tenth | time to COPY |
+                        | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+                        """,
+                String.join(" ", Stream.concat(Stream.of("imports"), arguments.stream()).toList()),
                 LocalDate.now(ZoneOffset.UTC), Report.machine(), String.join(" ", flags)));
         Path folder = Files.createTempDirectory("kay-imports");
         try {

@@ -2,6 +2,7 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -32,6 +33,8 @@ record ExportFormat(boolean json, boolean raw, boolean excel, boolean decimalCom
     private static final Pattern FORMULA = Pattern.compile("['\\t\\r\\n]|[\\p{Z}\\p{C}]*+" + SIGNS);
     private static final Pattern INNER_FORMULA = formulaAfter(";\\t\\r\\n");
     private static final Pattern INNER_FORMULA_WITH_COMMA = formulaAfter(",;\\t\\r\\n");
+    /** In a quoted cell, an apostrophe where {@link #asText} may put one. */
+    private static final Pattern LIKE_PROTECTION = Pattern.compile("(?:^\"|[,;\\t\\r\\n])'");
 
     /** Excel reads digits as a number, and keeps neither leading zeros nor more than 15 of them. */
     private static final int EXCEL_DIGITS = 15;
@@ -75,7 +78,11 @@ record ExportFormat(boolean json, boolean raw, boolean excel, boolean decimalCom
             row.put(fields.get(i), values.get(i));
         }
         if (!json) {
-            return joined(row.values().stream().map(this::cell));
+            List<String> cells = row.values().stream().map(this::cell).collect(Collectors.toCollection(ArrayList::new));
+            if (raw && cells.stream().anyMatch(cell -> LIKE_PROTECTION.matcher(cell).find())) {
+                cells.set(0, id.toString()); // without its quotes, it tells an import to keep the apostrophes
+            }
+            return joined(cells.stream());
         }
         byte[] object = Json.of(row);
         byte[] line = Arrays.copyOf(object, object.length + 1);

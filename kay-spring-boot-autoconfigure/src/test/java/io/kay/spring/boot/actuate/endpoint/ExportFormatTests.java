@@ -50,6 +50,15 @@ class ExportFormatTests {
     }
 
     @Test
+    void aRawRowWhoseApostropheLooksLikeProtectionHasNoQuotesAroundItsId() {
+        ExportFormat raw = ExportFormat.csv(new Parameters(Map.of("raw", List.of("true"))));
+
+        assertThat(Stream.of("'=1", "a;'=1", "it's")
+                .map(text -> new String(raw.line(Id.none(), List.of("v"), List.of(text)), StandardCharsets.UTF_8)))
+                .containsExactly("0.0.0.0,\"'=1\"\r\n", "0.0.0.0,\"a;'=1\"\r\n", "\"0.0.0.0\",\"it's\"\r\n");
+    }
+
+    @Test
     void aDecimalCommaComesWithSemicolons() {
         assertThat(WITH_COMMA.head(List.of("v"))).asString().isEqualTo("id;v\r\n");
         assertThat(line(WITH_COMMA, new BigDecimal("-19.90"))).isEqualTo(";-19,90");

@@ -2,7 +2,6 @@ package io.kay.imports.read;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 import io.kay.Id;
 
@@ -15,7 +14,6 @@ final class Births<B> {
     final RecordShape shape;
 
     private final Class<B> type;
-    private final Consumer<Object> keyCheck;
     private final List<BadValue> failures = new ArrayList<>();
 
     Births(Class<B> type, ReadOptions options) {
@@ -24,7 +22,6 @@ final class Births<B> {
         this.numbers = new Numbers(options.decimalSign());
         this.columns = new Columns(options);
         this.shape = new Shapes(numbers, new Times(options.dateOrder(), options.zone()), columns).ofBirth(type);
-        this.keyCheck = Shapes.keyCheck(type);
         columns.requireTargets(shape);
     }
 
@@ -39,15 +36,7 @@ final class Births<B> {
         failures.clear();
         Object birth = binding.read(cells, failures);
         numbers.requireOneSign(line);
-        if (birth == null) {
-            return failed(line, failures);
-        }
-        try {
-            keyCheck.accept(birth);
-            return new Row<>(line, type.cast(birth), List.of());
-        } catch (BadValue bad) {
-            return failed(line, List.of(bad));
-        }
+        return birth == null ? failed(line, failures) : new Row<>(line, type.cast(birth), List.of());
     }
 
     Row<B> failed(long line, List<BadValue> reasons) {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,6 @@ import tools.jackson.databind.type.TypeFactory;
 import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.KeyedSpawning;
 import io.kay.LimitExceededException;
 import io.kay.annotation.MaxLength;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -55,16 +53,6 @@ final class Shapes {
             throw new IllegalArgumentException(birth.getName() + " is not a record; give the record of a birth");
         }
         return record(TYPES.constructType(birth), "", false);
-    }
-
-    /** What throws a {@link BadValue} for a birth whose key is too long. */
-    static Consumer<Object> keyCheck(Class<?> birth) {
-        JavaType[] actor = TYPES.findTypeParameters(TYPES.constructType(birth), KeyedSpawning.class);
-        if (actor.length == 0) {
-            return _ -> {};
-        }
-        Keys keys = Keys.of(actor[0].getRawClass());
-        return spawning -> keys.checked(keys.key.of(spawning));
     }
 
     /** The keys of an actor type. */

@@ -46,6 +46,8 @@ class SavedFilesTests {
 
     record Tree(int value, List<Tree> children) {}
 
+    record Chain(Optional<Chain> next) {}
+
     record Login(String name, @Hidden int pin) {
 
         Login {
@@ -125,9 +127,9 @@ class SavedFilesTests {
                 Arguments.of(CLEAN + "\"This export is incomplete: timeout", "Line 4: the export has failed"),
                 Arguments.of(JSON + "\"This export is incomplete: timeout", "Line 3: the export has failed"),
                 Arguments.of(JSON + "{\"sku\":\"c\",\"unitPrice\":1", "Line 3: the file ends inside an object"),
-                Arguments.of("{\"sku\":\"c\" 1}\n" + JSON, "Line 1: is not valid JSON"),
+                Arguments.of("{\"sku\":\"c\" 1}\n" + JSON, "Line 1: the JSON is malformed near character 12"),
                 Arguments.of("# Offers\n" + JSON, "Line 1: the line is not a JSON object"),
-                Arguments.of(JSON.replace("}\n{", "}{"), "Line 1: has more than one JSON value"),
+                Arguments.of(JSON.replace("}\n{", "}{"), "Line 1: there is more than one JSON value"),
                 Arguments.of(JSON + "{\"sku\":\"c\"}\n", "Line 3, column unitPrice: is missing"),
                 Arguments.of(JSON + "{\"sku\":null,\"unitPrice\":1}\n", "Line 3, column sku: is null"),
                 Arguments.of(JSON.replace("note", "Notes"), "Line 2, column note: is missing, and the column Notes"),
@@ -158,7 +160,7 @@ class SavedFilesTests {
             assertThat(Read.of(Offer.class, file, ReadOptions.NONE.withCharset(ISO_8859_1)).all().getLast().sku())
                     .isEqualTo("Zoë");
         }
-        assertThat(Read.of(Offer.class, ("Größe," + HEADER).getBytes(ISO_8859_1), ReadOptions.NONE).problem())
+        assertThat(Read.of(Offer.class, ("Offers\nGröße\n" + HEADER).getBytes(ISO_8859_1), ReadOptions.NONE).problem())
                 .contains("not UTF-8");
     }
 
@@ -257,6 +259,8 @@ class SavedFilesTests {
                 .containsOnly("the row has more than 2,000,000 characters");
         assertThat(Read.of(Offer.class, endless(HEADER, ","), ReadOptions.NONE).problem()).contains("16,384 columns");
         assertThat(Read.of(Offer.class, "{\"sku\":" + "[".repeat(100_000) + "}\n").problem()).contains("100 levels");
+        assertThat(Read.of(Chain.class, ("{\"" + "next.".repeat(50) + "next\":").repeat(90) + "{}" + "}".repeat(90))
+                .problem()).contains("column next: is missing");
         assertThatThrownBy(() -> Read.of(Offer.class, endless(HEADER, "a,1," + "x".repeat(999) + "\n"), ReadOptions.NONE))
                 .hasRootCauseMessage("read too far");
     }

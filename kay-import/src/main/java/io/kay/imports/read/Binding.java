@@ -112,8 +112,8 @@ final class Binding {
 
     private static boolean resembles(String name, Node node) {
         RecordShape inner = RecordShape.inside(node.shape);
-        return Names.resembles(name, node.path) || (inner != null
-                && inner.components.stream().anyMatch(part -> Names.resembles(name, node.path + part.name())));
+        return Names.resembles(name, node.path) || (inner != null && (name.startsWith(node.path + ".")
+                || inner.components.stream().anyMatch(part -> Names.resembles(name, node.path + part.name()))));
     }
 
     /** A line that was taken for the header may be a row, so its cells are not listed if one may be hidden. */

@@ -87,7 +87,7 @@ final class Columns {
             RecordShape inner = RecordShape.inside(component.shape());
             if (name.equals(own)) {
                 found.add(List.of(i));
-            } else if (inner != null && !start.isEmpty() && name.startsWith(start)) {
+            } else if (inner != null && !inner.encloses(record) && name.startsWith(start)) {
                 for (List<Integer> rest : paths(inner, name.substring(start.length()), exact)) {
                     found.add(Stream.concat(Stream.of(i), rest.stream()).toList());
                 }

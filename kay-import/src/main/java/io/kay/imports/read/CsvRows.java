@@ -172,7 +172,7 @@ final class CsvRows<B> implements RowReader<B> {
         try {
             requireData();
             requireWidth();
-            if (exported && mistakesIds && cells.isQuoted(0)) {
+            if (exported && mistakesIds) {
                 throw Exports.idIsNoField();
             }
             for (int column = 0; column < names.size(); column++) {
@@ -204,11 +204,16 @@ final class CsvRows<B> implements RowReader<B> {
             throw new BadValue("the row repeats the header", "delete it");
         }
         String label = row.get(first);
-        if ("gGsStT".indexOf(label.charAt(0)) >= 0 && TOTAL.matcher(label).matches() && cells.filled() > first + 1
+        if (mayBeTotal(label) && TOTAL.matcher(label).matches() && cells.filled() > first + 1
                 && (!cells.isQuoted(first) || (headerInQuotes && row.contains("")))
                 && row.stream().skip(first + 1L).allMatch(cell -> FIGURE.matcher(cell).matches())) {
             throw new BadValue("the row looks like a row of totals", "delete it, or put its label in quotes if it is data");
         }
+    }
+
+    /** Spares nearly all rows the regular expression. */
+    private static boolean mayBeTotal(String label) {
+        return "gGsStT".indexOf(label.charAt(0)) >= 0 && "lLsSmMeEtT:".indexOf(label.charAt(label.length() - 1)) >= 0;
     }
 
     private void requireWidth() {

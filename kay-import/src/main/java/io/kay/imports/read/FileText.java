@@ -81,7 +81,6 @@ final class FileText extends Reader {
         noMoreBytes = count < wanted;
     }
 
-    /** Refills the characters. Those before a wrong byte are handed out first. */
     private void decode() throws IOException {
         chars.clear();
         CoderResult result = CoderResult.UNDERFLOW;
@@ -94,11 +93,11 @@ final class FileText extends Reader {
             }
         }
         chars.flip();
-        if (result.isError() && !chars.hasRemaining()) {
+        countLines();
+        if (result.isError()) {
             throw new UnreadableFileException(line, "the file has bytes that are not " + decoder.charset(),
                     "save it as UTF-8, or set the option charset, such as windows-1252 for Excel's plain CSV");
         }
-        countLines();
     }
 
     private void countLines() {
@@ -118,14 +117,9 @@ final class FileText extends Reader {
         tail = tail.substring(Math.max(0, tail.length() + kept - TAIL_CHARS)) + new String(all, end - kept, kept);
     }
 
-    /** The first characters, as long as none has been read: some thousands, or those before a wrong byte. */
+    /** The first characters, as long as none has been read: those of the first 64 KiB. */
     String beginning() {
         return chars.toString();
-    }
-
-    /** Fails if the beginning ends at a wrong byte, which then is the reason why nothing was found in it. */
-    void requireDecodable() throws IOException {
-        decode();
     }
 
     /** Drops characters of the beginning. */

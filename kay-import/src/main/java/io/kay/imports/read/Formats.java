@@ -29,8 +29,7 @@ final class Formats {
         }
         Header header = Header.find(beginning, births.shape, births.options.separator());
         if (header == null) {
-            text.requireDecodable();
-            throw new UnreadableFileException(1, "the file is empty, or its beginning is",
+            throw new UnreadableFileException(1, "the file is empty, or begins with thousands of empty lines",
                     "begin it with a header, or with a JSON object");
         }
         if (header.named() == 0 && OBJECT_IN_A_LINE.matcher(beginning).find()) {

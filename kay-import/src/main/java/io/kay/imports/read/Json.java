@@ -37,14 +37,14 @@ sealed interface Json {
         try (JsonParser parser = Parsing.FACTORY.createParser(ObjectReadContext.empty(), text)) {
             Json value = Parsing.value(parser, parser.nextToken());
             if (parser.nextToken() != null) {
-                throw new BadValue("has more than one JSON value", "write each object on a line of its own");
+                throw new BadValue("there is more than one JSON value", "write each object on a line of its own");
             }
             return value;
         } catch (StreamConstraintsException _) {
-            throw new BadValue("has JSON that is nested more than " + Limits.DEPTH + " levels deep, or has a number"
+            throw new BadValue("the JSON is nested more than " + Limits.DEPTH + " levels deep, or has a number"
                     + " of more than 1,000 characters", "shorten it");
         } catch (JacksonException e) {
-            throw new BadValue("is not valid JSON"
+            throw new BadValue("the JSON is malformed"
                     + (e.getLocation() == null ? "" : " near character " + (e.getLocation().getCharOffset() + 1)),
                     "check its quotes, commas and brackets");
         }

@@ -59,6 +59,11 @@ final class RecordShape extends Shape {
                 : shape instanceof RecordShape record ? record : null;
     }
 
+    /** Whether this component of a record is also around it. It gets no columns, so JSON's limit bounds its depth. */
+    boolean encloses(RecordShape record) {
+        return prefix.length() <= record.prefix.length();
+    }
+
     Object create(@Nullable Object[] values) {
         try {
             return constructor.newInstance(values);

@@ -86,7 +86,7 @@ record Times(@Nullable DateOrder order, @Nullable ZoneId zone) {
     }
 
     private Stated stated(String text) {
-        if (isIso(text)) {
+        if (has(text, 0, "0000-00-00")) {
             return withTime(LocalDate.of(number(text, 0, 4), number(text, 5, 7), number(text, 8, 10)), text,
                     ISO_DATE_CHARS);
         }
@@ -107,14 +107,29 @@ record Times(@Nullable DateOrder order, @Nullable ZoneId zone) {
                 : notADate();
     }
 
-    /** Spares the usual date a regular expression. */
-    private static boolean isIso(String text) {
-        boolean iso = text.length() >= ISO_DATE_CHARS;
-        for (int i = 0; iso && i < ISO_DATE_CHARS; i++) {
-            char c = text.charAt(i);
-            iso = i == 4 || i == 7 ? c == '-' : c >= '0' && c <= '9';
+    /** Whether a text has this form at an index; 0 stands for any digit. It spares the usual values a regex. */
+    private static boolean has(String text, int at, String form) {
+        boolean fits = text.length() >= at + form.length();
+        for (int i = 0; fits && i < form.length(); i++) {
+            char c = text.charAt(at + i);
+            fits = form.charAt(i) == '0' ? c >= '0' && c <= '9' : c == form.charAt(i);
         }
-        return iso;
+        return fits;
+    }
+
+    /** The time as Java and PostgreSQL write it in UTC; null if it has another form. */
+    private static @Nullable LocalTime utc(String text, int from) {
+        int seconds = from + "T00:00:00".length();
+        int end = text.length() - (text.endsWith("Z") ? 1 : text.endsWith("+00") ? "+00".length() : text.length());
+        if (end < seconds || !(has(text, from, "T00:00:00") || has(text, from, " 00:00:00"))) {
+            return null;
+        }
+        int digits = end - seconds - 1;
+        if (digits >= 0 && (digits == 0 || digits > NANO_DIGITS || !has(text, seconds, "." + "0".repeat(digits)))) {
+            return null;
+        }
+        return LocalTime.of(number(text, from + 1, from + 3), number(text, from + 4, from + 6),
+                number(text, from + 7, seconds), digits < 0 ? 0 : nanos(text.substring(seconds + 1, end)));
     }
 
     private LocalDate yearLast(Matcher date) {
@@ -154,6 +169,10 @@ record Times(@Nullable DateOrder order, @Nullable ZoneId zone) {
     private static Stated withTime(LocalDate date, String text, int from) {
         if (from == text.length()) {
             return new Stated(date, LocalTime.MIDNIGHT, null);
+        }
+        LocalTime utc = utc(text, from);
+        if (utc != null) {
+            return new Stated(date, utc, ZoneOffset.UTC);
         }
         Matcher time = TIME.matcher(text).region(from, text.length());
         if (!time.matches()) {

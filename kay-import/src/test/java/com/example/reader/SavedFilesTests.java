@@ -70,8 +70,10 @@ class SavedFilesTests {
 
     static Stream<String> equal() {
         return Stream.of(CLEAN, CLEAN.replace("\n", "\r\n"), CLEAN.replace('\n', '\r'), CLEAN.strip(), "\uFEFF" + CLEAN,
-                "sku;unitPrice;note\nZoë;1.234,50;\nb;2,20;x, y\n", "sku\tunitPrice\tnote\nZoë\t1 234.50\t\nb\t2.20\tx, y",
-                "sku|unitPrice|note\nZoë|1,234.50|\nb|2.20|x, y", "sep=:\nsku:unitPrice:note\nZoë:1234.50:\nb:2.20:x, y",
+                "sku;unitPrice;note\nZoë;1.234,50;\nb;2,20;x, y\n",
+                "sku\tunitPrice\tnote\nZoë\t1 234.50\t\nb\t2.20\tx, y",
+                "sku|unitPrice|note\nZoë|1,234.50|\nb|2.20|x, y",
+                "sep=:\nsku:unitPrice:note\nZoë:1234.50:\nb:2.20:x, y",
                 CLEAN.replace(HEADER, " SKU ,Unit price,NOTE\n"), CLEAN.replace("unitPrice", "unit_price"),
                 CLEAN.replace("unitPrice", "\"Unit\nprice\""), "Offers of 12\" records; May\n\nsku,all,\n,,\n" + CLEAN,
                 "\"Offers\n" + CLEAN, HEADER + "\n,,\nZoë,1234.50,\n  \nb,2.20,\"x, y\"\n\n,\n",
@@ -107,7 +109,8 @@ class SavedFilesTests {
                 Arguments.of("[\n {\"sku\": \"a\"}]", "Line 1: the file is a JSON array"),
                 Arguments.of("{\n \"sku\": \"a\"\n}", "Line 1: a JSON object is spread"),
                 Arguments.of("Offers\nsku,note\n", "Line 2, column unitPrice: is missing"),
-                Arguments.of("sku,unitPrice,notes\n", "Line 1, column note: is missing, and the column notes resembles"),
+                Arguments.of("sku,unitPrice,notes\n",
+                        "Line 1, column note: is missing, and the column notes resembles"),
                 Arguments.of("sku,unitPrice,SKU\n", "Line 1, column SKU: is a duplicate"),
                 Arguments.of("a,1,\n" + CLEAN, "Line 1: the line reads as a row"),
                 Arguments.of(CLEAN + HEADER, "Line 4: the row repeats the header"),
@@ -209,7 +212,8 @@ class SavedFilesTests {
 
     @Test
     void noProblemHasAHiddenValue() {
-        List<Read<?>> reads = List.of(Read.of(Login.class, "name,pin\na,x4711"), Read.of(Login.class, "name,pin\na,4711"),
+        List<Read<?>> reads = List.of(Read.of(Login.class, "name,pin\na,x4711"),
+                Read.of(Login.class, "name,pin\na,4711"),
                 Read.of(Login.class, "a,4711\nb,4711"), Read.of(Login.class, "name,4711\n"),
                 Read.of(Login.class, "name,pin\na,4711,4711"), Read.of(Login.class, "name,pin\na,\"1\"4711"),
                 Read.of(Login.class, "name,pin\na,4.4711E+17"), Read.of(Login.class, "{\"name\":\"a\",\"pin\":x4711}"),
@@ -261,7 +265,8 @@ class SavedFilesTests {
         assertThat(Read.of(Offer.class, "{\"sku\":" + "[".repeat(100_000) + "}\n").problem()).contains("100 levels");
         assertThat(Read.of(Chain.class, ("{\"" + "next.".repeat(50) + "next\":").repeat(90) + "{}" + "}".repeat(90))
                 .problem()).contains("column next: is missing");
-        assertThatThrownBy(() -> Read.of(Offer.class, endless(HEADER, "a,1," + "x".repeat(999) + "\n"), ReadOptions.NONE))
+        assertThatThrownBy(
+                () -> Read.of(Offer.class, endless(HEADER, "a,1," + "x".repeat(999) + "\n"), ReadOptions.NONE))
                 .hasRootCauseMessage("read too far");
     }
 

@@ -49,7 +49,7 @@ public abstract class Specimen implements Actor<Specimen> {
             List<Long> longs, List<Double> doubles, List<Id<Specimen>> ids, List<String> tags, List<Part> parts,
             Map<Long, String> byNumber, Map<Id<Specimen>, Integer> byId, Map<String, Part> byText)
             implements
-                KeyedSpawning<Specimen> {}
+            KeyedSpawning<Specimen> {}
 
     public record Name() implements Question<Specimen, String> {}
 

@@ -95,8 +95,11 @@ final class Binding {
             }
         } else if (node.column < 0) {
             String similar = record.hidden ? null
-                    : unknown.stream().filter(name -> name.length() < Limits.VALUE_CHARS)
-                            .filter(name -> resembles(name, node)).findFirst().orElse(null);
+                    : unknown.stream()
+                            .filter(name -> name.length() < Limits.VALUE_CHARS)
+                            .filter(name -> resembles(name, node))
+                            .findFirst()
+                            .orElse(null);
             RecordShape inner = RecordShape.inside(node.shape);
             if (inner != null && !isOptional(node.shape) && (similar == null || !Names.resembles(similar, node.path))) {
                 node.parts(inner);
@@ -105,7 +108,8 @@ final class Binding {
                 flaws.add(new Flaw(node.path, "is missing, and the column " + Shown.text(similar) + " resembles it",
                         "correct its name, or name it in the option rename or ignore"));
             } else if (!isOptional(node.shape)) {
-                flaws.add(new Flaw(node.path, "is missing", "add it, or give it a column by the option rename" + spare()));
+                flaws.add(new Flaw(node.path, "is missing",
+                        "add it, or give it a column by the option rename" + spare()));
             }
         }
     }
@@ -119,8 +123,11 @@ final class Binding {
     /** A line that was taken for the header may be a row, so its cells are not listed if one may be hidden. */
     private String spare() {
         return unknown.isEmpty() || record.secret ? ""
-                : unknown.stream().limit(LISTED_COLUMNS).map(name -> Shown.text(name, 30)).collect(Collectors.joining(", ",
-                        " (unused: ", unknown.size() > LISTED_COLUMNS ? ", …)" : ")"));
+                : unknown.stream()
+                        .limit(LISTED_COLUMNS)
+                        .map(name -> Shown.text(name, 30))
+                        .collect(Collectors.joining(", ",
+                                " (unused: ", unknown.size() > LISTED_COLUMNS ? ", …)" : ")"));
     }
 
     private static boolean isOptional(Shape shape) {
@@ -168,7 +175,8 @@ final class Binding {
             }
             RecordShape whole = (RecordShape) shape;
             Node[] parts = node.parts(whole);
-            @Nullable Object[] values = new Object[parts.length];
+            @Nullable
+            Object[] values = new Object[parts.length];
             boolean complete = true;
             for (int i = 0; i < parts.length; i++) {
                 values[i] = read(parts[i], parts[i].shape, cells, failures);

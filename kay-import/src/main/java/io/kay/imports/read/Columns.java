@@ -27,7 +27,8 @@ final class Columns {
         options.rename().forEach((column, component) -> {
             if (paths(birth, component).size() != 1) {
                 throw new IllegalArgumentException("rename gives the column " + Shown.text(column) + " to "
-                        + Shown.text(component) + ", which " + birth.type.getSimpleName() + " does not have; use one of "
+                        + Shown.text(component) + ", which " + birth.type.getSimpleName()
+                        + " does not have; use one of "
                         + String.join(", ", birth.components.stream().map(RecordShape.Component::name).toList()));
             }
         });

@@ -98,7 +98,8 @@ final class CsvRows<B> implements RowReader<B> {
     private int width(int ofHeader, List<List<String>> first) {
         int found = first.isEmpty() ? ofHeader : first.getFirst().size();
         boolean alike = found >= names.size() && first.stream().allMatch(row -> row.size() == found);
-        return alike && (found <= ofHeader || (first.size() > 1 && !first.stream().allMatch(this::splitsANumber))) ? found
+        return alike && (found <= ofHeader || (first.size() > 1 && !first.stream().allMatch(this::splitsANumber)))
+                ? found
                 : ofHeader;
     }
 
@@ -207,7 +208,8 @@ final class CsvRows<B> implements RowReader<B> {
         if (mayBeTotal(label) && TOTAL.matcher(label).matches() && cells.filled() > first + 1
                 && (!cells.isQuoted(first) || (headerInQuotes && row.contains("")))
                 && row.stream().skip(first + 1L).allMatch(cell -> FIGURE.matcher(cell).matches())) {
-            throw new BadValue("the row looks like a row of totals", "delete it, or put its label in quotes if it is data");
+            throw new BadValue("the row looks like a row of totals",
+                    "delete it, or put its label in quotes if it is data");
         }
     }
 
@@ -262,7 +264,8 @@ final class CsvRows<B> implements RowReader<B> {
             throw Numbers.rounded();
         }
         if (cell.startsWith("#") && FORMULA_ERROR.matcher(cell).matches()) {
-            throw new BadValue("is the error of a spreadsheet's formula", "correct it, or put it in quotes if it is meant");
+            throw new BadValue("is the error of a spreadsheet's formula",
+                    "correct it, or put it in quotes if it is meant");
         }
     }
 
@@ -272,7 +275,8 @@ final class CsvRows<B> implements RowReader<B> {
      */
     private boolean isRaw() {
         return IntStream.range(1, names.size())
-                .anyMatch(column -> cells.isQuoted(column) && NEEDS_NO_QUOTES.matcher(cells.texts.get(column)).matches());
+                .anyMatch(
+                        column -> cells.isQuoted(column) && NEEDS_NO_QUOTES.matcher(cells.texts.get(column)).matches());
     }
 
     @Override

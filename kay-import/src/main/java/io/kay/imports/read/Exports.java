@@ -49,7 +49,8 @@ final class Exports {
     }
 
     static UnreadableFileException cutOff(long line) {
-        return new UnreadableFileException(line, "the export has failed here, so the file is incomplete", "export again");
+        return new UnreadableFileException(line, "the export has failed here, so the file is incomplete",
+                "export again");
     }
 
     /** The ids of an export are not the values of a component that happens to be named id. */

@@ -35,7 +35,8 @@ record Header(int offset, int linesAbove, char separator, int named) {
                 separators = option == null ? hint.group(1) : separators;
             } else if (!line.group(1).chars().allMatch(c -> Names.isBlank((char) c) || SEPARATORS.indexOf(c) >= 0)) {
                 tried++;
-                for (char separator : separators.toCharArray()) {
+                for (int i = 0; i < separators.length(); i++) {
+                    char separator = separators.charAt(i);
                     int named = named(birth, rowsAt(beginning, line.start(), separator, 1));
                     if (best == null || named > best.named) {
                         best = new Header(line.start(), above, separator, named);

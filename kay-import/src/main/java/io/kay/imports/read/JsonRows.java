@@ -42,7 +42,8 @@ final class JsonRows<B> implements RowReader<B> {
                     "write each object on one line, as jq -c does");
         }
         if (text.endedInLine() && json.startsWith("{") && !json.endsWith("}")) {
-            throw new UnreadableFileException(line, "the file ends inside an object, so it is cut off", "fetch it again");
+            throw new UnreadableFileException(line, "the file ends inside an object, so it is cut off",
+                    "fetch it again");
         }
         try {
             if (!json.startsWith("{") || !(Json.parse(json) instanceof Json.Members(var names, var values))) {

@@ -27,7 +27,8 @@ public interface RowReader<B> {
      *
      * @throws UnreadableFileException if the rest of the file cannot be read
      */
-    @Nullable Row<B> next() throws IOException;
+    @Nullable
+    Row<B> next() throws IOException;
 
     /**
      * The columns so far that the birth lacks and that no option ignores, fit to be shown. In JSON Lines, each row can

@@ -64,7 +64,8 @@ final class Scalars {
         Map<String, List<Enum<?>>> alike = all.stream().collect(Collectors.groupingBy(one -> Names.plain(one.name())));
         Map<String, Object> exact = new HashMap<>();
         all.forEach(one -> exact.put(one.name(), one));
-        String remedy = "write one of " + Shown.text(all.stream().map(Enum::name).collect(Collectors.joining(", ")), 200);
+        String remedy =
+                "write one of " + Shown.text(all.stream().map(Enum::name).collect(Collectors.joining(", ")), 200);
         return text -> {
             Object constant = exact.get(text);
             if (constant != null) {

@@ -24,11 +24,13 @@ record Times(@Nullable DateOrder order, @Nullable ZoneId zone) {
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/.]?)(\\d\\d?)\\2(\\d\\d?)(?!\\d)");
     private static final Pattern YEAR_LAST = Pattern.compile("(\\d\\d?)([-/.]) ?(\\d\\d?)\\2 ?(\\d++)");
     private static final Pattern DAY_AND_NAME =
-            Pattern.compile("(?:[A-Za-z]++, )?(?<day>\\d\\d?)\\.?[- /](?<month>[A-Za-z]{3,9})\\.?,?[- /](?<year>\\d++)");
+            Pattern.compile(
+                    "(?:[A-Za-z]++, )?(?<day>\\d\\d?)\\.?[- /](?<month>[A-Za-z]{3,9})\\.?,?[- /](?<year>\\d++)");
     private static final Pattern NAME_AND_DAY = Pattern.compile(
             "(?:[A-Za-z]++, )?(?<month>[A-Za-z]{3,9})\\.? (?<day>\\d\\d?)(?:st|nd|rd|th)?,? (?<year>\\d++)");
-    private static final Pattern TIME = Pattern.compile("(?i)(?:T|,?\\h++)(\\d\\d?):(\\d\\d)(?::(\\d\\d)(?:[.,](\\d++))?)?"
-            + "(?:\\h*+([AP])M)?\\h*+(Z|UTC|GMT)?([-+]\\d\\d?(?::?\\d\\d){0,2})?(?:\\[[\\w/+-]++])?");
+    private static final Pattern TIME =
+            Pattern.compile("(?i)(?:T|,?\\h++)(\\d\\d?):(\\d\\d)(?::(\\d\\d)(?:[.,](\\d++))?)?"
+                    + "(?:\\h*+([AP])M)?\\h*+(Z|UTC|GMT)?([-+]\\d\\d?(?::?\\d\\d){0,2})?(?:\\[[\\w/+-]++])?");
     private static final Pattern INTERVAL =
             Pattern.compile("(?:([-+]?\\d++) days?,? ?)?(?:([-+]?)(\\d++):([0-5]\\d):([0-5]\\d(?:[.,]\\d++)?))?");
     private static final Pattern WITH_UNIT = Pattern.compile("(-?\\d++) ?(ms|s|min|m|h|d)");

@@ -1,5 +1,6 @@
 package io.kay.engine;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -33,6 +34,11 @@ final class DeferredQueries implements QuerySource {
     @Override
     public QuerySchema schema() {
         return schema;
+    }
+
+    @Override
+    public Instant now() {
+        return rows().now();
     }
 
     @Override

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.api.Internal;
 import io.kay.state.FieldKind;
@@ -16,13 +18,18 @@ import io.kay.state.StateField;
 /**
  * What a name in a query leads to.
  *
- * @param name such as {@code position.x}, {@code lines.product} or {@code size(lines)}
+ * @param name such as {@code position.x}, {@code lines.product}, {@code stock['pear']} or {@code size(lines)}
  * @param part what it is of the stored field
  * @param stored the field of the row
  * @param value describes one value; its offset counts from the row, or from an element's value
+ * @param key that of the only entry of a map whose value it reads; else null
  */
 @Internal
-public record FieldPath(String name, Part part, StateField stored, StateField value) {
+public record FieldPath(String name, Part part, StateField stored, StateField value, @Nullable Object key) {
+
+    FieldPath(String name, Part part, StateField stored, StateField value) {
+        this(name, part, stored, value, null);
+    }
 
     /** What a path reads of a stored field. */
     public enum Part {

@@ -37,6 +37,13 @@ final class Literals {
         throw mismatch(field);
     }
 
+    /** The key in the name of an entry. Inside quotes, a quote is written twice. */
+    static String unquoted(String key) {
+        return key.length() > 1 && key.startsWith("'") && key.endsWith("'")
+                ? key.substring(1, key.length() - 1).replace("''", "'")
+                : key;
+    }
+
     /** Whether a value that {@link #convert} accepts names a whole day of a field of instants. */
     static boolean isDay(FieldPath field, Object value) {
         return field.type() == Instant.class && value instanceof String text && !text.contains("T");

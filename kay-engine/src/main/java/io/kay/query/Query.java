@@ -1,6 +1,7 @@
 package io.kay.query;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -83,6 +84,12 @@ public final class Query<A> {
     @Internal
     public QuerySchema schema() {
         return source.schema();
+    }
+
+    /** {@return the time of day by the clock of its system} */
+    @Internal
+    public Instant now() {
+        return source.now();
     }
 
     /** {@return the names of the fields in its rows} */

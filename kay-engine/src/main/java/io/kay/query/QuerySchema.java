@@ -147,6 +147,14 @@ public final class QuerySchema {
      * @throws InvalidQueryException if it leads to nothing
      */
     public FieldPath path(String name) {
+        int open = name.indexOf('[');
+        int close = name.lastIndexOf(']');
+        if (open > 0 && close > open) {
+            FieldPath keys = keys(name.substring(0, open));
+            FieldPath values = values(keys.stored(), name.substring(close + 1));
+            return new FieldPath(name, Part.VALUES, values.stored(), values.value(),
+                    Literals.convert(keys, Literals.unquoted(name.substring(open + 1, close))));
+        }
         FieldPath path =
                 name.equals(INSTANCE_ID) ? new FieldPath(name, Part.SCALAR, ID.stored(), ID.value()) : paths.get(name);
         if (path == null) {
@@ -156,6 +164,40 @@ public final class QuerySchema {
                     Spelling.nearest(name, paths.keySet()));
         }
         return path;
+    }
+
+    /**
+     * {@return the keys of a map}
+     *
+     * @param map any text
+     * @throws InvalidQueryException if it is not the name of a map
+     */
+    public FieldPath keys(String map) {
+        FieldPath whole = path(map);
+        FieldPath keys = paths.get(map + ".key");
+        if (keys == null || keys.part() != Part.KEYS) {
+            String parts = names(path -> path.stored().equals(whole.stored()) && path.part() != Part.COLLECTION);
+            throw new InvalidQueryException(map + " is not a map, so it has no entries; compare " + parts, map);
+        }
+        return keys;
+    }
+
+    /**
+     * {@return the values of a map, or one component of each}
+     *
+     * @param map the field
+     * @param component empty, or such as {@code .count}
+     * @throws InvalidQueryException if the values have no such component
+     */
+    public FieldPath values(StateField map, String component) {
+        String all = map.name() + ".value";
+        FieldPath values = paths.get(all + component);
+        if (values == null) {
+            String known = names(path -> path.part() == Part.VALUES && path.stored().equals(map));
+            throw new InvalidQueryException("Of an entry of " + map.name() + ", compare "
+                    + known.replace(all, map.name() + "[…]"), map.name());
+        }
+        return values;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.kay.query;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,6 +17,9 @@ public interface QuerySource {
 
     /** {@return the names that queries may use} */
     QuerySchema schema();
+
+    /** {@return the time of day by the clock of the system} */
+    Instant now();
 
     /**
      * {@return the numbers of the domains that are meant}

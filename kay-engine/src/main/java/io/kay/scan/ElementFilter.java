@@ -2,12 +2,17 @@ package io.kay.scan;
 
 import java.lang.foreign.MemorySegment;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.query.FieldPath;
 import io.kay.state.FieldAccess;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 
-/** Holds for a row if a comparison holds for any element of its list or map. The elements are batches themselves. */
+/**
+ * Holds for a row if a comparison holds for any element of its list or map, or for the entry with a certain key. The
+ * elements are batches themselves.
+ */
 final class ElementFilter extends Filter {
 
     private static final int STEP = 64;
@@ -15,13 +20,16 @@ final class ElementFilter extends Filter {
     private final FieldPath field;
     private final StateField stored;
     private final Filter comparison;
+    /** Finds the only entry that counts; null if all do. */
+    private final @Nullable Filter hasKey;
     private final Batch elements = new Batch();
     private final int[] offsets = new int[STEP];
 
-    ElementFilter(FieldPath field, Filter comparison) {
+    ElementFilter(FieldPath field, Filter comparison, @Nullable Filter hasKey) {
         this.field = field;
         this.stored = field.stored();
         this.comparison = comparison;
+        this.hasKey = hasKey;
     }
 
     @Override
@@ -59,21 +67,41 @@ final class ElementFilter extends Filter {
         for (int left = size; left > 0; left -= STEP) {
             int count = Math.min(left, STEP);
             for (int i = 0; i < count; i++) {
-                offsets[i] = Math.toIntExact(part(at));
+                offsets[i] = Math.toIntExact(hasKey == null ? part(at) : at);
                 at += slotted ? FieldAccess.entryBytes(elements.chunk, at) : stored.elementBytes();
             }
-            if (comparison.select(elements, offsets, count) > 0) {
+            if (hasKey == null) {
+                if (comparison.select(elements, offsets, count) > 0) {
+                    return true;
+                }
+            } else if (findEntry(hasKey, count)) {
+                return comparison.select(elements, offsets, 1) > 0;
+            }
+        }
+        return false;
+    }
+
+    /** Looks among the entries that begin at the offsets. If one has the key, the first offset is that of its value. */
+    private boolean findEntry(Filter wanted, int count) {
+        for (int i = 0; i < count; i++) {
+            int entry = offsets[i];
+            offsets[0] = Math.toIntExact(part(entry, true, stored.kind() == FieldKind.TEXT_MAP));
+            if (wanted.select(elements, offsets, 1) > 0) {
+                offsets[0] = Math.toIntExact(part(entry));
                 return true;
             }
         }
         return false;
     }
 
-    /** Where the key or value of an element begins. A text without a bound needs the header of its entry. */
     private long part(long element) {
-        boolean key = field.part() == FieldPath.Part.KEYS;
+        return part(element, field.part() == FieldPath.Part.KEYS, field.kind() == FieldKind.STRING);
+    }
+
+    /** Where the key or value of an element begins. A text without a bound needs the header of its entry. */
+    private long part(long element, boolean key, boolean unboundedText) {
         if (stored.kind().isSlotted()) {
-            return field.kind() == FieldKind.STRING ? element : FieldAccess.partStart(elements.chunk, element, key);
+            return unboundedText ? element : FieldAccess.partStart(elements.chunk, element, key);
         }
         return key || stored.kind() == FieldKind.RECORD_LIST ? element : element + Long.BYTES;
     }

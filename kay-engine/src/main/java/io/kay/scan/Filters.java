@@ -36,9 +36,15 @@ record Filters(QuerySchema schema, StateLayout layout) {
                 if (field.kind() == FieldKind.ALARM && comparison.operator() != Operator.NULL) {
                     yield Filter.allOf(List.of(filter, isNull(field).not()));
                 }
-                yield field.isOfElements() ? new ElementFilter(field, filter) : filter;
+                yield field.isOfElements() ? new ElementFilter(field, filter, hasKey(field)) : filter;
             }
         };
+    }
+
+    /** Null unless the field is one entry of a map. */
+    private @Nullable Filter hasKey(FieldPath field) {
+        Object key = field.key();
+        return key == null ? null : compare(schema.keys(field.stored().name()), Operator.IN, List.of(key));
     }
 
     private Filter isNull(FieldPath field) {

@@ -1,5 +1,6 @@
 package io.kay.scan;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,6 +43,11 @@ final class TypeQueries implements QuerySource {
     @Override
     public QuerySchema schema() {
         return filters.schema();
+    }
+
+    @Override
+    public Instant now() {
+        return host.time.now();
     }
 
     QueryHost host() {

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.expression.ParseException;
 import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.InlineList;
 import org.springframework.expression.spel.ast.OpAnd;
 import org.springframework.expression.spel.ast.OpEQ;
 import org.springframework.expression.spel.ast.OpOr;
@@ -15,6 +16,7 @@ import org.springframework.expression.spel.ast.OperatorNot;
 import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 
+import io.kay.api.Internal;
 import io.kay.query.Condition;
 import io.kay.query.FieldPath;
 import io.kay.query.InvalidQueryException;
@@ -44,14 +46,21 @@ public final class QueryText {
 
     private final QuerySchema schema;
     private final Tokens tokens;
+    private final Spellings spellings;
 
-    private QueryText(QuerySchema schema, Tokens tokens) {
-        this.schema = schema;
-        this.tokens = tokens;
+    private QueryText(Query<?> query, String text) {
+        requireShort(text);
+        Slips.requirePlainSigns(text);
+        refuseStart(WHERE, text, query.schema(),
+                "Leave out 'where', and all before it; begin with the condition itself, as in speed < 3");
+        this.schema = query.schema();
+        this.tokens = new Tokens(text, MAX_DEPTH);
+        this.spellings = new Spellings(query::now);
     }
 
     /**
-     * {@return a query with one more condition}
+     * {@return a query with one more condition} {@code now} is the time of this call by the clock of the query's
+     * system, however often the query runs.
      *
      * @param <A> the actor type
      * @param query any
@@ -59,18 +68,31 @@ public final class QueryText {
      * @throws InvalidQueryException with the position, if the text is wrong
      */
     public static <A> Query<A> where(Query<A> query, @Nullable String text) {
-        if (text == null || text.isBlank()) {
-            return query;
+        return text == null || text.isBlank() ? query : query.where(new QueryText(query, text).condition());
+    }
+
+    /**
+     * {@return a condition with its times and enum constants written out} It means the same on any machine at any time.
+     *
+     * @param query gives the fields and the clock
+     * @param text the condition
+     * @throws InvalidQueryException with the position, if the text is wrong
+     */
+    @Internal
+    public static String writtenOut(Query<?> query, String text) {
+        QueryText reader = new QueryText(query, text);
+        var _ = reader.condition();
+        String written = reader.spellings.applyTo(text);
+        if (written.length() > MAX_LENGTH) {
+            throw new InvalidQueryException("With an instant for each now, the text has " + written.length()
+                    + " characters; use at most " + MAX_LENGTH, null).at(text.length());
         }
-        requireShort(text);
-        Slips.requirePlainSigns(text);
-        refuseStart(WHERE, text, query.schema(),
-                "Leave out 'where', and all before it; begin with the condition itself,"
-                        + " as in speed < 3");
-        Tokens tokens = new Tokens(text, MAX_DEPTH);
+        return written;
+    }
+
+    private <A> Condition<A> condition() {
         try {
-            SpelNode tree = PARSER.parseRaw(tokens.skeleton()).getAST();
-            return query.where(new QueryText(query.schema(), tokens).condition(tree));
+            return condition(PARSER.parseRaw(tokens.skeleton()).getAST());
         } catch (ParseException e) {
             throw notAComparison(tokens.at(e.getPosition()));
         }
@@ -133,12 +155,13 @@ public final class QueryText {
             case OperatorNot _ -> this.<A>condition(node.getChild(0)).not();
             case OpEQ _ -> comparison(node.getChild(0), token(node), node.getChild(1));
             default -> {
-                FieldPath field = field(node);
+                Entry entry = Entry.of(schema, name(node));
+                FieldPath field = entry == null ? field(node) : entry.values();
                 if (field.kind() != FieldKind.BOOLEAN) {
                     throw token(node).wrong(field.name() + " is not a boolean; compare it by " + Tokens.OPERATORS,
                             field.name());
                 }
-                yield Condition.of(field.name(), Operator.IN, true);
+                yield Condition.of(entry == null ? field.name() : entry.name(), Operator.IN, true);
             }
         };
     }
@@ -147,10 +170,23 @@ public final class QueryText {
         if (left instanceof OperatorNot) { // as in SQL, "not" covers the whole comparison
             return this.<A>comparison(left.getChild(0), operator, right).not();
         }
-        FieldPath field = field(left);
         String word = operator.keyword();
-        Token value = token(right);
-        Condition<A> condition = switch (word.replace("not", "")) {
+        Entry entry = Entry.of(schema, name(left));
+        Condition<A> condition;
+        if (entry == null) {
+            condition = comparison(field(left), word, right);
+        } else if (word.matches("is(not)?|[=!]?=|<>") && entry.isNull(token(right))) {
+            condition = entry.absent();
+        } else {
+            condition = entry.only(comparison(entry.values(), word, right));
+        }
+        return word.contains("not") || word.equals("!=") || word.equals("<>") ? condition.not() : condition;
+    }
+
+    /** Without the negation that the word may have. */
+    private <A> Condition<A> comparison(FieldPath field, String word, SpelNode right) {
+        Token value = right instanceof InlineList ? token(right) : spellings.of(field, token(right));
+        return switch (word.replace("not", "")) {
             case "<" -> compare(field, Operator.LESS, value);
             case "<=" -> compare(field, Operator.AT_MOST, value);
             case ">" -> compare(field, Operator.GREATER, value);
@@ -165,11 +201,12 @@ public final class QueryText {
             case "in" -> several(field, Operator.IN, right);
             default -> equality(field, word, value);
         };
-        return word.contains("not") || word.equals("!=") || word.equals("<>") ? condition.not() : condition;
     }
 
     private <A> Condition<A> several(FieldPath field, Operator operator, SpelNode list) {
-        List<Token> values = IntStream.range(0, list.getChildCount()).mapToObj(i -> token(list.getChild(i))).toList();
+        List<Token> values = IntStream.range(0, list.getChildCount())
+                .mapToObj(i -> spellings.of(field, token(list.getChild(i))))
+                .toList();
         values.forEach(value -> compare(field, Operator.IN, value)); // for the position of a wrong one
         Condition<A> condition = checked(field, operator, token(list), values.stream().map(Token::value).toArray());
         if (operator == Operator.IN) {
@@ -181,9 +218,10 @@ public final class QueryText {
         return condition;
     }
 
-    private <A> Condition<A> member(FieldPath collection, Token value) {
+    private <A> Condition<A> member(FieldPath collection, Token written) {
+        FieldPath members = written.placed(() -> schema.members(collection));
+        Token value = spellings.of(members, written);
         Condition<A> condition = compare(collection, Operator.CONTAINS, value);
-        FieldPath members = schema.members(collection);
         if (value.keyword().equals("null") || schema.has(value.text())) {
             var _ = literal(members, value);
         }
@@ -221,23 +259,20 @@ public final class QueryText {
     }
 
     private <A> Condition<A> checked(FieldPath field, Operator operator, Token place, Object... values) {
-        try {
-            return schema.checked(Condition.of(field.name(), operator, values));
-        } catch (InvalidQueryException e) {
-            throw e.at(place.position());
-        }
+        return place.placed(() -> schema.checked(Condition.of(field.name(), operator, values)));
     }
 
     private FieldPath field(SpelNode node) {
+        Token name = name(node);
+        return name.placed(() -> schema.path(name.text().replaceFirst("(?i)^size\\(", "size(")));
+    }
+
+    private Token name(SpelNode node) {
         Token name = token(node);
         if (!(node instanceof PropertyOrFieldReference) || name.isQuoted()) {
             throw notAComparison(name);
         }
-        try {
-            return schema.path(name.text().replaceFirst("(?i)^size\\(", "size("));
-        } catch (InvalidQueryException e) {
-            throw e.at(name.position());
-        }
+        return name;
     }
 
     private Token token(SpelNode node) {

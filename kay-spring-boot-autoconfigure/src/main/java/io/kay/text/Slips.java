@@ -58,6 +58,8 @@ final class Slips {
             return "A condition has no order by, group by, limit or offset; give these apart from it";
         } else if (ESCAPE.matcher(rest).lookingAt()) {
             return "A pattern has no escape clause; the backslash always escapes, as in like '100\\%'";
+        } else if (rest.startsWith("[")) {
+            return "An entry of a map stands before the comparison, with one key in brackets, as in stock['pear'] > 3";
         } else if (TIME.matcher(rest).lookingAt()) {
             return "An instant has no space; write it with T and its zone, as in 2030-01-31T12:00:00Z";
         }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,7 +25,12 @@ final class Tokens {
     static final String OPERATORS = "=, !=, <, <=, >, >=, in, between, contains, starts with, ends with, like, ilike,"
             + " is null or is empty";
 
-    private static final Pattern OPERAND = Pattern.compile("(?:'[^']*+')++|(?:\"[^\"]*+\")++|" + WORD);
+    private static final String QUOTED = "(?:'[^']*+')++|(?:\"[^\"]*+\")++";
+    private static final Pattern OPERAND = Pattern.compile(QUOTED + "|" + WORD);
+    /** The groups are the map, the key, and the component with its dot. */
+    static final Pattern ENTRY = Pattern.compile("([\\p{L}\\p{N}_$.]++)\\s*+\\[\\s*+(" + QUOTED + "|" + WORD
+            + ")\\s*+]((?:\\.[\\p{L}\\p{N}_$.]*+)?+)");
+    private static final Pattern KEY = Pattern.compile("(?s)\\s*+\\[.*]");
     private static final Pattern NOT = Pattern.compile("(?i)!|not(?=[\\s(])");
     private static final Pattern AND = Pattern.compile("(?i)&&|and\\b");
     private static final Pattern OR = Pattern.compile("(?i)\\|\\||or\\b");
@@ -45,6 +51,20 @@ final class Tokens {
 
         String keyword() {
             return text.toLowerCase(Locale.ROOT).replaceAll("\\s", "");
+        }
+
+        /** Another spelling at the same place. */
+        Token spelt(String other) {
+            return new Token(other, position);
+        }
+
+        /** Gives a mistake that the schema finds the place of this token. */
+        <T> T placed(Supplier<T> check) {
+            try {
+                return check.get();
+            } catch (InvalidQueryException e) {
+                throw e.at(position);
+            }
         }
 
         InvalidQueryException wrong(String message, @Nullable String field) {
@@ -102,7 +122,7 @@ final class Tokens {
         operator = "";
         negations = 0;
         if (range) {
-            if (!(take(OPERAND, "{v") && take(AND, ",") && take(OPERAND, "v}"))) {
+            if (!(takeValue("{v") && take(AND, ",") && takeValue("v}"))) {
                 throw wrong(Objects.requireNonNullElse(Slips.afterComparison(text.substring(at)),
                         "Expected two bounds, as in " + field + " between 1 and 5"));
             }
@@ -111,15 +131,26 @@ final class Tokens {
             return list && skipSpace() && text.charAt(at) == ')';
         } else if (list) {
             throw wrong("Expected values in parentheses, as in " + field + " in (1, 2)");
-        } else if (!take(OPERAND, "v")) {
+        } else if (!(field == null ? take(ENTRY, "v") || take(OPERAND, "v") : takeValue("v"))) {
             throw missingOperand();
         }
+        return true;
+    }
+
+    private boolean takeValue(String symbol) {
+        if (!take(RelativeTime.SPACED, symbol)) {
+            return take(OPERAND, symbol);
+        }
+        var _ = RelativeTime.offset(last, field); // what follows a wrong amount would hide the cause
         return true;
     }
 
     /** Returns whether an operand is still complete. */
     private boolean readOperator() {
         Token before = last;
+        if (field != null && RelativeTime.lacksSign(before, text.substring(at))) {
+            throw wrong("Expected + or - after now, as in now + 15m; in a URL, write + as %2B");
+        }
         if (!open.isEmpty() && take(')', open.getFirst())) {
             open.pop();
             return true;
@@ -133,7 +164,7 @@ final class Tokens {
             throw wrong(Objects.requireNonNullElse(Slips.afterComparison(text.substring(at)),
                     "Expected 'and', 'or' or the end after the comparison of " + field));
         } else {
-            field = before.isQuoted() ? "a field" : before.text();
+            field = before.isQuoted() ? "a field" : KEY.matcher(before.text()).replaceFirst("[…]");
             if (!take(COMPARISON, "==")) {
                 throw wrong(Objects.requireNonNullElse(Slips.afterComparison(text.substring(at)),
                         "Expected a comparison after " + field + "; use " + OPERATORS));

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.spring.boot.actuate.endpoint.DataRequest.Swept;
+import io.kay.text.QueryText;
 
 /** A column of some domains at one time. Any thread. */
 final class Picture {
@@ -66,8 +67,30 @@ final class Picture {
                 : new Picture(domains, request, from, Math.max(from, to));
     }
 
+    /** All domains get the same instant for {@code now}. No later request has that instant, so they keep no result. */
+    private static DataRequest.Column column(List<DomainClient> domains, Request request, double from, double to) {
+        if (request.where == null || domains.isEmpty()) {
+            return new DataRequest.Column(request.type, request.field, null, from, to, request.shared);
+        }
+        InstanceOperations own = domains.getFirst().local().own().instanceOperations();
+        String where = QueryText.writtenOut(QueryOperations.query(own, request.type, null), request.where);
+        return new DataRequest.Column(request.type, request.field, where, from, to,
+                request.shared && where.equalsIgnoreCase(request.where));
+    }
+
+    /** This machine has accepted the condition, so one that refuses it runs another version. */
+    private static Packet<Swept> await(Supplier<Packet<Swept>> answer, DataRequest.Column column) {
+        try {
+            return answer.get();
+        } catch (IllegalArgumentException e) {
+            throw column.where() == null ? e
+                    : KayEndpointException.unavailable("Its version cannot read the condition. " + e.getMessage()
+                            + ". Try again when all machines are updated");
+        }
+    }
+
     private Picture(List<DomainClient> domains, Request request, double from, double to) {
-        var column = new DataRequest.Column(request.type, request.field, request.where, from, to, request.shared);
+        DataRequest.Column column = column(domains, request, from, to);
         Map<DomainClient, Supplier<Packet<Swept>>> asked = new LinkedHashMap<>();
         domains.forEach(domain -> asked.put(domain, domain.ask(column, Swept.class)));
         ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -75,7 +98,7 @@ final class Picture {
         List<DomainsDescriptor.Unanswered> unanswered = new ArrayList<>();
         asked.forEach((domain, answer) -> {
             try {
-                Packet<Swept> part = answer.get();
+                Packet<Swept> part = await(answer, column);
                 answered.add(new Domain(domain.domain(), domain.machine(), all.size(), part.bytes().length,
                         part.header().instances(), part.header().runs()));
                 all.writeBytes(part.bytes());

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 record DataTarget(@Nullable Integer domain, String type, Route route, @Nullable String name) {
 
     enum Route {
-        ACCESS, FIND, GROUPS, RANKING, COLUMN, COLUMN_EVENTS, INSTANCE_EVENTS, KEY_EVENTS, KEYS, CSV, JSON_LINES
+        ACCESS, FIND, CONDITIONS, GROUPS, RANKING, COLUMN, COLUMN_EVENTS, INSTANCE_EVENTS, KEY_EVENTS, KEYS, CSV,
+        JSON_LINES
     }
 
     /** Null if the path is left to {@link Target}. */
@@ -41,6 +42,7 @@ record DataTarget(@Nullable Integer domain, String type, Route route, @Nullable 
         String name = path.size() > 3 ? path.get(3) : null;
         Route route = switch (path.get(2) + "/" + path.size() + "/" + (path.size() > 4 ? path.get(4) : "")) {
             case "find/3/" -> Route.FIND;
+            case "conditions/3/" -> Route.CONDITIONS;
             case "groups/3/", "groups/4/" -> Route.GROUPS;
             case "column/3/", "column/4/" -> Route.COLUMN;
             case "column/5/events" -> Route.COLUMN_EVENTS;

@@ -113,6 +113,8 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
                     own.isClustered() ? own.requireCluster().machine() : null, typeNumbers(), keys.fields()));
             case KEYS -> StreamedAnswer.json(keys.find(domains, parameters));
             case FIND -> result(queries, queries::find);
+            case CONDITIONS ->
+                StreamedAnswer.json(ConditionFields.of(own.instanceOperations(), domains, target.type()));
             case GROUPS -> result(queries, queries::groups);
             case RANKING -> StreamedAnswer.json(rankings.answer(domains, target, parameters));
             case COLUMN -> StreamedAnswer.whole(200, "application/octet-stream",

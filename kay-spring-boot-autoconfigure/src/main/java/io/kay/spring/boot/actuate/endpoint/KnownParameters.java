@@ -21,6 +21,7 @@ final class KnownParameters {
     static void require(DataTarget.Route route, Collection<String> given) {
         require(given, withSeconds(switch (route) {
             case FIND -> List.of("where", "order", "fields", "offset", "limit", "shared", "explain");
+            case CONDITIONS -> List.of();
             case GROUPS -> List.of("where", "sum", "order", "limit", "shared");
             case RANKING -> List.of("limit", "shared");
             case COLUMN -> List.of("where", "from", "to", "trim", "shared");

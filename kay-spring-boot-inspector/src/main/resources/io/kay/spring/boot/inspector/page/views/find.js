@@ -1,5 +1,6 @@
 // The condition, and the table of instances that match it.
 import { choose, linkWith, parameter } from "../address.js";
+import { completion } from "../completion.js";
 import * as format from "../format.js";
 import { path, url } from "../http.js";
 import { html, nothing } from "../lit-html.js";
@@ -54,6 +55,7 @@ export function findForm(type) {
         <label for="where">where</label>
         <input id="where" .value=${where} placeholder="such as ${example(type.fields.filter(field => !field.masked))}"
             autocomplete="off" spellcheck="false" aria-keyshortcuts="/" aria-invalid=${problem?.status === 400}>
+        ${completion(type.name)}
         <output>${where && data ? `${format.count(data.count)} ${data.count === 1 ? "match" : "matches"}` : ""}</output>
         ${isSearch() ? html`<a class="button" href=${linkToMatches("")}>Clear</a>` : nothing}
         <button class="primary">Find</button>

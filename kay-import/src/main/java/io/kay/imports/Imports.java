@@ -96,6 +96,10 @@ public final class Imports {
                 .toList();
     }
 
+    BirthTypes birthTypes() {
+        return births.obtain();
+    }
+
     /** {@return the largest file} */
     public ImportLimits limits() {
         return limits;

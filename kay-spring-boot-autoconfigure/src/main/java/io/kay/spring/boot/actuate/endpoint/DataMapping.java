@@ -13,7 +13,12 @@ import org.springframework.util.StringUtils;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/** Decides for both web frameworks which requests {@link KayDataRoutes} answers, before the endpoint's operations. */
+import io.kay.spring.boot.actuate.upload.Importer;
+
+/**
+ * Decides for both web frameworks which requests {@link KayDataRoutes} and {@link ImportRoutes} answer, before the
+ * endpoint's operations.
+ */
 final class DataMapping {
 
     /** Actuator's mapping has -100. */
@@ -22,7 +27,7 @@ final class DataMapping {
     /** Answers one request, and may block. */
     interface Handler {
 
-        StreamedAnswer answer(Parameters parameters, SecurityContext user);
+        StreamedAnswer answer(Parameters parameters, SecurityContext user, Upload.Source body);
     }
 
     /** The user as actuator's operations see them. */
@@ -35,11 +40,13 @@ final class DataMapping {
     }
 
     private final KayDataRoutes routes;
+    private final ImportRoutes imports;
     private final @Nullable PathPattern below;
 
     /** Without a path, the endpoint is not exposed. */
-    DataMapping(KayDataRoutes routes, @Nullable String path) {
+    DataMapping(KayDataRoutes routes, @Nullable Importer importer, @Nullable String path) {
         this.routes = routes;
+        this.imports = new ImportRoutes(routes, importer);
         this.below = path == null ? null
                 : PathPatternParser.defaultInstance.parse(("/" + path + "/{*path}").replaceAll("/+", "/"));
     }
@@ -55,14 +62,19 @@ final class DataMapping {
         if (match == null) {
             return null;
         }
+        List<String> segments =
+                List.of(StringUtils.tokenizeToStringArray(match.getUriVariables().get("path"), "/", false, true));
+        Handler importing = imports.handler(method, segments, headers);
+        if (importing != null) {
+            return importing;
+        }
         if (method.equals("POST") && isForged(headers)) {
-            return (_, _) -> StreamedAnswer.json(ProblemDescriptor.of(KayEndpointException
+            return (_, _, _) -> StreamedAnswer.json(ProblemDescriptor.of(KayEndpointException
                     .forbidden("A page of another origin may only POST application/json, as CORS allows it")));
         }
-        DataTarget target = DataTarget.parse(
-                List.of(StringUtils.tokenizeToStringArray(match.getUriVariables().get("path"), "/", false, true)));
+        DataTarget target = DataTarget.parse(segments);
         return target == null || !(method.equals("GET") || method.equals("HEAD")) ? null
-                : (parameters, user) -> routes.answer(target, parameters, user);
+                : (parameters, user, _) -> routes.answer(target, parameters, user);
     }
 
     /** A browser sends such a request with the user's credentials, and without asking the server first. */

@@ -86,6 +86,14 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         return !stopped;
     }
 
+    boolean isWritable() {
+        return writable;
+    }
+
+    void requireType(String type) {
+        own.requireType(type);
+    }
+
     int openStreams() {
         return streams.count();
     }

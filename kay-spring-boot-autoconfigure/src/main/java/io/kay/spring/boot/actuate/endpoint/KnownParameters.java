@@ -77,7 +77,7 @@ final class KnownParameters {
         return Stream.concat(known.stream(), Stream.of("seconds")).toList();
     }
 
-    private static void require(Collection<String> given, List<String> known) {
+    static void require(Collection<String> given, List<String> known) {
         for (String name : given) {
             if (!known.contains(name) && !OF_OTHERS.contains(name)) {
                 String shown = name.substring(0, Math.min(name.length(), MAX_SHOWN)).replaceAll("\\p{Cntrl}", "?");

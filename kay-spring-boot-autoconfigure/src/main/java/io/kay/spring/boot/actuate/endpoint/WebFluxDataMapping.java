@@ -1,9 +1,11 @@
 package io.kay.spring.boot.actuate.endpoint;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
@@ -22,6 +24,7 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 import io.kay.api.Internal;
+import io.kay.spring.boot.actuate.upload.Importer;
 
 /** Serves {@link KayDataRoutes} on WebFlux. A virtual thread reads as much as the server demands. */
 @Internal
@@ -29,6 +32,10 @@ public final class WebFluxDataMapping extends AbstractHandlerMapping {
 
     /** A server demands some dozens of buffers ahead, whatever their size. */
     private static final int BUFFER_BYTES = 32 << 10;
+    /** The most buffers of an upload that wait in memory. */
+    private static final int UPLOAD_BUFFERS = 16;
+    /** Netty would wait for ever for a silent client, whose import keeps others out. Tomcat waits as long as this. */
+    private static final Duration UPLOAD_PAUSE = Duration.ofSeconds(60);
     private static final Scheduler THREADS = Schedulers.fromExecutor(Thread::startVirtualThread, true);
     private static final boolean SECURED = ClassUtils.isPresent(
             "org.springframework.security.core.context.ReactiveSecurityContextHolder",
@@ -40,11 +47,13 @@ public final class WebFluxDataMapping extends AbstractHandlerMapping {
      * Creates the mapping.
      *
      * @param routes answers
+     * @param importer that of kay-import, null without it
      * @param path that of the endpoint, null if it has none
      * @param cors that of all endpoints, null if they have none
      */
-    public WebFluxDataMapping(KayDataRoutes routes, @Nullable String path, @Nullable CorsConfiguration cors) {
-        mapping = new DataMapping(routes, path);
+    public WebFluxDataMapping(KayDataRoutes routes, @Nullable Importer importer, @Nullable String path,
+            @Nullable CorsConfiguration cors) {
+        mapping = new DataMapping(routes, importer, path);
         setOrder(DataMapping.ORDER);
         if (cors != null) {
             setCorsConfigurationSource(_ -> cors);
@@ -63,9 +72,14 @@ public final class WebFluxDataMapping extends AbstractHandlerMapping {
         ServerRequestObservationContext.findCurrent(exchange.getAttributes())
                 .ifPresent(context -> context.setPathPattern(mapping.pattern().getPatternString()));
         Parameters parameters = new Parameters(exchange.getRequest().getQueryParams());
+        Upload.Source body = () -> DataBufferUtils
+                .subscriberInputStream(exchange.getRequest().getBody().timeout(UPLOAD_PAUSE), UPLOAD_BUFFERS);
         return (SECURED ? SpringSecurity.user() : Mono.just(SecurityContext.NONE))
-                .flatMap(user -> Mono.using(() -> handler.answer(parameters, user), answer -> write(answer, exchange),
-                        answer -> answer.body().close()).subscribeOn(THREADS));
+                .flatMap(
+                        user -> Mono
+                                .using(() -> handler.answer(parameters, user, body), answer -> write(answer, exchange),
+                                        answer -> answer.body().close())
+                                .subscribeOn(THREADS));
     }
 
     private static Mono<Void> write(StreamedAnswer answer, ServerWebExchange exchange) {

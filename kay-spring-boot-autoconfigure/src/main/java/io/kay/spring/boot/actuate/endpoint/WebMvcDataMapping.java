@@ -19,6 +19,7 @@ import org.springframework.web.servlet.handler.AbstractHandlerMapping;
 import org.springframework.web.util.ServletRequestPathUtils;
 
 import io.kay.api.Internal;
+import io.kay.spring.boot.actuate.upload.Importer;
 
 /** Serves {@link KayDataRoutes} on Spring MVC. The request's thread writes, so a slow client holds back the reading. */
 @Internal
@@ -30,11 +31,13 @@ public final class WebMvcDataMapping extends AbstractHandlerMapping {
      * Creates the mapping.
      *
      * @param routes answers
+     * @param importer that of kay-import, null without it
      * @param path that of the endpoint, null if it has none
      * @param cors that of all endpoints, null if they have none
      */
-    public WebMvcDataMapping(KayDataRoutes routes, @Nullable String path, @Nullable CorsConfiguration cors) {
-        mapping = new DataMapping(routes, path);
+    public WebMvcDataMapping(KayDataRoutes routes, @Nullable Importer importer, @Nullable String path,
+            @Nullable CorsConfiguration cors) {
+        mapping = new DataMapping(routes, importer, path);
         setOrder(DataMapping.ORDER);
         if (cors != null) {
             setCorsConfigurationSource(_ -> cors);
@@ -57,9 +60,11 @@ public final class WebMvcDataMapping extends AbstractHandlerMapping {
                 .ifPresent(context -> context.setPathPattern(mapping.pattern().getPatternString()));
         ShallowEtagHeaderFilter.disableContentCaching(request);
         Map<String, List<String>> parameters = new HashMap<>();
-        request.getParameterMap().forEach((name, values) -> parameters.put(name, Arrays.asList(values)));
+        if (!isPostedForm(request)) {
+            request.getParameterMap().forEach((name, values) -> parameters.put(name, Arrays.asList(values)));
+        }
         StreamedAnswer answer = handler.answer(new Parameters(parameters),
-                new DataMapping.User(request.getUserPrincipal(), request::isUserInRole));
+                new DataMapping.User(request.getUserPrincipal(), request::isUserInRole), request::getInputStream);
         try (StreamedAnswer.Body body = answer.body()) {
             response.setStatus(answer.status());
             answer.headers().forEach(response::setHeader);
@@ -67,6 +72,12 @@ public final class WebMvcDataMapping extends AbstractHandlerMapping {
                 write(body, response.getOutputStream());
             }
         }
+    }
+
+    /** No route takes one. Asked for the parameters, the server would read the whole body into memory. */
+    private static boolean isPostedForm(HttpServletRequest request) {
+        return request.getMethod().equals("POST") && String.valueOf(request.getContentType())
+                .matches("(?i)\\s*(application/x-www-form-urlencoded|multipart/).*");
     }
 
     private void write(StreamedAnswer.Body body, OutputStream out) {

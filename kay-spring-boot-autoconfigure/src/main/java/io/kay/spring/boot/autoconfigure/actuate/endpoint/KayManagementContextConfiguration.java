@@ -1,5 +1,6 @@
 package io.kay.spring.boot.autoconfigure.actuate.endpoint;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.CorsEndpointProperties;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.actuate.endpoint.EndpointId;
@@ -14,6 +15,7 @@ import org.springframework.context.annotation.Configuration;
 import io.kay.spring.boot.actuate.endpoint.KayDataRoutes;
 import io.kay.spring.boot.actuate.endpoint.WebFluxDataMapping;
 import io.kay.spring.boot.actuate.endpoint.WebMvcDataMapping;
+import io.kay.spring.boot.actuate.upload.Importer;
 
 /** Serves {@link KayDataRoutes} where the endpoints are, which may be a port of their own. */
 @ManagementContextConfiguration(proxyBeanMethods = false)
@@ -30,8 +32,9 @@ public final class KayManagementContextConfiguration {
 
         @Bean
         WebMvcDataMapping kayDataMapping(KayDataRoutes routes, PathMappedEndpoints endpoints,
-                CorsEndpointProperties cors) {
-            return new WebMvcDataMapping(routes, endpoints.getPath(EndpointId.of("kay")), cors.toCorsConfiguration());
+                CorsEndpointProperties cors, ObjectProvider<Importer> importer) {
+            return new WebMvcDataMapping(routes, importer.getIfAvailable(), endpoints.getPath(EndpointId.of("kay")),
+                    cors.toCorsConfiguration());
         }
     }
 
@@ -44,8 +47,9 @@ public final class KayManagementContextConfiguration {
 
         @Bean
         WebFluxDataMapping kayDataMapping(KayDataRoutes routes, PathMappedEndpoints endpoints,
-                CorsEndpointProperties cors) {
-            return new WebFluxDataMapping(routes, endpoints.getPath(EndpointId.of("kay")), cors.toCorsConfiguration());
+                CorsEndpointProperties cors, ObjectProvider<Importer> importer) {
+            return new WebFluxDataMapping(routes, importer.getIfAvailable(), endpoints.getPath(EndpointId.of("kay")),
+                    cors.toCorsConfiguration());
         }
     }
 }

@@ -1,0 +1,26 @@
+package io.kay.imports;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+
+import io.kay.api.Internal;
+import io.kay.spring.boot.actuate.upload.Importer;
+
+/** Offers {@link Imports} to the endpoint, which takes files only if a property allows it. */
+@Internal
+@AutoConfiguration(after = KayImportAutoConfiguration.class)
+@ConditionalOnWebApplication
+@ConditionalOnBean(Imports.class)
+@EnableConfigurationProperties(KayImportEndpointProperties.class)
+public final class KayImportEndpointAutoConfiguration {
+
+    KayImportEndpointAutoConfiguration() {}
+
+    @Bean
+    Importer kayEndpointImporter(Imports imports, KayImportEndpointProperties properties) {
+        return new EndpointImporter(imports, properties.settings(imports.limits()));
+    }
+}

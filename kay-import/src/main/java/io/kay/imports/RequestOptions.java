@@ -1,0 +1,104 @@
+package io.kay.imports;
+
+import java.nio.charset.Charset;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.imports.read.Shown;
+
+/** The options of an import as the parameters of a request. An empty one is wrong: {@code ?dryRun} must not import. */
+record RequestOptions(Map<String, List<String>> parameters) {
+
+    static final List<String> NAMES = List.of("birth", "dryRun", "skipBadRows", "name", "separator", "charset",
+            "decimalSign", "dateOrder", "zone", "dropApostrophes", "ignore", "rename");
+
+    /** The words spare the escapes of a URL. */
+    private static final Map<String, Character> SIGNS =
+            Map.of("comma", ',', "semicolon", ';', "tab", '\t', "point", '.');
+
+    Import applyTo(Import plain) {
+        Import result = flag("dryRun") ? plain.dryRun() : plain;
+        result = flag("skipBadRows") ? result.skipBadRows() : result;
+        for (String name : NAMES) {
+            for (String value : name.equals("ignore") || name.equals("rename") ? all(name) : atMostOne(name)) {
+                result = with(result, name, value);
+            }
+        }
+        return result;
+    }
+
+    private Import with(Import before, String name, String value) {
+        return switch (name) {
+            case "name" -> before.named(value);
+            case "separator" -> before.separator(sign(name, value, "comma, semicolon, tab or one sign"));
+            case "decimalSign" -> before.decimalSign(sign(name, value, "point or comma"));
+            case "charset" -> before.charset(parsed(name, value, Charset::forName, "a name such as windows-1252"));
+            case "zone" -> before.zone(parsed(name, value, ZoneId::of, "a zone such as UTC or Europe/Berlin"));
+            case "dateOrder" -> before.dateOrder(parsed(name, value,
+                    text -> DateOrder.valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_')),
+                    "DAY_FIRST or MONTH_FIRST"));
+            case "dropApostrophes" -> before.dropApostrophes(flag(name));
+            case "ignore" -> before.ignore(value);
+            case "rename" -> {
+                int sign = value.lastIndexOf('=');
+                if (sign < 1 || sign == value.length() - 1) {
+                    throw wrong(name, value, "a column and its component, as in Cost=price");
+                }
+                yield before.rename(value.substring(0, sign).strip(), value.substring(sign + 1).strip());
+            }
+            default -> before;
+        };
+    }
+
+    @Nullable
+    String text(String name) {
+        return atMostOne(name).stream().findFirst().orElse(null);
+    }
+
+    boolean flag(String name) {
+        String value = Objects.requireNonNullElse(text(name), "false");
+        if (!value.equals("true") && !value.equals("false")) {
+            throw wrong(name, value, "true or false");
+        }
+        return value.equals("true");
+    }
+
+    private List<String> atMostOne(String name) {
+        List<String> values = all(name);
+        if (values.size() > 1) {
+            throw new IllegalArgumentException(name + " is given " + values.size() + " times; give it once");
+        }
+        return values;
+    }
+
+    /** WebFlux has null for a parameter without an equals sign. */
+    private List<String> all(String name) {
+        return parameters.getOrDefault(name, List.of()).stream().map(value -> Objects.toString(value, "")).toList();
+    }
+
+    private static char sign(String name, String value, String advice) {
+        if (value.length() != 1 && !SIGNS.containsKey(value)) {
+            throw wrong(name, value, advice);
+        }
+        return SIGNS.getOrDefault(value, value.charAt(0));
+    }
+
+    private static <T> T parsed(String name, String value, Function<String, T> parser, String advice) {
+        try {
+            return parser.apply(value);
+        } catch (IllegalArgumentException | DateTimeException _) {
+            throw wrong(name, value, advice);
+        }
+    }
+
+    static IllegalArgumentException wrong(String name, String value, String advice) {
+        return new IllegalArgumentException(name + " is \"" + Shown.text(value) + "\"; use " + advice);
+    }
+}

@@ -1,0 +1,201 @@
+package io.kay.spring.boot.actuate.endpoint;
+
+import java.io.IOException;
+import java.security.Principal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.http.HttpStatus;
+
+import io.kay.spring.boot.actuate.upload.Importer;
+import io.kay.spring.boot.actuate.upload.Importer.Ending;
+
+/** The routes {@code imports} and {@code types/{type}/import}: who may post a file, and how much. Any thread. */
+final class ImportRoutes {
+
+    /** What can be imported. */
+    record Offer(long maxBytes, List<?> births) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(ImportRoutes.class);
+
+    /** A browser sends none of these to another origin without asking it first, and no server parses them. */
+    private static final List<String> MEDIA_TYPES = List.of("text/csv", "text/tab-separated-values",
+            "application/jsonl", "application/x-ndjson", "application/json", "application/octet-stream");
+    private static final int MAX_USER_LENGTH = 200;
+
+    private final KayDataRoutes routes;
+    private final @Nullable Importer importer;
+    private final Semaphore running;
+
+    /** Without kay-import there is no importer. */
+    ImportRoutes(KayDataRoutes routes, @Nullable Importer importer) {
+        this.routes = routes;
+        this.importer = importer;
+        this.running = new Semaphore(importer == null ? 0 : importer.settings().concurrency());
+    }
+
+    /** Null if the request is for somebody else. */
+    DataMapping.@Nullable Handler handler(String method, List<String> path,
+            Function<String, @Nullable String> headers) {
+        if (method.equals("GET") && path.equals(List.of("imports"))) {
+            return refusing((parameters, _, _) -> {
+                Importer allowed = allowed();
+                KnownParameters.require(parameters.all().keySet(), List.of("seconds"));
+                return StreamedAnswer.json(new Offer(allowed.settings().maxBytes(), allowed.births()));
+            });
+        }
+        if (method.equals("POST") && path.size() == 3 && path.getFirst().equals("types")
+                && path.getLast().equals("import")) {
+            return refusing((parameters, user, body) -> post(path.get(1), parameters, user, body, headers));
+        }
+        return null;
+    }
+
+    private static DataMapping.Handler refusing(DataMapping.Handler handler) {
+        return (parameters, user, body) -> {
+            try {
+                return handler.answer(parameters, user, body);
+            } catch (KayEndpointException e) {
+                return StreamedAnswer.json(ProblemDescriptor.of(e));
+            } catch (IllegalArgumentException e) {
+                return StreamedAnswer.json(ProblemDescriptor.of(e));
+            }
+        };
+    }
+
+    private Importer allowed() {
+        String enable = Importer.PROPERTIES + ".enabled=true";
+        String unrestrict = "management.endpoint.kay.access=unrestricted";
+        String needed = routes.isWritable() ? enable : enable + " and " + unrestrict;
+        if (importer == null) {
+            throw KayEndpointException
+                    .notFound(
+                            "This application cannot import; add the dependency io.kay:kay-import, and set " + needed);
+        } else if (!importer.settings().enabled()) {
+            throw KayEndpointException.forbidden("Import over HTTP is off; set " + needed);
+        } else if (!routes.isWritable()) {
+            throw KayEndpointException.forbidden("The endpoint is read-only; to import, set " + unrestrict);
+        }
+        return importer;
+    }
+
+    private StreamedAnswer post(String type, Parameters parameters, SecurityContext user, Upload.Source body,
+            Function<String, @Nullable String> headers) {
+        requireOwnOrigin(headers);
+        Importer allowed = allowed();
+        routes.requireType(type);
+        String mediaType = String.valueOf(headers.apply("Content-Type")).replaceFirst(";.*", "");
+        if (!MEDIA_TYPES.contains(mediaType.strip().toLowerCase(Locale.ROOT))) {
+            return answer(
+                    refusal(HttpStatus.UNSUPPORTED_MEDIA_TYPE, "Send the file itself as the body, not a form, with"
+                            + " one of these as Content-Type: " + String.join(", ", MEDIA_TYPES)));
+        }
+        KnownParameters.require(parameters.all().keySet(), allowed.parameters());
+        Importer.Job job = allowed.prepare(type, parameters.all());
+        Importer.Settings settings = allowed.settings();
+        Upload file =
+                new Upload(body, Long.parseLong(Objects.requireNonNullElse(headers.apply("Content-Length"), "-1")),
+                        settings.maxBytes());
+        String name = (job.isDryRun() ? "The dry run of " : "The import of ") + job.birth() + " by " + nameOf(user);
+        if (file.announced() > settings.maxBytes()) {
+            return answer(logged(name, tooLarge(settings)));
+        }
+        if (!running.tryAcquire()) {
+            return answer(logged(name, refusal(HttpStatus.SERVICE_UNAVAILABLE, "This machine runs as many imports as "
+                    + Importer.PROPERTIES + ".concurrency allows, which is " + settings.concurrency()
+                    + "; try again when one has ended")));
+        }
+        RunningImport started = RunningImport.start(job.isDryRun(), progress -> {
+            try {
+                LOG.info("{} begins", name);
+                return logged(name, run(job, file, settings, progress));
+            } finally {
+                running.release();
+            }
+        });
+        return String.valueOf(headers.apply("Accept")).contains("text/event-stream") ? started.events()
+                : started.whole();
+    }
+
+    /** Not even an origin that CORS allows may post a file. Over plain HTTP, a browser only says its Origin. */
+    private static void requireOwnOrigin(Function<String, @Nullable String> headers) {
+        String site = headers.apply("Sec-Fetch-Site");
+        String origin = headers.apply("Origin");
+        boolean own = site != null ? site.equals("same-origin")
+                : origin == null || Stream.of("Host", "X-Forwarded-Host")
+                        .map(headers)
+                        .anyMatch(origin.replaceFirst("^https?://", "")::equalsIgnoreCase);
+        if (!own) {
+            throw KayEndpointException.forbidden("A page of another origin may not import. Use the inspector; behind a"
+                    + " proxy, open it by HTTPS or pass on the header Host");
+        }
+    }
+
+    private static Ending run(Importer.Job job, Upload file, Importer.Settings settings, Consumer<Object> progress) {
+        Ending ending;
+        try (file) {
+            ending = job.run(file, file.announced(), progress);
+        } catch (CancellationException _) {
+            ending = refusal(HttpStatus.SERVICE_UNAVAILABLE, "Its client has left");
+        } catch (IOException | RuntimeException e) {
+            LOG.error("An import of {} has failed", job.birth(), e);
+            ending = refusal(HttpStatus.INTERNAL_SERVER_ERROR, "The import has failed, and some rows may be born; see"
+                    + " the log of the application. Repeating it spawns nobody twice");
+        }
+        return switch (file.fault()) {
+            case null -> ending;
+            case TOO_LARGE -> tooLarge(settings);
+            case BROKEN -> refusal(HttpStatus.BAD_REQUEST,
+                    "The upload has broken off, so nothing is imported; send the file again");
+        };
+    }
+
+    private static Ending tooLarge(Importer.Settings settings) {
+        return refusal(HttpStatus.CONTENT_TOO_LARGE, "The file has more than " + settings.maxBytes()
+                + " bytes, so nothing is imported; split it, or raise " + settings.sizeProperty());
+    }
+
+    private static Ending refusal(HttpStatus status, String detail) {
+        return new Ending(status.value(), detail, detail, null);
+    }
+
+    private static Ending logged(String name, Ending ending) {
+        LOG.info("{} has ended with status {}. {}", name, ending.status(), ending.logged());
+        return ending;
+    }
+
+    /** A name must not forge a line of the log. */
+    private static String nameOf(SecurityContext user) {
+        Principal principal = user.getPrincipal();
+        if (principal == null) {
+            return "an anonymous user";
+        }
+        String name = String.valueOf(principal.getName());
+        return "user '" + name.substring(0, Math.min(name.length(), MAX_USER_LENGTH))
+                .replaceAll("[\\p{C}\\p{Zl}\\p{Zp}']", "?") + "'";
+    }
+
+    /** The result, or else a problem. */
+    static Object body(Ending ending) {
+        Object result = ending.result();
+        return result != null ? result
+                : new ProblemDescriptor(ending.status(), HttpStatus.valueOf(ending.status()).getReasonPhrase(),
+                        ending.detail());
+    }
+
+    static StreamedAnswer answer(Ending ending) {
+        StreamedAnswer answer = StreamedAnswer.whole(ending.status(), "application/json", Json.of(body(ending)));
+        // To use the connection again, a server would have to read the rest of the file.
+        return ending.status() == HttpStatus.CONTENT_TOO_LARGE.value() ? answer.with("Connection", "close") : answer;
+    }
+}

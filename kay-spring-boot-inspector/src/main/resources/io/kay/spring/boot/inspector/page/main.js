@@ -9,6 +9,7 @@ import { access, allSystems, counter, isCluster, panics, series, sum, systems, t
 import { deadLettersView } from "./views/dead-letters.js";
 import { flowView } from "./views/flow.js";
 import { handlersView } from "./views/handlers.js";
+import { importView } from "./views/import.js";
 import { inboxesView } from "./views/inboxes.js";
 import { machinesView } from "./views/machines.js";
 import { overview } from "./views/overview.js";
@@ -31,6 +32,7 @@ const VIEWS = [
     { name: "dead-letters", title: "Dead letters", view: deadLettersView, count: () => counter("dead") },
     { name: "repair", title: "Repair", view: repairView, count: repairCount },
     { name: "storage", title: "Storage", view: storageView },
+    { name: "import", title: "Import", view: importView },
     { name: "machines", title: "Machines", view: machinesView },
 ];
 

@@ -13,6 +13,7 @@ import { counter, typeOf, within } from "../system.js";
 import { watched } from "../watch.js";
 import { distributionCard, groupsCard } from "./distribution.js";
 import { findForm, isSearch, matchesCard, placesOf } from "./find.js";
+import { importLink } from "./import.js";
 import { instancePanel } from "./instance.js";
 import { ranksCard } from "./ranks.js";
 /** @import {Type} from "../answers.js" */
@@ -25,7 +26,7 @@ export function typeView(name) {
     /** @type {Live<Type>} */
     const live = poll(path(["types", name]), 32);
     const size = `${format.instances(counter("instances", name))} · ${format.bytes(counter("storeBytes", name))}`;
-    return html`${heading(name, size)}${loaded(live, type => {
+    return html`${heading(name, size, importLink(name))}${loaded(live, type => {
         const all = population(type);
         const watch = watched(type);
         for (const scale of [all.colour, all.x, all.y]) {

@@ -1,0 +1,82 @@
+// Posts a file and follows its import. Only XMLHttpRequest tells how much of a body has been sent.
+import { Problem, url } from "./http.js";
+
+/** @typedef {{phase: string, fraction: number, rows?: number, failed?: number}} Progress */
+/** @typedef {{line: number, column?: string, value?: string, cause: string, remedy: string}} RowProblem */
+/** @typedef {{outcome: "CHECKED" | "REJECTED" | "IMPORTED", rows: number, born: number, existed: number, failed: number,
+ *     unconfirmed: number, problems: RowProblem[], problemCount: number, unusedColumns: string[]}} Result */
+
+/** @param {string} name */
+const csrf = name => document.querySelector(`meta[name=csrf-${name}]`)?.getAttribute("content") ?? "";
+
+/** The event that ends a text of server-sent events, if it is whole. @param {string} text */
+function lastEvent(text) {
+    const [, name, data] = /^event: (\w+)\ndata: ([^\n]*)$/.exec(text.split("\n\n").at(-2) ?? "") ?? [];
+    return { name, data: data && JSON.parse(data) };
+}
+
+/** Why a request that has ended has no result. @param {XMLHttpRequest} request */
+function problemOf({ status, response, responseURL }, address = "") {
+    if (status === 401 || status !== 0 && responseURL !== address) {
+        return new Problem(401, "You are signed out. Reload the page to sign in.");
+    }
+    if (status === 0 || status === 200) {
+        return new Problem(0, "The connection broke before the outcome was known.");
+    }
+    try {
+        return new Problem(status, JSON.parse(response).detail.toString());
+    } catch {
+        return new Problem(status, `The application, or a proxy before it, answers with status ${status}.`);
+    }
+}
+
+/** @param {string} route @param {File} file @param {string} token @param {(progress: Progress) => void} report
+ * @param {AbortSignal} signal @returns {Promise<Result>} */
+const send = (route, file, token, report, signal) => new Promise((resolve, reject) => {
+    const request = new XMLHttpRequest();
+    request.open("POST", url(route));
+    request.setRequestHeader("Content-Type", "application/octet-stream");
+    request.setRequestHeader("Accept", "text/event-stream, application/json");
+    if (csrf("header")) {
+        request.setRequestHeader(csrf("header"), token);
+    }
+    request.upload.addEventListener("progress", ({ loaded }) => report({ phase: "SENDING", fraction: loaded / file.size }));
+    request.addEventListener("progress", () => {
+        const { name, data } = lastEvent(request.response);
+        if (name === "progress") {
+            report(data);
+        }
+    });
+    request.addEventListener("loadend", () => {
+        const { name, data } = lastEvent(request.response);
+        if (name === "result") {
+            resolve(data);
+        } else {
+            reject(name === "problem" ? new Problem(data.status, data.detail) : problemOf(request, url(route)));
+        }
+    });
+    signal.addEventListener("abort", () => request.abort());
+    request.send(file);
+});
+
+/** @param {string} route @param {File} file @param {(progress: Progress) => void} report @param {AbortSignal} signal */
+export async function upload(route, file, report, signal) {
+    await file.slice(0, 1).arrayBuffer().catch(() => {
+        throw new Problem(400, "The file has changed or gone since you chose it. Choose it again.");
+    });
+    signal.throwIfAborted();
+    let accepted = false;
+    try {
+        return await send(route, file, csrf("token"), progress => {
+            accepted ||= progress.phase !== "SENDING";
+            report(progress);
+        }, signal);
+    } catch (failure) {
+        // Spring Security's csrf.spa() wants the cookie's value. A server that refuses a large body breaks the connection.
+        const cookie = /(?:^|; )XSRF-TOKEN=([^;]+)/.exec(document.cookie);
+        if (!cookie || accepted || signal.aborted || ![0, 403].includes(Problem.of(failure).status)) {
+            throw failure;
+        }
+        return send(route, file, decodeURIComponent(cookie[1]), report, signal);
+    }
+}

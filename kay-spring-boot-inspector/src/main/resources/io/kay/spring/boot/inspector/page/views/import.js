@@ -1,0 +1,231 @@
+// Imports a file as births. The button that spawns appears only after a dry run of the same file with the same options.
+import { choose, linkTo, parameter } from "../address.js";
+import { confirm } from "../confirm.js";
+import * as format from "../format.js";
+import { getJson, path, Problem } from "../http.js";
+import { html, nothing } from "../lit-html.js";
+import { draw, drawSoon, source } from "../live.js";
+import { card, empty, figures, heading, loaded, select, table, typeLink, warning } from "../parts.js";
+import { upload } from "../upload.js";
+/** @import {Live} from "../live.js" */
+/** @import {Progress, Result} from "../upload.js" */
+
+/** @typedef {{type: string, birth: string, keyed: boolean, problem?: string,
+ *     columns: {name: string, kind: string, required: boolean}[]}} Birth */
+/** @typedef {{maxBytes: number, births: Birth[]}} Offer */
+/** `route` has the birth and the options.
+ * @typedef {{route: string, file: File, birth: Birth, dryRun: boolean, stop: AbortController, progress?: Progress,
+ *     result?: Result, problem?: string}} Attempt */
+
+/** An option has choices or an example. @type {[name: string, label: string, values: string | string[][]][]} */
+const OPTIONS = [
+    ["separator", "between cells", [["comma", ","], ["semicolon", ";"], ["tab", "tab"], ["|", "|"]]],
+    ["decimalSign", "of 1,234", [["point", "point: 1234.5"], ["comma", "comma: 1234,5"]]],
+    ["dateOrder", "of 01/02/2030", [["DAY_FIRST", "day first"], ["MONTH_FIRST", "month first"]]],
+    ["zone", "of times without one", "Europe/Berlin"],
+    ["charset", "unless it is UTF-8", "windows-1252"],
+    ["dropApostrophes", "before formulas", [["true", "drop them, as of an export"], ["false", "keep them"]]],
+    ["rename", "columns", "Cost=price, Title=name"],
+    ["ignore", "columns", "notes, old price"],
+    ["name", "of this import", "2030-01"],
+    ["skipBadRows", "", [["true", "import the good rows anyway"]]],
+];
+const LISTS = ["rename", "ignore"];
+/** @type {Record<string, string>} */
+const PHASES = { SENDING: "Sending the file", CHECKING: "Checking the rows", SPAWNING: "Spawning" };
+
+// They outlast the view, so that an import is still there after a look at another.
+/** @type {Record<string, string>} */
+const options = {};
+/** The options that a problem has named. The others stay folded away. @type {Set<string>} */
+const named = new Set();
+/** @type {File | undefined} */
+let file;
+/** @type {Attempt | undefined} */
+let attempt;
+
+const isRunning = () => Boolean(attempt && !attempt.result && !attempt.problem);
+
+/** @param {string} type */
+export const importLink = type => html`<a class="button" href=${linkTo(["import"], { type })}>Import…</a>`;
+
+/** A refusal says how to switch imports on, which takes a restart. @returns {Live<Offer | string>} */
+const offer = () => source("imports", async (live, signal) => {
+    live.data = await getJson("imports", signal).catch(failure => {
+        if (![403, 404].includes(Problem.of(failure).status)) {
+            throw failure;
+        }
+        return `${Problem.of(failure).message}.`;
+    });
+    return 32;
+});
+
+export const importView = () => html`${heading("Import", "each row of a CSV or JSON Lines file becomes an instance")}
+    ${loaded(offer(), known => typeof known === "string" ? card("Not available", "", html`<p>${known}</p>`)
+        : known.births.length === 0 ? empty("No actor type of this application has a birth.") : steps(known))}`;
+
+/** @param {Offer} known */
+function steps({ births, maxBytes }) {
+    const types = [...new Set(births.map(each => each.type))].sort();
+    const type = parameter("type") || types[0];
+    const ofType = births.filter(each => each.type === type);
+    const birth = ofType.find(each => each.birth === parameter("birth")) ?? ofType[0];
+    const shown = attempt && (isRunning() || birth && attempt.route === routeOf(birth) && attempt.file === file)
+        ? attempt : undefined;
+    const choice = html`<div class="choices">
+        ${select("type", "type", type, birth ? types : [type, ...types])}
+        ${birth ? select("birth", "birth", birth.birth, ofType.map(each => each.birth)) : nothing}</div>`;
+    return html`<div class="pair import">
+            ${card("Columns", "that the file needs, in any order", html`${choice}${columns(type, birth)}`)}
+            ${birth && !birth.problem ? fileCard(birth, maxBytes, shown) : nothing}
+        </div>
+        <div class="stack import" aria-live="polite">${shown ? outcomeCard(shown) : nothing}</div>
+        ${shown?.result?.problems.length ? problemsCard(shown.result) : nothing}`;
+}
+
+/** @param {string} type @param {Birth} [birth] */
+const columns = (type, birth) => !birth || birth.problem ? warning(birth?.problem ?? `${type} has no birth to import.`)
+    : table("Expected columns", birth.columns, [
+        ["column", column => html`<code>${column.name}</code>`],
+        ["holds", column => column.kind, "wrap"],
+        ["needed", column => column.required ? "yes" : "no"],
+    ], "This birth has no components.");
+
+/** @param {Birth} birth */
+function routeOf({ type, birth }) {
+    const given = Object.entries(options).flatMap(([name, text]) =>
+        (LISTS.includes(name) ? text.split(",") : [text]).map(each => [name, each.trim()]).filter(([, each]) => each));
+    return `${path(["types", type, "import"])}?${new URLSearchParams([["birth", birth], ...given])}`;
+}
+
+/** @param {Birth} birth @param {number} maxBytes @param {Attempt} [shown] */
+function fileCard(birth, maxBytes, shown) {
+    /** An input that is emptied also reports the same file again. @param {{target: HTMLInputElement}} event */
+    const pick = ({ target }) => {
+        file = target.files?.[0] ?? file;
+        target.value = "";
+        draw();
+    };
+    /** @param {Event} event */
+    const check = event => {
+        event.preventDefault();
+        run(birth, true);
+    };
+    const tooLarge = file && file.size > maxBytes;
+    const advice = [shown?.problem, ...shown?.result?.problems.map(each => each.remedy) ?? []].join(" ");
+    const asked = OPTIONS.map(([name]) => name).filter(name => new RegExp(`option (\\w+ or )?${name}\\b`).test(advice));
+    asked.forEach(name => named.add(name));
+    /** @param {boolean} open */
+    const fields = open => html`<div class="options">${OPTIONS.map(each =>
+        named.has(each[0]) === open ? option(each, asked.includes(each[0])) : nothing)}</div>`;
+    const folded = Object.keys(options).filter(name => options[name] && !named.has(name));
+    return card("File", `up to ${format.bytes(maxBytes)}`, html`<form class="stack" @submit=${check}>
+        <fieldset class="stack" ?disabled=${isRunning()}>
+            <div class="choices">
+                <label class="button">Choose a file…<input type="file" @change=${pick}></label>
+                <bdi>${file ? `${file.name} · ${format.bytes(file.size)}` : nothing}</bdi>
+            </div>
+            ${warning(tooLarge ? "This file is too large. Split it, or raise management.endpoint.kay.import.max-size." : "")}
+            ${named.size ? fields(true) : nothing}
+            <details>
+                <summary>${named.size ? "More options" : "Options"}${folded.length ? `: ${folded.join(", ")}` : ""}</summary>
+                ${fields(false)}
+            </details>
+            <div class="choices">
+                <button class=${shown?.result?.outcome === "CHECKED" ? "" : "primary"} ?disabled=${!file || tooLarge}>
+                    Check the file</button>
+                <span class="hint">A dry run: nobody is born.</span>
+            </div>
+        </fieldset></form>`);
+}
+
+/** @param {typeof OPTIONS[0]} option @param {boolean} asked whether a problem names it */
+function option([name, label, values], asked) {
+    /** @param {{target: HTMLInputElement}} event */
+    const change = ({ target }) => {
+        options[name] = target.value;
+        draw();
+    };
+    const chosen = options[name] ?? "";
+    return html`<label for="option-${name}" class=${asked ? "asked" : ""}><code>${name}</code> ${label}</label>
+        ${typeof values === "string"
+            ? html`<input id="option-${name}" .value=${chosen} placeholder="such as ${values}" autocomplete="off" @input=${change}>`
+            : html`<select id="option-${name}" @change=${change}>${[["", "not set"], ...values].map(([key, text]) => html`
+                <option value=${key} .selected=${key === chosen}>${text}</option>`)}</select>`}`;
+}
+
+/** @param {Birth} birth @param {boolean} dryRun */
+async function run(birth, dryRun) {
+    if (!file || isRunning()) {
+        return;
+    }
+    /** @type {Attempt} */
+    const started = attempt = { route: routeOf(birth), file, birth, dryRun, stop: new AbortController() };
+    choose({ type: birth.type, birth: birth.birth });
+    draw();
+    try {
+        started.result = await upload(`${started.route}&dryRun=${dryRun}`, file, progress => {
+            started.progress = progress;
+            drawSoon();
+        }, started.stop.signal);
+    } catch (failure) {
+        const { status, message } = Problem.of(failure);
+        started.problem = started.stop.signal.aborted ? "You have cancelled the check."
+            : status === 0 && !dryRun ? `${message} The import may go on. Repeat it to see: nobody is spawned twice.` : message;
+    }
+    draw();
+}
+
+/** @param {Attempt} shown */
+function outcomeCard({ birth, dryRun, stop, progress, result, problem }) {
+    const hint = dryRun ? "of the dry run" : "of the import";
+    if (problem) {
+        return card("Outcome", hint, html`<p class="alert">${problem}</p>`);
+    }
+    if (!result) {
+        const { phase, fraction, rows } = progress ?? { phase: "SENDING", fraction: 0 };
+        return card("Progress", hint, html`<div class="choices">
+            <label for="progress">${PHASES[phase]}</label><progress id="progress" value=${fraction || 0}></progress>
+            <span aria-hidden="true">${rows ? rowCount(rows) : format.percent(fraction || 0)}</span>
+            ${dryRun ? html`<button @click=${() => stop.abort()}>Cancel</button>` : nothing}</div>`);
+    }
+    const { unusedColumns, unconfirmed } = result;
+    return card("Outcome", hint, html`${verdict(birth, result)}
+        ${warning(unusedColumns.length ? `The birth lacks these columns, so they are left out: ${unusedColumns.join(", ")}` : "")}
+        ${warning(unconfirmed ? `${rowCount(unconfirmed)} of those that existed were under way at a crash or a panic.
+            Their handler may have refused them.` : "")}`);
+}
+
+/** @param {number} rows */
+const rowCount = rows => `${format.count(rows)} ${rows === 1 ? "row" : "rows"}`;
+
+/** @param {Birth} birth @param {Result} result */
+function verdict(birth, { outcome, rows, born, existed, failed }) {
+    if (outcome === "REJECTED") {
+        return html`<p class="alert">Nothing is imported. Mend the file or set an option, and check it again.</p>`;
+    }
+    if (outcome === "IMPORTED") {
+        return html`<p class="conclusion ${failed ? "warn" : "good"}">
+                ${failed ? `Imported, except for ${rowCount(failed)}.` : "Imported."} See ${typeLink(birth.type)}.</p>
+            ${figures([["rows", format.count(rows)], ["born", format.count(born)],
+                ["existed already", format.count(existed)], ["failed", format.count(failed)]])}`;
+    }
+    const title = `Import ${rowCount(rows - failed)}`;
+    const ask = () => confirm(title, html`<p>Each becomes a ${birth.type}${birth.keyed ? ", unless its key is taken" : ""}.
+        This cannot be undone. Repeating it spawns nobody twice.</p>`, async () => void run(birth, false));
+    return html`<div class="choices">
+        <p class="conclusion ${failed ? "warn" : "good"}">${rowCount(rows - failed)} can be imported${failed
+            ? `, and ${format.count(failed)} will be left out` : ""}. Nobody is born yet.</p>
+        ${rows > failed ? html`<button class="primary" @click=${ask}>${title}…</button>` : nothing}</div>`;
+}
+
+/** @param {Result} result */
+const problemsCard = ({ problems, problemCount }) => card("Problems",
+    problemCount > problems.length ? `the first ${problems.length} of ${format.count(problemCount)}` : format.count(problemCount),
+    html`<div class="import">${table("Problems of the file", problems, [
+        ["line", each => each.line, "number"],
+        ["column", each => html`<bdi class="value">${each.column ?? format.NONE}</bdi>`],
+        ["value", each => html`<bdi class="value">${each.value ?? format.NONE}</bdi>`, "wrap"],
+        ["cause", each => each.cause, "wrap"],
+        ["way out", each => each.remedy, "wrap"],
+    ])}</div>`);

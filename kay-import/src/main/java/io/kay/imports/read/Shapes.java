@@ -24,7 +24,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
-import io.kay.hidden.Hidden;
+import io.kay.guard.HiddenComponents;
 import io.kay.state.KeyFormat;
 
 /** Finds the shapes of a birth and of all that is in it, once for each file. */
@@ -133,7 +133,7 @@ final class Shapes {
             MaxLength limit = component.getAnnotation(MaxLength.class);
             String name = component.getName();
             record.components.add(new RecordShape.Component(name, Names.plain(name), of(typeOf(component, type),
-                    prefix + name + ".", hidden || isHidden(component),
+                    prefix + name + ".", hidden || HiddenComponents.isHidden(component),
                     limit == null ? Integer.MAX_VALUE : limit.value())));
         }
         enclosing.remove(place);
@@ -142,10 +142,6 @@ final class Shapes {
 
     private static JavaType typeOf(RecordComponent component, JavaType record) {
         return TYPES.resolveMemberType(component.getGenericType(), record.getBindings());
-    }
-
-    private static boolean isHidden(RecordComponent component) {
-        return component.isAnnotationPresent(Hidden.class) || component.getAccessor().isAnnotationPresent(Hidden.class);
     }
 
     private static boolean holdsHidden(JavaType type, Set<JavaType> seen) {
@@ -157,7 +153,7 @@ final class Shapes {
             parts.add(type.getContentType());
         } else if (type.isRecordType()) {
             for (RecordComponent component : type.getRawClass().getRecordComponents()) {
-                if (isHidden(component)) {
+                if (HiddenComponents.isHidden(component)) {
                     return true;
                 }
                 parts.add(typeOf(component, type));

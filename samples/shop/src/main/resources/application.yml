@@ -7,7 +7,7 @@ kay:
 spring.sql.init.mode: always # runs schema.sql
 
 management:
-  endpoints.web.exposure.include: health, metrics, kay, kayui
+  endpoints.web.exposure.include: health, metrics, kay, kayevents, kayui
   endpoint.kay.show-values: always
 
 shop:

@@ -128,6 +128,7 @@ final class Deployment implements Shop, AutoCloseable {
         String bundle = "--spring.ssl.bundle.pem.pods.";
         ProcessBuilder java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Djava.io.tmpdir=" + disk,
+                "-Dshop.hold=5s", // a system property, so that a setting can override it
                 "-Djdk.net.hosts.file=" + folder.resolve("hosts"), "-cp", own.classPath,
                 ShopApplication.class.getName(), "--spring.profiles.active=pods,kubernetes",
                 "--spring.datasource.url=" + database, "--spring.datasource.username=test",
@@ -136,7 +137,7 @@ final class Deployment implements Shop, AutoCloseable {
                 "--kay.cluster.host=" + host, "--kay.cluster.port=" + link,
                 bundle + "keystore.certificate=" + folder.resolve("tls.crt"),
                 bundle + "keystore.private-key=" + folder.resolve("tls.key"),
-                bundle + "truststore.certificate=" + folder.resolve("ca.crt"), "--shop.hold=5s",
+                bundle + "truststore.certificate=" + folder.resolve("ca.crt"),
                 "--kay.snapshot.interval=" + (number % 3 == 0 ? "5s" : "1h"));
         java.command().addAll(own.settings);
         return new Pod(name,

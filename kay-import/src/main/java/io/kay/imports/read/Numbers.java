@@ -92,7 +92,7 @@ final class Numbers {
     private String ungrouped(String text, boolean whole) {
         Matcher parts = NUMBER.matcher(text);
         if (!parts.matches()) {
-            throw notANumber();
+            throw notANumber(whole);
         }
         String digits = parts.group(2);
         String exponent = parts.group(3) == null ? "" : parts.group(3);
@@ -103,7 +103,7 @@ final class Numbers {
             boolean repeated = digits.indexOf(found) < last;
             boolean grouped = exponent.isEmpty() && GROUPED.matcher(digits).matches();
             if (repeated && !grouped) {
-                throw notANumber();
+                throw notANumber(whole);
             }
             point = digits.indexOf(signOf(repeated ? other(found) : found, grouped && !repeated, whole));
         }
@@ -114,7 +114,7 @@ final class Numbers {
         }
         String all = integer + fraction;
         if (all.isEmpty() || digitsEnd(all, 0) < all.length()) {
-            throw notANumber();
+            throw notANumber(whole);
         }
         return parts.group(1) + (integer.isEmpty() ? "0" : integer) + (fraction.isEmpty() ? "" : "." + fraction)
                 + exponent;
@@ -140,10 +140,11 @@ final class Numbers {
         return found;
     }
 
-    private BadValue notANumber() {
-        return option == NO_SIGN ? new BadValue("is not a number", "write it as 1234.5, without a unit")
+    private BadValue notANumber(boolean whole) {
+        String way = "write it as 1234" + (whole ? "" : (option == NO_SIGN ? '.' : option) + "5") + ", without a unit";
+        return option == NO_SIGN ? new BadValue("is not a number", way)
                 : new BadValue("is not a number with the decimal sign '" + option + "'",
-                        "write it as 1234" + option + "5, without a unit, or change the option decimalSign");
+                        way + ", or change the option decimalSign");
     }
 
     static long whole(String plain, long least, long greatest) {

@@ -16,6 +16,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageKind;
+import io.kay.route.BirthPair;
 import io.kay.route.KeySuffix;
 import io.kay.route.MessageSample;
 import io.kay.state.KeyFormat;
@@ -55,7 +56,7 @@ final class MessageSearch {
     }
 
     Listing<Waiting> run() {
-        total = queued.walkDeferred(id, (block, offset) -> list(block, offset) && first.size() < Listing.MAX_ENTRIES);
+        searchDeferred();
         search(false);
         search(true);
         first.sort(Comparator.comparing(Waiting::since));
@@ -68,8 +69,15 @@ final class MessageSearch {
         return hasBirth;
     }
 
+    /** Their number is known, so none of them counts as not examined. */
+    private void searchDeferred() {
+        Examiner examiner = new Examiner(true);
+        long all = queued.walkDeferred(id, examiner);
+        total += all - examiner.examined;
+    }
+
     private void search(boolean essential) {
-        Examiner examiner = new Examiner();
+        Examiner examiner = new Examiner(false);
         long all = queued.walkUndeferred(essential, examiner);
         if (examiner.stopped) {
             notExamined += Math.max(1, all - examiner.examined);
@@ -78,9 +86,14 @@ final class MessageSearch {
 
     private final class Examiner implements MessageVisitor {
 
+        private final boolean deferred;
         private int examined;
         private int found;
         private boolean stopped;
+
+        Examiner(boolean deferred) {
+            this.deferred = deferred;
+        }
 
         @Override
         public boolean visit(Block block, int offset) {
@@ -89,11 +102,12 @@ final class MessageSearch {
                 return false;
             }
             examined++;
-            if (!concerns(block, offset)) {
+            // A birth that was sent with a message does nothing to an instance that lives.
+            if (!(deferred || concerns(block, offset)) || (alive && BirthPair.isAt(block, offset))) {
                 return true;
             }
             total++;
-            hasBirth |= Envelope.isSpawn(Envelope.kind(block, offset));
+            hasBirth |= !deferred && Envelope.isSpawn(Envelope.kind(block, offset));
             return found++ >= Listing.MAX_ENTRIES || list(block, offset);
         }
     }

@@ -5,8 +5,10 @@ import java.util.Map;
 
 import io.kay.inbox.InboxReader;
 import io.kay.inbox.MessageVisitor;
+import io.kay.inbox.PackedMessages;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.route.BirthPair;
 import io.kay.sample.Ranking;
 import io.kay.store.InstanceStore;
 
@@ -20,6 +22,7 @@ public final class Backlog {
     private final NamedRecipients named;
     private final Map<Long, Waiting> byId = new HashMap<>();
     private int walked;
+    private int births;
 
     private static final class Waiting {
 
@@ -37,16 +40,27 @@ public final class Backlog {
     public static Ranking of(Partition partition, long now, int limit) {
         QueuedMessages queued = partition.queued();
         Backlog backlog = new Backlog(partition.turn());
-        partition.turn().deferred().forEach((id, deferred) -> backlog.add(id, deferred.messages(), deferred.oldest()));
+        partition.turn().deferred().forEach(backlog::addDeferred);
         long notCounted = backlog.walk(queued.lane(false)) + backlog.walk(queued.lane(true));
         long counted = backlog.byId.values().stream().mapToLong(waiting -> waiting.messages).sum();
         // A sender adds to an inbox and to its count one after the other.
-        long total = Math.max(counted + notCounted, queued.lane(false).messages() + queued.lane(true).messages());
+        long total = Math.max(counted + notCounted,
+                queued.lane(false).messages() + queued.lane(true).messages() - backlog.births);
         return Ranking.of(total, notCounted, limit, backlog.byId.entrySet().stream().map(each -> {
             long since = each.getValue().since;
             return new Ranking.Entry(each.getKey(), each.getValue().messages, notCounted,
                     since == 0 ? 0 : Math.max(0, now - since), null);
         }));
+    }
+
+    /** A message that was sent with a birth is one message to its sender, and two in a queue. */
+    private void addDeferred(long id, PackedMessages deferred) {
+        int before = births;
+        deferred.walk((block, offset) -> {
+            births += BirthPair.isAt(block, offset) ? 1 : 0;
+            return ++walked < MAX_WALKED;
+        });
+        add(id, deferred.messages() - (births - before), deferred.oldest());
     }
 
     /** Returns how many messages it did not reach. */

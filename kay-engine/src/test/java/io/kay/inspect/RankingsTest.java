@@ -200,6 +200,19 @@ class RankingsTest {
     }
 
     @Test
+    void aMessageThatWasSentWithABirthWaitsAsOne() {
+        start(1, PanicScope.INSTANCE);
+        system.send(articles.get(0), new Break());
+        for (int i = 0; i < 5; i++) {
+            system.send(new Article.Offer("a0"), new View());
+        }
+        pass(ofSeconds(1));
+
+        assertThat(backlog().total()).isEqualTo(5);
+        assertThat(backlog().top()).extracting(Entry::value).containsExactly(5L);
+    }
+
+    @Test
     void inAPausedSystemInboxesAreWalkedUpToABound() {
         start(3, PanicScope.SYSTEM);
         system.send(articles.get(0), new Break());

@@ -5,7 +5,7 @@ import { settings } from "./http.js";
 import { html, nothing } from "./lit-html.js";
 import { draw, paused, setPaused, start } from "./live.js";
 import { badge, empty, heading, loaded, select, warning, zoneChoice } from "./parts.js";
-import { access, allSystems, counter, isCluster, panics, series, sum, systems, typeNames } from "./system.js";
+import { access, allSystems, counter, isCluster, isOfKay, panics, series, sum, systems, typeNames } from "./system.js";
 import { deadLettersView } from "./views/dead-letters.js";
 import { flowView } from "./views/flow.js";
 import { handlersView } from "./views/handlers.js";
@@ -82,9 +82,14 @@ const entry = (view, title, count) => html`
     <a href=${linkTo(view)} aria-current=${view.every((name, at) => segments()[at] === name) ? "page" : nothing}>
         <span>${title}</span> <small>${count ? format.short(count) : nothing}</small></a>`;
 
+/** @param {string} title @param {string[]} names */
+const types = (title, names) => names.length === 0 ? nothing
+    : html`<p>${title}</p>${names.map(type => entry(["types", type], type, counter("instances", type)))}`;
+
 const navigation = () => html`<nav aria-label="Views">
     <p>System</p>${VIEWS.map(({ name, title, count }) => entry([name], title, count?.()))}
-    <p>Types</p>${typeNames().map(type => entry(["types", type], type, counter("instances", type)))}
+    ${types("Types", typeNames().filter(type => !isOfKay(type)))}
+    ${types("kay's own", typeNames().filter(type => isOfKay(type) && counter("instances", type) > 0))}
 </nav>`;
 
 function page() {
@@ -94,7 +99,8 @@ function page() {
         return html`<main>${heading("kay inspector", "")}${loaded({ problem: first.problem }, () => nothing)}</main>`;
     }
     if (segments().length === 0) {
-        const [largest] = typeNames().sort((a, b) => counter("instances", b) - counter("instances", a));
+        const [largest] = typeNames().filter(type => !isOfKay(type))
+            .sort((a, b) => counter("instances", b) - counter("instances", a));
         history.replaceState(null, "", linkTo(largest ? ["types", largest] : ["overview"]));
     }
     if (segments()[0] === "panics") { // an address in runbooks and bookmarks

@@ -45,7 +45,12 @@ export const sum = (list, value) => list.reduce((total, element) => total + valu
 
 const typesOfDomains = () => (systems().data ?? []).flatMap(system => system.types);
 
-export const typeNames = () => [...new Set(typesOfDomains().map(type => type.name))].sort();
+/** Whether kay itself has a type, as for its events or parked messages. @param {string} type */
+export const isOfKay = type => /^Kay[A-Z]/.test(type);
+
+/** The application's come first. */
+export const typeNames = () => [...new Set(typesOfDomains().map(type => type.name))].sort()
+    .sort((a, b) => Number(isOfKay(a)) - Number(isOfKay(b)));
 
 /** A counter of one type, or of all. @param {keyof Counters} name @param {string} [type] */
 export function counter(name, type) {

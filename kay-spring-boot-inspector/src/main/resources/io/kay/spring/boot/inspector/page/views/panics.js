@@ -28,10 +28,10 @@ const consequence = ({ scope, type, domain }) => `${{ INSTANCE: "The instance", 
     ?? (isCluster() ? `Domain ${domain}` : "The whole system")} stands still.`;
 
 export function panicAlert() {
-    const [first] = panics();
+    const [first, ...others] = panics();
     return first ? html`<p class="alert" role="alert">
         <span><b>Panic.</b> ${first.type} ${value(first.id)} threw ${format.simpleName(first.exception)}.
-            ${consequence(first)}</span>
+            ${consequence(first)} ${others.length ? `Further panics: ${format.count(others.length)}.` : nothing}</span>
         <a class="button" href=${linkTo(["repair"])}>See the evidence</a></p>` : nothing;
 }
 

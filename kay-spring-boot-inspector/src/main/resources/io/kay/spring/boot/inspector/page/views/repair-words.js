@@ -30,13 +30,13 @@ function ofPanics(count) {
         { action: "roll-back-and-drop", title: `Roll back and drop ${messages}`, style: "primary",
             done: "Rolled back and dropped",
             effect: `${subject} ${is} lost, and so is every change of ${instances} since the handler began. `
-                + "What the handler has sent stays sent." },
+                + "What the handler has sent stays sent, unless the type has the policy undo." },
         { action: "retry-message", title: `Retry ${messages}`, style: "", done: "Retried",
-            effect: `${subject} ${is} handled again, from the state before the handler. What the handler has sent or `
-                + "done outside kay may happen twice." },
+            effect: `${subject} ${is} handled again, from the state before the handler. What it has done outside kay `
+                + "may happen twice, and without the policy undo also what it has sent." },
         { action: "skip-message", title: `Skip ${messages}`, style: "", done: "Skipped",
-            effect: `${subject} ${is} lost. The state of ${instances} stays as the handler left it, which may be half `
-                + "changed." },
+            effect: `${subject} ${is} lost. Without the policy undo, the state of ${instances} stays as the handler left `
+                + "it, which may be half changed." },
         { action: "kill-instance", title: `Kill ${instances}`, style: "danger", done: "Killed",
             effect: `${subject} ${is} lost, and so is all the state of ${instances}. Messages that wait there become `
                 + "dead letters." },

@@ -11,8 +11,8 @@ const NO_ID = "0.0.0.0";
 /** The slot in the address of all instances of a type. */
 const ALL = /\.268435455\.0$/;
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/;
-/** An id or a time in the text of a record, such as Park[car=0.1.17.1]. */
-const COMPONENT = /(?<=[=[]|, | of )(\d+\.\d+\.\d+\.\d+|\d{4}-\d\d-\d\dT[\d:.]+Z)(?=[,\]}=])/;
+/** An id or a time in the text of a record, such as Park[car=0.1.17.1]. That in an answer handle is no id. */
+const COMPONENT = /(?<=[=[]|, )(\d+\.\d+\.\d+\.\d+|\d{4}-\d\d-\d\dT[\d:.]+Z)(?=[,\]}=])/;
 const NUMBER = /^(BYTE|SHORT|INT|LONG|FLOAT|DOUBLE|DECIMAL)$/;
 const MOST_PLACES = 100;
 
@@ -107,7 +107,7 @@ function textView(text, kind) {
     if (/^(INSTANT|ALARM|)$/.test(kind ?? "") && INSTANT.test(text)) {
         return moment(text);
     }
-    if ((!kind || kind === "ANSWER") && /^\w+\[/.test(text) && COMPONENT.test(text)) {
+    if (!kind && /^\w+\[/.test(text) && COMPONENT.test(text)) {
         return line(text.split(COMPONENT).map((part, at) => at % 2 ? textView(part) : html`<bdi>${part}</bdi>`));
     }
     return plain(kind === "DURATION" ? format.duration(text) : text);

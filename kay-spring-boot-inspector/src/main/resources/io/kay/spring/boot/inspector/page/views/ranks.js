@@ -44,7 +44,9 @@ function list(rank, type, last, texts) {
     const ofType = type ? [] : [["type", row => typeLink(row.type)]];
     return loaded({ ...live, unanswered }, answer => {
         const [ifEmpty, remark] = texts(answer);
-        return [table(`${rank.route} instances`, answer.instances.slice(0, MOST_ROWS), [
+        // An instance in which nothing has grown is as large as any other.
+        const rows = answer.instances.filter(row => rank !== LARGE || row.field).slice(0, MOST_ROWS);
+        return [table(`${rank.route} instances`, rows, [
             ["instance", row => html`<span class="who">${instanceLink(row.type, row.id, row.key)}
                 ${row.status ? badge(row.status, row.status === "PAUSED" ? "bad" : "") : nothing}</span>`], ...ofType,
             [rank.unit, row => html`<span title=${row.error ? `off by up to ${rank.text(row.error)}` : nothing}
@@ -70,7 +72,7 @@ const backloggedList = type => list(BACKLOGGED, type,
     });
 
 /** @param {string} [type] */
-const largeList = type => list(LARGE, type, ["largest field", row => row.field ?? format.NONE], ({ types }) => {
+const largeList = type => list(LARGE, type, ["largest field", row => row.field], ({ types }) => {
     const masked = types.flatMap(each => each.masked);
     const which = type ? `: ${masked.join(", ")}` : "";
     return [masked.length ? "None, by the fields that you may see." : "No instance has a list, a map or a text that grows.",

@@ -20,12 +20,12 @@ record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields) im
      *
      * @param column whether it has a column
      * @param masked whether it is masked for the viewer
-     * @param hidden whether it is masked for everybody, as it or a part of its elements is {@code @Hidden}
+     * @param hidden true if it or a part of its elements is {@code @Hidden}; otherwise left out
      * @param constants those of an enum
      * @param componentOf the record that it is a part of
      * @param element the fields of an element of a list or map; one that is no record has the name {@code this}
      */
-    record Field(String name, String kind, boolean numeric, boolean column, boolean masked, boolean hidden,
+    record Field(String name, String kind, boolean numeric, boolean column, boolean masked, @Nullable Boolean hidden,
             @Nullable List<String> constants, @Nullable String componentOf, @Nullable List<Part> element) {}
 
     record Part(String name, String kind) {}
@@ -43,7 +43,7 @@ record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields) im
     private static Field describe(StateField field, boolean masked, boolean hidden) {
         int dot = field.name().lastIndexOf('.');
         return new Field(field.name(), field.kind().name(), ColumnSweep.isNumeric(field), ColumnSweep.supports(field),
-                masked, hidden, field.kind() == FieldKind.ENUM ? field.constants() : null,
+                masked, hidden ? true : null, field.kind() == FieldKind.ENUM ? field.constants() : null,
                 dot < 0 ? null : field.name().substring(0, dot),
                 field.element().isEmpty() ? null
                         : field.element().stream().map(part -> new Part(part.name(), part.kind().name())).toList());

@@ -185,7 +185,7 @@ class HiddenMarkerTests {
         JsonNode state = kay.json("types/Safe/keys/" + KEY).get("state");
         assertThat(state.get("tags").asString()).isEqualTo("******");
         assertThat(state.get("spares").get(0)).hasToString("{\"size\":3,\"pin\":\"******\"}");
-        assertThat(kay.json("types/Safe").get("fields").valueStream().filter(field -> field.get("hidden").asBoolean()))
+        assertThat(kay.json("types/Safe").get("fields").valueStream().filter(field -> field.has("hidden")))
                 .map(field -> field.get("name").asString())
                 .containsExactlyInAnyOrder("weight", "door", "lock.pin", "master.size", "master.pin", "worth", "note",
                         "tags", "byText", "spares", "check");

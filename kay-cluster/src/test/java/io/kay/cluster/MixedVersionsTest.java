@@ -134,6 +134,7 @@ class MixedVersionsTest {
     @Test
     void aDomainWithValuesOfANewFieldWaitsForItsVersion() {
         front.send(onNew.id, second.message("Purse.Earn", 14L));
+        assertThat(ask(updated, second, onNew, "Purse.Points")).as("once the message is handled").isEqualTo(14);
 
         killNewPodAndAwaitRefusal("Purse.points (1 value)", "kay.snapshot.discard-fields=Purse.points");
 
@@ -212,6 +213,7 @@ class MixedVersionsTest {
         Pods.awaitSpread(updated);
         front.send(front.all(second.type("Purse")), second.message("Purse.Earn", 1L));
         front.send(front.all(second.type("Purse")), second.message("Purse.Pay", 3L));
+        assertThat(List.of(onOld, onNew)).allMatch(purse -> ask(updated, second, purse, "Purse.Cents") == 3);
         int claims = pods.store.claims();
 
         assertThatThrownBy(() -> start(first)).hasMessageContaining("kay.snapshot.discard-fields=Purse.points");

@@ -138,7 +138,6 @@ class OnCallTests {
             while (true) {
                 int call = calls.getAndIncrement();
                 shop.get("/products/article-" + (call % 10 < 7 ? 42 : call % PRODUCTS));
-                Thread.sleep(20);
             }
         });
         page.choose("Overview");

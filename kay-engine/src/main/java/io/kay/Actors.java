@@ -6,8 +6,25 @@ import java.util.concurrent.CompletableFuture;
 import io.kay.annotation.CheckReturnValue;
 
 /**
- * The handle of one actor type in one system, for use from outside. A Spring application has one bean for each actor
+ * The instances of one actor type in one system, seen from outside. A Spring application has one bean for each actor
  * type, injected by its generic type: {@code Actors<Car>}. Any thread may use it.
+ *
+ * <pre>{@code
+ * @Service
+ * public class Balances {
+ *     private final ActorSystem system;
+ *     private final Actors<Wallet> wallets;
+ *
+ *     Balances(ActorSystem system, Actors<Wallet> wallets) {
+ *         this.system = system;
+ *         this.wallets = wallets;
+ *     }
+ *
+ *     public CompletableFuture<Long> of(String customer) {
+ *         return system.ask(wallets.key(customer), new Wallet.Read());
+ *     }
+ * }
+ * }</pre>
  *
  * @param <A> the actor type
  */

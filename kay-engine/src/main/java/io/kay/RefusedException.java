@@ -6,6 +6,16 @@ import org.jspecify.annotations.Nullable;
  * Thrown by a handler to refuse a birth or an answer, for example because what a user typed is invalid. That is no panic,
  * and nothing is paused. What the handler had sent before it threw is delivered, so check first and send afterwards.
  *
+ * <pre>{@code
+ * @Receive long withdraw(Withdraw withdraw) {
+ *     if (withdraw.cents() > balance()) {
+ *         throw new RefusedException("The wallet has only " + balance() + " cents");
+ *     }
+ *     balance(balance() - withdraw.cents());
+ *     return balance();
+ * }
+ * }</pre>
+ *
  * <p>A {@code @Spawn} handler refuses the birth. The instance never lives: its state is gone, and messages to its id are
  * dead letters. {@link ActorSystem#trySpawn} and {@link World#trySpawn} fail with this exception. If the instance was
  * spawned by {@code spawn}, nobody waits for the reason, and it is logged.

@@ -10,6 +10,23 @@ import java.lang.annotation.Target;
  * Marks an abstract class as an actor type. Its abstract accessors are the state of an instance; its methods annotated
  * with {@link Spawn} and {@link Receive} are the handlers.
  *
+ * <pre>{@code
+ * @ActorType
+ * public abstract class Wallet implements Actor<Wallet> {
+ *     public record Open(@Key String customer) implements KeyedSpawning<Wallet> {}
+ *     public record Deposit(long cents) implements Message<Wallet> {}
+ *     public record Read() implements Question<Wallet, Long> {}
+ *
+ *     @Key abstract String customer();
+ *     abstract long balance();
+ *     abstract void balance(long value);
+ *
+ *     @Spawn void open(Open open) {}
+ *     @Receive void deposit(Deposit deposit) { balance(balance() + deposit.cents()); }
+ *     @Receive long read(Read read) { return balance(); }
+ * }
+ * }</pre>
+ *
  * <p>Instances are rows in off-heap memory, so the class must not have mutable fields of its own. Constructor arguments
  * are shared by all instances; in a Spring application they are beans.
  *

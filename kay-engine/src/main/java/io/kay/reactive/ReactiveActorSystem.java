@@ -31,6 +31,11 @@ import io.kay.route.WatchedQuestion;
 /**
  * An actor system for reactive code. Any thread may use it.
  *
+ * <pre>{@code
+ * Mono<Long> balance = reactive.send(wallets.key("ann"), new Wallet.Deposit(500))
+ *         .then(reactive.ask(wallets.key("ann"), new Wallet.Read()));
+ * }</pre>
+ *
  * <p>Nothing happens before a subscription, and every subscription repeats the operation. Cancelling a subscription
  * abandons the question. Answers are emitted on the worker that completes them, or on the asking thread if they are
  * complete before it waits. Put blocking code after a {@code publishOn}. Workers that are

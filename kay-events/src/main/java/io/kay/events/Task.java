@@ -3,6 +3,25 @@ package io.kay.events;
 /**
  * Marks a record that an actor publishes, and that one method with {@link KayTask} carries out. The actor type names it in
  * {@link Publishes} and implements {@link TaskPublisher}.
+ *
+ * <pre>{@code
+ * @ActorType
+ * @OnFailure(FailurePolicy.UNDO)
+ * @Publishes(Invoice.Charge.class)
+ * public abstract class Invoice implements Actor<Invoice>, TaskPublisher {
+ *     public enum State { CHARGING, PAID, DECLINED, UNKNOWN }
+ *     public record Issue(long cents) implements Spawning<Invoice> {}
+ *     public record Charge(long cents) implements Task {}
+ *     public record Charged(boolean accepted) implements Message<Invoice> {}
+ *
+ *     abstract State state();
+ *     abstract void state(State value);
+ *
+ *     @Spawn void issue(Issue issue, World world) { world.publish(new Charge(issue.cents())); }
+ *     @Receive void charged(Charged charged) { state(charged.accepted() ? State.PAID : State.DECLINED); }
+ *     @Receive void failed(TaskFailed failed) { state(State.UNKNOWN); }
+ * }
+ * }</pre>
  */
 public interface Task {
 

@@ -13,7 +13,14 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 
-/** Imports CSV and JSON Lines as births. A Spring application has it as a bean. Any thread may use it, but no handler. */
+/**
+ * Imports CSV and JSON Lines as births. A Spring application has it as a bean. Any thread may use it, but no handler.
+ *
+ * <pre>{@code
+ * // Each row becomes one Product.Add, whose components the first line of the file names.
+ * ImportResult result = imports.of(Product.Add.class).from(Path.of("products.csv")).orThrow();
+ * }</pre>
+ */
 public final class Imports {
 
     private final Supplier<ActorSystem> system;

@@ -38,6 +38,18 @@ import io.kay.simulation.Trace.Kind;
  * makes it happen, and time stands still unless {@link #advance} moves it. A handler that throws fails the test at
  * once, unless that was {@linkplain #allowPanics() allowed} or {@linkplain #faults() planned}. For one thread.
  *
+ * <pre>{@code
+ * @Test
+ * void aDepositRaisesTheBalance() {
+ *     ActorTestKit.of(Wallet.class).seeds(100, kay -> {
+ *         Id<Wallet> wallet = kay.findOrSpawn(new Wallet.Open("ann"));
+ *         kay.send(wallet, new Wallet.Deposit(500));
+ *
+ *         assertThat(kay.ask(wallet, new Wallet.Read())).isEqualTo(500);
+ *     });
+ * }
+ * }</pre>
+ *
  * <p>A test may have {@linkplain ActorTestKitBuilder#machines several machines}, each with a system. They reach each other
  * by a simulated {@link #network}.
  */

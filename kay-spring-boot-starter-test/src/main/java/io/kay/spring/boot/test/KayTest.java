@@ -24,6 +24,20 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * that these or actors need with {@code @MockitoBean} or {@code @Import}. The test drives the actor system of the
  * context through an injectable {@link io.kay.test.ActorTestKit}.
  *
+ * <pre>{@code
+ * @KayTest
+ * class WalletTests {
+ *     @Autowired ActorTestKit kay;
+ *
+ *     @Test
+ *     void aDepositRaisesTheBalance() {
+ *         kay.send(new Wallet.Open("ann"), new Wallet.Deposit(500));
+ *
+ *         assertThat(kay.ask(new Wallet.Open("ann"), new Wallet.Read())).isEqualTo(500);
+ *     }
+ * }
+ * }</pre>
+ *
  * <p>Each test method has its own context, so each starts without instances and at the first step.
  */
 @Target(ElementType.TYPE)

@@ -3,6 +3,9 @@ package io.kay;
 /**
  * Listens to the panics of a system and their resolution. It must be quick and must not wait for the system. An
  * exception it throws is logged and has no other effect.
+ *
+ * <p>Listeners do not replace each other. Those of the builder, of a customizer and of Spring beans are all called, in
+ * this order. The same holds for listeners to dead letters.
  */
 public interface PanicListener {
 

@@ -390,6 +390,19 @@ public final class ActorSystemBuilder {
      * Parks the messages of some classes without calling their handlers, as {@code kay.failures.park} does. Their
      * questions fail at once. Default: none.
      *
+     * <p>This works for all types and with either failure policy. It covers messages in inboxes and timers, and that of
+     * an open panic, whose instance is rolled back. A class is named by the end of its name, which must fit exactly
+     * one.
+     * <ul>
+     * <li>A question or an awaited birth fails with a {@code HandlerFailedException}.
+     * <li>A birth that is not awaited and has no message with it becomes a panic of that one instance, as its id may be
+     *     in use. So does a message to a type with {@code keepOrder}. Later messages wait for that instance.
+     * <li>An alarm stays set, and is postponed minute by minute. {@code Report.idle} names the alarm of
+     *     {@code @ExpireWhenIdle}.
+     * <li>A repeating timer parks one message each time.
+     * <li>A message from a browser's page is skipped.
+     * </ul>
+     *
      * @param value each is a message class such as {@code Report.Render}, or an alarm such as {@code Report.deadline}.
      *     With {@code @} and an id behind it, it applies to that instance only. An unknown name fails the build
      * @return this builder
@@ -402,6 +415,24 @@ public final class ActorSystemBuilder {
     /**
      * Halts the process when one handler call has run this long, as {@code kay.failures.stuck} does. The next start
      * parks the messages of that class to that instance. It needs {@linkplain #commits commits}. Off by default.
+     *
+     * <p>Before it halts with status 70 and without shutdown hooks, kay stores a note with the instance and the message
+     * class. In PostgreSQL the note is a row of {@code kay_file}, so the domain's next owner finds it on any machine.
+     * The note is removed once a start has handled the stored messages, or when this setting is removed. So the handler
+     * is called again after the domain's next restart or move, and also when a parked message of that class is retried.
+     * <ul>
+     * <li>Only handlers are watched: not the function of a {@code thenSend}, a continuation or offloaded work.
+     * <li>A freeze of the process or a long garbage collection counts as a tenth of a second.
+     * <li>A JVM with a debugger's agent ({@code jdwp}) is never halted, and the start warns of that. The test kit and
+     *     {@code @KayTest} ignore the setting.
+     * <li>If the note cannot be stored, the process is not halted, and the log names the entry for {@link #park}.
+     * <li>A note that is damaged, or names a class that is gone, is ignored, and the log says so.
+     * <li>If the handler is stuck for many instances, each can cost a halt. Give its message class to {@link #park}
+     *     then.
+     * </ul>
+     *
+     * <p>With this setting, kay calls handlers one by one instead of in batches. That shows where handlers are very
+     * short: a broadcast that only counts takes several times as long.
      *
      * @param value one second to 365 days; zero for never
      * @return this builder
@@ -451,6 +482,9 @@ public final class ActorSystemBuilder {
      * Inbox size of one partition, in bytes, at which external senders start to block. 1024 or more, of which at most 8
      * GiB count; 256 MiB by default. The {@linkplain #inboxTotal total} may make them block earlier.
      *
+     * <p>Messages from handlers, and essential messages and questions, are always accepted. Messages that are deferred
+     * for a paused instance, or wait for a birth, count as queued, with their own bytes.
+     *
      * @param bytes 1024 or more
      * @return this
      */
@@ -475,6 +509,14 @@ public final class ActorSystemBuilder {
      * Bytes outside the heap that instances, messages and copies for snapshots may take together; instances at most 3/4
      * of it. What exceeds it is refused with an {@link OutOfMemoryError}. By default, it is what the machine or container
      * has, without the maximum heap and what the JVM itself needs.
+     *
+     * <p>The JVM is taken to need its classes, its compiled code and 112 MiB. If {@code ulimit -v} is lower than the
+     * machine's memory, that limit counts instead.
+     *
+     * <p>The message of the error says how much is taken and what to do, and the system keeps running. {@code send} and
+     * {@code spawn} throw the error to their caller, and no part of the message is sent. In a handler it is a failure
+     * like any other, and so is the birth of one instance too many. A snapshot waits until the copies made earlier are
+     * written, and fails if that takes longer than {@code kay.snapshot.patience}.
      *
      * @param bytes 1024 or more
      * @return this

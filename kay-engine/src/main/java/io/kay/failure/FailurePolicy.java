@@ -13,6 +13,43 @@ public enum FailurePolicy {
      * The call is all or nothing. If the handler throws or refuses, its instance is as it was before, and nothing that it
      * did through its {@link io.kay.World} happens. A question fails with a {@link HandlerFailedException}. A one-way
      * message is parked and retried, and later messages go on. It cannot be combined with the journal.
+     *
+     * <p>Fields, lists, maps and alarms are restored. Messages, questions and their replies, births, {@code collect},
+     * {@code answer}, {@code refuse}, offloaded work and changes of timers never happen. The id of an undone
+     * {@code spawn} goes to no other instance. Java objects are not restored, such as beans and the contents of
+     * companions, nor is what the handler did through {@code ActorSystem}.
+     *
+     * <p>A {@code StackOverflowError} and an {@code OutOfMemoryError} are failures like any other, and so is an answer
+     * that is null or cannot be encoded. The special cases are these:
+     * <ul>
+     * <li>If the function given to {@code thenSend} throws, {@code orElseSend} gets the exception. If that function
+     *     throws too, the instance panics.
+     * <li>A refused question fails with its {@code RefusedException}, and a request id remembers that, even if the
+     *     question was only sent. Any other one-way message that is refused, exceeds a limit, or meets a full list or
+     *     request table is parked without automatic retries. A refused birth by {@code spawn} is only logged.
+     * <li>Named timers change when the call has succeeded. Within the handler, {@code pending()} shows the timer as it
+     *     was before.
+     * <li>Messages wait for the end of the call that sends them, and count against {@code kay.memory-limit} until then.
+     *     The policy allocates nothing for them: kay only notes where they begin.
+     * <li>A failed message from a browser's page is skipped, as nothing has acknowledged it. Actors that live in a page
+     *     ignore the policy: their state is restored and the message is skipped, but what they have sent is not
+     *     withdrawn.
+     * </ul>
+     *
+     * <p>Failures are logged with their cause, in the trace of their message. The log is bounded:
+     * <ul>
+     * <li>The logger {@code io.kay.failure.HandlerFailedException} has questions, births, alarms and replies. In 10
+     *     seconds, each partition writes 10 lines, up to 20 more for other kinds of failure, and then the number of the
+     *     rest.
+     * <li>The logger {@code io.kay.parking.ParkedMessage} has parked messages. It writes one line in 10 seconds for
+     *     each class of message and exception, with the number of the rest.
+     * <li>The logger {@code io.kay.Panic} has a line for each attempt of an instance that {@link OnFailure#keepOrder}
+     *     holds.
+     * </ul>
+     *
+     * <p>A journal does not record which calls have failed, so its replay could carry out a call that was undone. A
+     * system with both refuses to start. If the last run with a journal has crashed, start once with commits and
+     * without this policy, so that the journal is replayed as it was written.
      */
     UNDO
 }

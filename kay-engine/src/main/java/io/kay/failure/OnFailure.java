@@ -26,6 +26,14 @@ public @interface OnFailure {
      * second, ten seconds and a minute, and then at each start. Later messages to the instance wait, and questions to it
      * fail at once. A panic keeps the order anyway.
      *
+     * <p>A refused message is retried only at a start. {@code resume} with {@code RETRY_MESSAGE} retries the message at
+     * once, and {@code SKIP_MESSAGE} or {@code rollBackAndDrop} drops it. Once 100 instances of a type are held, the
+     * next failure pauses the type.
+     *
+     * <p>Questions to a held instance fail with a {@code PanickedException} and are not queued, but {@code @Essential}
+     * ones are still answered. A question that fails never holds its instance. Nor does an {@code @Essential} message,
+     * which overtakes others anyway: it is parked.
+     *
      * @return true to hold the instance; false to let later messages go on
      */
     boolean keepOrder() default false;

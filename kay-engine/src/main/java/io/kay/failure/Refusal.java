@@ -18,6 +18,25 @@ import java.lang.annotation.Target;
  * <p>It can have the components of a message, except answer handles. Request ids remember it, and it reaches askers on
  * other machines. Clients over HTTP and pages see its name, its components and its {@code toString()}, so these must
  * hold no secret. Only the problem details of HTTP leave out components that are {@code @Hidden}.
+ *
+ * <p>No component may be called {@code type}, {@code title}, {@code status}, {@code detail}, {@code instance} or
+ * {@code mayTakeEffect}, as a problem detail has these members already. The compiler checks that.
+ *
+ * <p>A refusal that is stored or sent has its class name and schema with it. So a repeated request gets an equal
+ * record, also after a restart, and so does an asker on another machine. After an upgrade, the record is converted as a
+ * stored message is: a dropped component is left out, and {@code @Formerly} finds a renamed record.
+ *
+ * <p>In these cases the asker gets a {@code RefusedException} with the text alone, which is status 422:
+ * <ul>
+ * <li>An upgrade has removed the record, or the record cannot be converted. A start is never refused for that.
+ * <li>The asker's machine lacks the class, or has another version of it.
+ * <li>The record has to be stored or sent, but has a null in it, or lacks this annotation where the compiler could not
+ *     see that. An error is logged. {@code World.refuse} throws instead.
+ * </ul>
+ *
+ * <p>A browser's page that may ask a question sees whatever refuses it. Its {@code KayError} has no {@code refusal} if
+ * the page has not loaded the generated file of the record's package, or has another version of the record. Actors in a
+ * page that are written in Java get only the text.
  */
 @Documented
 @Target(ElementType.TYPE)

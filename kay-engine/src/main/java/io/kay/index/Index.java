@@ -17,6 +17,38 @@ import java.lang.annotation.Target;
  * <p>An index is not stored, but built from the instances after each start. So it can be added or removed in any
  * release. It does not make values unique.
  *
+ * <h2>Which queries use it</h2>
+ *
+ * <p>An index serves {@code =}, {@code in}, and {@code is null} of an id. An {@code and} needs one such part, and takes
+ * the one with the fewest instances. An {@code or} needs one in each part. Ranges, patterns, comparisons that ignore
+ * case, {@code not} and orders use no index.
+ *
+ * <p>In these cases, a query scans a partition after all, and {@link Explanation#usedIndex} is false:
+ * <ul>
+ * <li>The value is common: more than 512 instances of the partition have it, and these are more than 1 in 64 or more
+ *     than 8,192. A scan is about as fast then.
+ * <li>The condition has more than 8,192 values.
+ * <li>The index is more than 16,384 instances behind, as after a start, a move, a bulk load or a broadcast that writes
+ *     the field. Catching up takes up to a second of one core for each million instances.
+ * <li>Memory is short. Indexes grow only while less than 72 % of {@code kay.memory-limit} is taken. One that cannot
+ *     grow is dropped with a warning, until later queries find room for it. One that need not grow keeps its memory.
+ * <li>A machine still runs a version of the application without the index, as during a rolling update.
+ * </ul>
+ *
+ * <h2>Which fields can have it</h2>
+ *
+ * <p>Numbers, texts, enums, booleans, UUIDs, ids, {@code KeyAddress}es, dates, instants and durations can, also in a
+ * trait or superclass. Each component of a record gets an index of its own. The key needs no index, unless it is a
+ * record: then an index lets queries find instances by its components. The compiler refuses an index on lists, maps,
+ * {@code byte[]}, alarms, and in types that live in a browser's page.
+ *
+ * <h2>What it costs</h2>
+ *
+ * <p>An index holds hashes, and no values. It takes 16 to 23 bytes for each instance, and at least 1 KiB for each
+ * partition, outside the heap and within {@code kay.memory-limit}. When instances die, up to 4 MiB for each partition
+ * are kept for reuse. The field's setter only marks the instance, and the index catches up between messages. Writes to
+ * other fields cost nothing.
+ *
  * @see Explanation
  */
 @Documented

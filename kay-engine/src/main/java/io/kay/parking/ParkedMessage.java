@@ -6,7 +6,12 @@ import java.util.SequencedMap;
 
 import io.kay.Id;
 
-/** A one-way message that could not be handled, as it was when it was listed. Only kay implements it. Any thread. */
+/**
+ * A one-way message that could not be handled, as it was when it was listed. Only kay implements it. Any thread.
+ *
+ * <p>The excerpt of the state takes about 2 KiB at most, and has the changed fields first. Of the exception's text, 200
+ * characters are kept.
+ */
 public interface ParkedMessage {
 
     /** {@return its name in the whole cluster, which stays if a retry fails again} */

@@ -5,6 +5,14 @@ import java.math.BigDecimal;
 /**
  * A list or map. The components of records in it have constants of their own.
  *
+ * <p>{@code TAGS_VALUE} stands for any element of the list {@code tags}, {@code LINES_PRODUCT} for a component of any
+ * record in {@code lines}, and {@code STOCK_KEY} for any key of the map {@code stock}. Each comparison looks for its
+ * own element, so {@code lines.product = 'pear' and lines.count > 2} may hold by two different lines. And
+ * {@code lines.product != 'pear'} means that no line is a pear. Elements cannot order or group.
+ *
+ * <p>The value for one key of a map has no constant. Give {@link Condition#of} a name such as
+ * {@code stock['pear'].count}.
+ *
  * @param <A> the actor type
  * @param <E> the class of a list's elements or of a map's keys; {@code Void} for a list of records
  */

@@ -8,6 +8,20 @@ import org.jspecify.annotations.Nullable;
  * A field of an actor type. For {@code Car} the processor writes one constant for each into {@code Car__Fields}.
  * Immutable.
  *
+ * <p>The constant for the component {@code position.x} is {@code POSITION_X}. If two constants would have one name, the
+ * later one ends with an underscore. Values compare as follows:
+ * <ul>
+ * <li>Whole numbers and decimals compare and add exactly, and 1.5 equals 1.50. NaN equals itself and is above all
+ *     numbers.
+ * <li>Texts, enums and UUIDs are in the order of their {@code compareTo}. A {@code KeyAddress} compares as its key.
+ * <li>A day that is compared with an instant means that whole day in UTC. So {@code seen = 2030-01-31} and
+ *     {@code seen <= 2030-01-31} include its evening.
+ * <li>An alarm that is not set is neither before, at nor after a time, and is ordered as the greatest value.
+ *     {@link #isNot} and {@link Condition#not} give exactly the other instances, so they include such alarms, and ids
+ *     that are {@code Id.none()}.
+ * <li>A {@code byte[]}, an {@code Answer} and an {@code External} can be selected, but not compared.
+ * </ul>
+ *
  * @param <A> the actor type
  * @param <V> the class of its values
  */

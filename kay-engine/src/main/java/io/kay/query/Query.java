@@ -38,6 +38,33 @@ import io.kay.query.QuerySource.Scope;
  * <p>All queries of a process share a budget of heap. A query waits while others have it, and fails with an
  * {@link InvalidQueryException} if it alone needs too much.
  *
+ * <h2>Speed</h2>
+ *
+ * <p>Messages come first: beside them, all queries together take about a fifth of a worker's time. While asks arrive
+ * from outside, a query uses half of the workers, and yields the processor between its slices. On two cores, a running
+ * query still delays some asks. A query by id, key or index that reads up to 64 instances of each partition is not
+ * throttled, and scans make room for it as for an ask.
+ *
+ * <p>A row that does not match becomes no object, unless the condition reads a decimal of more than 16 digits or a
+ * bounded list of records.
+ *
+ * <h2>Heap</h2>
+ *
+ * <p>The budget is a third of the heap, or the size in the system property {@code io.kay.query.heap}. The sizes of
+ * results are estimates. A result leaves the budget when it is returned, so results that the application keeps need
+ * heap of their own.
+ * <ul>
+ * <li>Queries that need up to a sixteenth of the budget run side by side in a quarter of it. Larger ones run one at a
+ *     time in the other three quarters.
+ * <li>A query that has waited for heap until its timeout fails with an {@code InspectionException}. The first query
+ *     that does not fit even alone is logged.
+ * <li>Of the rows that {@link #skip} leaves out, only the sort keys are read. If those do not fit, the query takes up
+ *     to 100 shorter passes.
+ * <li>One pass returns up to 100,000 rows, and fewer if the heap is small. Another pass continues after the last row.
+ *     An instance whose place in the order changes between passes may repeat or be missed.
+ * <li>A page of a cursor, stream or export ends at 1/64 of the budget, so a slow consumer holds little.
+ * </ul>
+ *
  * @param <A> the actor type
  */
 public final class Query<A> {
@@ -242,8 +269,12 @@ public final class Query<A> {
     /**
      * {@return the rows as records} It reads only the fields that these need.
      *
+     * <p>Each component takes the field of its name, and {@code id} takes the id of the instance. Lists become
+     * {@code List} or {@code Set}, maps {@code Map}, records records, and an alarm an {@code Instant} or an
+     * {@code Optional<Instant>}.
+     *
      * @param <R> the record
-     * @param record see {@link Projection}
+     * @param record its class
      */
     public <R extends Record> CompletableFuture<List<R>> list(Class<R> record) {
         Projection<R> projection = Projection.of(schema(), record);

@@ -17,6 +17,59 @@ import io.kay.query.Query;
  *
  * <p>It does not extend Spring Data's {@code Repository}, as JPA or JDBC would then take it for one of theirs.
  *
+ * <p>So JPA and JDBC repositories in the same packages need no change, and Spring Data REST and repository fragments do
+ * not apply. A {@code CrudRepository} of an actor type gets a warning, and cannot be injected.
+ *
+ * <h2>Derived methods</h2>
+ *
+ * <p>A method that cannot be derived fails the start, with a message that says what would be right. So does one with
+ * {@code @Query}. For anything else, write a default method that builds on {@link #query()}.
+ * <ul>
+ * <li>The keywords are those of Spring Data, except {@code Distinct}, {@code Regex}, {@code Near}, {@code Within} and
+ *     the predicate {@code Exists}. No order ignores case.
+ * <li>Parts of a field are named as in {@code PositionX}, {@code TagsContaining}, {@code TagsSize},
+ *     {@code LinesProduct} and {@code StockKey}.
+ * <li>Parameters are values, a {@code Pageable}, a {@code ScrollPosition}, a {@code Sort}, a {@code Limit}, and a
+ *     {@code Class} for the projection. To leave the class out of an inherited method, declare it anew, as in
+ *     {@code List<Offer> findAllById(Iterable<String> skus)}.
+ * <li>{@code Like} takes a pattern with {@code %} and {@code _}. {@code Containing}, {@code StartingWith} and
+ *     {@code EndingWith} take their argument literally.
+ * <li>Only an alarm or an id can be null. For these, a null argument of {@code Is} or {@code Not} means {@code IsNull}
+ *     or {@code IsNotNull}, and {@code Not} and {@code NotIn} leave out instances without a value, as in JPA.
+ *     {@code IsNull} of any other field gets a warning.
+ * <li>An element is a record, an interface of getters, an {@code Id} or a {@code Row}, but never the actor class.
+ * <li>A result is one element, or an {@code Optional}, {@code List}, {@code Set}, {@code Page}, {@code Slice},
+ *     {@code Window}, {@code Stream} or {@code CompletableFuture}. For {@code Mono} and {@code Flux}, extend
+ *     {@link ReactiveKayRepository}.
+ * <li>A method for one element throws if several match, unless its name has {@code First} or {@code Top}. Pages lie
+ *     within the limit of {@code Top}.
+ * </ul>
+ *
+ * <p>A controller can take a {@code Pageable} or a {@code Sort}, in MVC and WebFlux. An unknown field then gets status
+ * 400 with the nearest name. The properties {@code spring.data.web.*} need the dependency
+ * {@code org.springframework.boot:spring-boot-data-commons}.
+ *
+ * <h2>Windows</h2>
+ *
+ * <p>A method that takes a {@code ScrollPosition} returns a {@code Window}, also in a {@code CompletableFuture} or a
+ * {@code Mono}. {@code Top} or a {@code Limit} gives its size. The order comes from the method's name and from a
+ * {@code Sort}, with ties in the order of ids, and its keys need not be in the projection. Beside a position, a
+ * {@code Pageable} gives only the size and the order.
+ * <ul>
+ * <li>{@code ScrollPosition.keyset()} gives the first rows, and {@code window.positionAt(i)} the rows after row
+ *     {@code i}.
+ * <li>A keyset position that is turned {@code backward()} gives the rows before it, or the last rows if it is the
+ *     initial position. They are in the query's order. {@code hasNext()} says whether more lie before them, and their
+ *     positions lead on backward.
+ * <li>{@code ScrollPosition.forward(Map.of("placed", time, "id", Id.none()))} gives the rows from that time on. The map
+ *     needs each sort key and the id.
+ * <li>{@code ScrollPosition.offset()}, or a {@code Pageable} in place of a position, skips a number of rows. As with a
+ *     {@code Page}, rows may then repeat or be missed. Such a position has no token.
+ * </ul>
+ *
+ * <p>Unlike in JPA, the keys of a position have an enum constant as its name, and have one more entry, {@code #order},
+ * which identifies the order.
+ *
  * @param <A> the actor type
  * @param <K> the class of its key, or {@code Id<A>}
  */

@@ -30,6 +30,20 @@ import io.kay.text.Tokens.Token;
 /**
  * Reads conditions such as {@code speed < 3 and flow = JAMMED}, and orders such as {@code speed desc, plate}. Spring's
  * expression parser builds the tree of a condition; nothing is evaluated. Any thread.
+ *
+ * <p>That parser gets placeholders, and sees no character of the text. Enum constants may be written in any case; if
+ * two differ only by case, one must be spelt exactly. Without the entry of a map, only {@code is null} and negations
+ * such as {@code !=} hold for it. For a date, {@code now} is that day in UTC.
+ *
+ * <p>A text is refused where it would silently match something else, or nothing:
+ * <ul>
+ * <li>{@code price in (19,99)}: write {@code 19.99} for one number, and {@code (19, 99)} for two.
+ * <li>{@code price between 5 and 1}: the lower bound comes first.
+ * <li>{@code =}, {@code in} or an element with a value that the field cannot hold, such as 1.5 for an {@code int}, or a
+ *     text beyond the field's length.
+ * <li>{@code is null} of a field that is neither an alarm nor an id: compare with its initial value, as in
+ *     {@code note = ''}.
+ * </ul>
  */
 public final class QueryText {
 
@@ -61,6 +75,10 @@ public final class QueryText {
     /**
      * {@return a query with one more condition} {@code now} is the time of this call by the clock of the query's
      * system, however often the query runs.
+     *
+     * <p>All domains, and all pages of a cursor or an export, get that instant. In a test it is the virtual time. At
+     * the endpoint, a result that several requests share has the {@code now} of the request that started it, and each
+     * picture of a stream has a new one.
      *
      * @param <A> the actor type
      * @param query any

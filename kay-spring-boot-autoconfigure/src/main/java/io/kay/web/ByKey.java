@@ -12,6 +12,10 @@ import java.lang.annotation.Target;
  * request fails with a {@link io.kay.NoSuchInstanceException}.
  *
  * <p>A parameter of type {@link io.kay.KeyAddress} needs no look-up, so prefer it to send or ask.
+ *
+ * <p>The look-up takes one message more. Meanwhile the thread of the request waits in MVC, for {@code kay.ask.timeout}
+ * at most; in WebFlux no thread waits. The status is 400 if the text is no key of that type. It is also 400 if neither
+ * the path nor the parameters have the name, and the problem detail then lists the variables of the path.
  */
 @Documented
 @Target(ElementType.PARAMETER)

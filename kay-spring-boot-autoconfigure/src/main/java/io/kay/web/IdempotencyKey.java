@@ -13,6 +13,13 @@ import java.lang.annotation.Target;
  * an {@code Optional} or nullable.
  *
  * <p>A message that is the JSON body of the request needs no annotation: the header fills its request id.
+ *
+ * <p>The JSON may then leave that component out, also in the body of a functional endpoint. Messages within a list or
+ * another record bring their own ids.
+ *
+ * <p>A key has 1 to 255 printable ASCII characters. The status is 400 if the request id is missing, empty or blank, or
+ * if the header is given twice or differs from the id in the body. It is 422 if the instance knows the key from a
+ * request with other content, which only a question can report.
  */
 @Documented
 @Target(ElementType.PARAMETER)

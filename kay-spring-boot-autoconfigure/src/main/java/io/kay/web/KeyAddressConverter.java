@@ -17,6 +17,10 @@ import io.kay.convert.KeyConversion;
  * Converts keys of instances to text and back, for path variables and request parameters.
  * {@code @PathVariable KeyAddress<Device>} accepts each text that Spring can convert to the key of a {@code Device}.
  * Nobody looks whether an instance has the key. Any thread may use it.
+ *
+ * <p>A key that is a record needs a static method {@code valueOf(String)}, or a bean that is a {@code Converter} from
+ * {@code String} to it. A model attribute takes ids and keys only as text, so a parameter such as {@code meter.type} or
+ * {@code lamp.bits} gets status 400.
  */
 public final class KeyAddressConverter implements GenericConverter {
 

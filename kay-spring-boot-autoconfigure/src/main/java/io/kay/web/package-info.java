@@ -1,4 +1,33 @@
-/** Web support: ids as text in requests, and exceptions of kay as problem details. */
+/**
+ * Web support: ids as text in requests, and exceptions of kay as problem details.
+ *
+ * <h2>Problem details</h2>
+ *
+ * <p>An exception of kay that the application does not handle is answered with a problem detail (RFC 9457), in MVC and
+ * WebFlux, for controllers and functional endpoints. The exception may be thrown, come from a future or a {@code Mono},
+ * or be wrapped in a {@code CompletionException} or an {@code ExecutionException}. The application's exception handlers
+ * and resolvers come first, and an exception of the application keeps its status, whatever its cause.
+ *
+ * <p>The client sees no values of messages. It sees the text of an exception only for an {@code InvalidIdException}, an
+ * {@code InvalidMessageException}, an {@code InvalidPositionException}, a {@code LimitExceededException} and a
+ * {@code RefusedException}. Of an {@code InvalidQueryException} it sees the field, or for a query that was a text the
+ * whole message, which may list all fields.
+ *
+ * <p>An application that sets {@code kay.problem-details.enabled=false} must handle {@code KayException} itself.
+ * Otherwise Spring MVC takes a broken connection to the database for a client that has gone, and answers with an empty
+ * 200.
+ *
+ * <p>Spring Boot answers Spring's own exceptions without a reason, unless {@code spring.mvc.problemdetails.enabled} or
+ * {@code spring.webflux.problemdetails.enabled} is true.
+ *
+ * <h2>The size of a body</h2>
+ *
+ * <p>In MVC, a body whose type contains a message, an {@code Id} or a {@code KeyAddress} may take 1/32 of the maximum
+ * heap, which is 8 MB with {@code -Xmx256m}. Other bodies may take a quarter, which many small values can still expand
+ * beyond the heap. {@code kay.max-body-size} replaces both limits. It counts for each request, and not for an
+ * {@code InputStream}, an {@code InputStreamResource} or a {@code MultipartFile}. A body is checked by its
+ * {@code Content-Length}, or while it is read. WebFlux has {@code spring.http.codecs.max-in-memory-size} instead.
+ */
 @NullMarked
 package io.kay.web;
 

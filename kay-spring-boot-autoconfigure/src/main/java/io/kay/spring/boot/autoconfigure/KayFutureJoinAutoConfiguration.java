@@ -11,7 +11,14 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 
 import io.kay.web.WebMvcFutureJoiner;
 
-/** Auto-configuration that lets MVC wait for kay's futures on virtual threads. */
+/**
+ * Auto-configuration that lets MVC wait for kay's futures on virtual threads.
+ *
+ * <p>With {@code spring.threads.virtual.enabled=true}, MVC waits up to 100 ms for a future of kay that a controller
+ * returns, or for one derived from it. That saves the second dispatch, so interceptors for asynchronous requests are
+ * not called. A future that takes longer or fails goes Spring's asynchronous way, with its timeout and error handling.
+ * Exclude this class to send all futures that way.
+ */
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass(RequestMappingHandlerAdapter.class)

@@ -13,6 +13,21 @@ import java.time.Instant;
  *
  * <p>Like the actor object itself, this is a window onto the instance whose handler runs. Outside a handler every
  * method throws {@link IllegalStateException}.
+ *
+ * <p>The order of alarms, and what a restart does to them:
+ * <ul>
+ * <li>Messages that were waiting come first, and may still cancel the alarm. The overdue alarms of one instance fire in
+ *     the order of their times. There is no order between instances. The alarms of a paused instance wait.
+ * <li>An alarm that became due during downtime fires once, after unread messages and overdue timers, and before new
+ *     messages. But a partition with more than 16,384 instances serves new messages while it looks for its alarms.
+ *     Where a deadline is strict, compare {@link #due} with {@code World.now()} in the other handlers.
+ * <li>With commits, an alarm takes effect once, whatever crashes. With snapshots alone, the alarms that have fired
+ *     since the last snapshot fire again after a crash.
+ * <li>The replay of a journal fires an alarm between the same two messages as the first run did. It may choose another
+ *     moment around a panic, or if an alarm's handler set the alarm into the past during a snapshot.
+ * </ul>
+ *
+ * <p>In a browser's page, alarms follow the browser's clock, and are late while the tab is hidden.
  */
 public interface Alarm {
 

@@ -5,6 +5,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message that found no instance.
  *
+ * <p>Dead letters are counted, logged at debug level under the name of this class, and passed to the listeners. A
+ * message to {@code Id.none()}, to an unknown domain, or to a type that does not understand it is a dead letter too,
+ * with a warning every ten seconds at most.
+ *
  * @param type name of the actor type it was sent to
  * @param recipient the dead id
  * @param message the message; a text that names its class if it cannot be read

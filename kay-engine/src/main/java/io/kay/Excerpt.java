@@ -9,6 +9,8 @@ import io.kay.guard.Digits;
  * The beginning of a value that is too large to show whole. So inspecting an instance does not cost as much as the
  * instance holds.
  *
+ * <p>Only what is shown is cut: the retry of a panic restores the whole value.
+ *
  * @param first the first elements: a {@code List}, {@code Map}, {@code String} or {@code byte[]}
  * @param shown number of elements, characters or bytes shown
  * @param size number of all of them

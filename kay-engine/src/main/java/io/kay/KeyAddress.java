@@ -7,6 +7,17 @@ import java.util.Objects;
  * Messages of one sender to one instance stay in order, whether they are sent by key or by id.
  * An address may be part of a message, of an answer and of state.
  *
+ * <p>In those places its type argument must name one actor type with a key, and these rules hold:
+ * <ul>
+ * <li>Only the key is stored and inspected. So a field with the key's type and bound can become an address in a new
+ *     version. If the type argument is changed, the stored keys address the new type.
+ * <li>A key of the wrong class is refused by the call that sends or stores the address. An {@code Integer} for a
+ *     {@code long} key becomes a {@code Long}.
+ * <li>In a list or map of state, an address with a text key needs {@code @MaxLength} on the getter of that key.
+ * <li>A browser's page cannot send an address, as it could name any instance. Let it send the key, and check that in
+ *     the handler.
+ * </ul>
+ *
  * @param <A> the actor type
  * @param type the actor type, which has a {@link io.kay.annotation.Key}
  * @param key the key, of the type that the actor type declares

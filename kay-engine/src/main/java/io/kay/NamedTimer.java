@@ -6,12 +6,27 @@ import java.util.Optional;
 
 /**
  * The name of a timer, which may or may not be set. A system or cluster has at most one timer with a name. Setting it
- * again with equal arguments changes nothing; other arguments replace the timer. Messages are equal if their bytes are.
- * The name is free again when the timer has ended.
+ * again with equal arguments changes nothing; other arguments replace the timer. Messages are compared by value, and in
+ * a browser's page by their bytes. The name is free again when the timer has ended.
  *
  * <p>A named timer follows the wall clock, so downtime counts: if it is overdue at a start, it fires once. One that a
  * {@link World} returned can be set only in that handler; otherwise any thread may use it. Under
  * {@link io.kay.failure.FailurePolicy#UNDO}, what a handler does to it takes effect when its call has succeeded.
+ *
+ * <p>After that one firing, a repeating timer keeps its former rhythm; downtime is not caught up. An overdue timer
+ * fires after the unread messages.
+ *
+ * <p>In a cluster, a name has one home among the domains that founded the cluster. Any machine can set or cancel the
+ * timer, with the delay of a message. {@link #pending} and {@link ActorSystem#timers} show only what their own domain
+ * has.
+ *
+ * <p>A generated name, such as {@code #0-1-3-48}, can be cancelled but not set. It outlasts a normal restart. After a
+ * crash it may mean another timer, so list the timers again.
+ *
+ * <p>Cancelling a name that is not set does nothing. A negative delay, or a period of zero or less, throws an
+ * {@code IllegalArgumentException}, and an invalid address makes the message a dead letter at once. In both cases an
+ * earlier timer with that name stays. After the stop, setting and cancelling throw an
+ * {@link ActorSystemStoppedException}.
  */
 public interface NamedTimer extends Timer {
 

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Under {@link io.kay.failure.FailurePolicy#UNDO} nothing that the handler had sent is delivered, and a refused message
  * that nobody waits for is parked.
+ *
+ * <p>Each partition logs up to ten reasons a second, and then the number of the others.
  */
 public sealed class RefusedException extends KayException permits RequestConflictException {
 

@@ -391,12 +391,18 @@ public interface World {
     /**
      * {@return the system's clock in nanoseconds; only differences are meaningful} With a journal it stands still within
      * a handler, as {@link #now} does.
+     *
+     * <p>In production this is {@code System.nanoTime()}, so a reading means nothing in another process. In the test
+     * kit it is the virtual time that {@code advance} moves.
      */
     long nanoTime();
 
     /**
      * The wall clock. It stands still within a handler, and goes back only to correct an error of a minute or more. The
      * test kit moves it by {@code advance}. With a journal it is the time at which the message arrived, also in a replay.
+     *
+     * <p>In a type with alarms, idle expiry or request ids, one reading serves up to 64 messages, or 1,024 instances of
+     * a broadcast.
      *
      * @return the current time
      */
@@ -410,6 +416,19 @@ public interface World {
      * one too. The test kit gives the same ones each time that a test runs.
      *
      * <p>Do not use it as a secret: with a journal it is computed from the time, the instance and the message.
+     *
+     * <p>Without a journal it is random, also in a browser's page. If a UUID that has left the system must stay valid
+     * after any crash, use commits. A replay gives another, unused UUID if:
+     * <ul>
+     * <li>the handler's work was under way when the snapshot was taken;
+     * <li>the instance has no key and was spawned by a handler, so that it has another id;
+     * <li>the message has other bytes, as with an {@link Answer} or such an id in it, or after an upgrade has changed
+     *     its record;
+     * <li>the message came from another handler, and meanwhile more than a thousand other calls in its partition have
+     *     drawn UUIDs;
+     * <li>more than a thousand calls in one partition follow from the same millisecond of the journal, and come in
+     *     another order.
+     * </ul>
      *
      * @return the UUID
      */

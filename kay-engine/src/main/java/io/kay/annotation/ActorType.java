@@ -30,6 +30,11 @@ import java.lang.annotation.Target;
  * <p>Instances are rows in off-heap memory, so the class must not have mutable fields of its own. Constructor arguments
  * are shared by all instances; in a Spring application they are beans.
  *
+ * <p>Instances are not beans, so annotations that need a proxy or the container have no effect here, such as
+ * {@code @Transactional}, {@code @Scheduled} or {@code @PreAuthorize}. The processor warns of each and says what to do
+ * instead, also if it is inherited or part of another annotation. {@code @SuppressWarnings("kay")} on the method or
+ * class silences that.
+ *
  * @see io.kay.Actor
  */
 @Documented
@@ -59,6 +64,14 @@ public @interface ActorType {
         /**
          * Each field is next to the same field of other instances. Best for broadcasts that use a few of many fields. Each
          * partition takes memory for at least 1,024 instances. Not for types that live in pages of browsers.
+         *
+         * <p>A broadcast reads only the fields that it uses, each rounded up to eight bytes. A single message reads one
+         * cache line for the id and one for each field that it uses, where a row needs one or two in all. A birth or
+         * death writes one cache line for each eight bytes of state. A partition of rows takes only 1 KiB at least.
+         *
+         * <p>HotSpot vectorises a broadcast over columns if the handler has no branch and computes with properties of
+         * type {@code long}. That helps most within the caches. JDK 25 does not vectorise {@code double} or
+         * {@code float} outside the heap (JDK-8329077).
          */
         COLUMNS
     }

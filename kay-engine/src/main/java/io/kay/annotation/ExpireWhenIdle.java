@@ -17,6 +17,39 @@ import java.lang.annotation.Target;
  *
  * <p>A handler marked {@code @OnAlarm("idle")} is called first. If it returns {@code Fate.LIVE}, the instance lives and
  * its time starts again. Stored instances of a type that gains this annotation start counting at the upgrade.
+ *
+ * <p>The annotation may also be on a supertype. A changed duration applies from an instance's next message. A refused
+ * question and the message of a timer restart the time too, and so does a broadcast that had to wait for the instance's
+ * panic.
+ *
+ * <p>If the time ends while an instance waits as described above, it starts again, and the idle handler is not called.
+ * A restart ends the wait for a {@code Reply}, and so does the replay of a journal for a reply from before its
+ * snapshot. Other things do not keep an instance:
+ * <ul>
+ * <li>With a repeating alarm it expires. Each partition logs a warning the first time, unless the idle handler cancels
+ *     the alarm.
+ * <li>With a repeating timer to its id it expires if the period is longer than the idle time. The timer ends with it.
+ * <li>With a timer to its key it expires. The timer stays, and its message is a dead letter unless the key is in use
+ *     again.
+ * <li>With an {@code Answer} in its state, also in a record, list or map, it expires. To keep it, return
+ *     {@code Fate.LIVE} from the idle handler.
+ * </ul>
+ *
+ * <p>No instance expires during an outage. Outages that follow each other add up, also over a restart. These count as
+ * an outage:
+ * <ul>
+ * <li>for the paused types, a panic that pauses the system or a type;
+ * <li>for one type, a call that fails because its inbox is full;
+ * <li>for all types of a domain: commits that fail or take more than a second, a journal that cannot be written, a lack
+ *     of memory for messages, a process that is down or frozen for five seconds or more, and a move of the domain.
+ * </ul>
+ *
+ * <p>The idle time of a single paused instance starts again when its panic is resolved. After a crash, downtime counts
+ * from the last snapshot, commit or record of the journal, so it can be longer than it was. A refused birth is no
+ * outage, as expiry may be what makes room for it. A domain does not know of calls that fail elsewhere, such as on a
+ * machine that cannot reach it.
+ *
+ * <p>In a browser's page, only an alarm keeps an idle instance, and large jumps of the clock count as idle time.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -13,6 +13,9 @@ import java.lang.annotation.Target;
  * it. In each {@link io.kay.KeyedSpawning} of that type it marks the component that contains the key. A key is a
  * {@code String}, {@code long}, {@code int}, {@code UUID}, an enum constant, or a record of these.
  *
+ * <p>The index of keys takes 13 bytes for each instance beside the key itself. Snapshots contain it, so a restart need
+ * not build it. A key is free again when its instance dies.
+ *
  * @see io.kay.KeyAddress
  */
 @Documented

@@ -16,6 +16,10 @@ import java.lang.annotation.Target;
  * fails with a {@link io.kay.ListFullException}.
  *
  * <p>On a component of a message, or of a record in one, it also limits what a Spring application accepts as JSON.
+ *
+ * <p>The bound of a list may be added, changed or removed between two starts. With a journal, stop normally before
+ * adding or lowering one, as it also applies to the messages that are replayed. The compiler copies a constant such as
+ * {@code Limits.NAME} into the annotation, so a new value has no effect until the annotated class is compiled again.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.RECORD_COMPONENT})

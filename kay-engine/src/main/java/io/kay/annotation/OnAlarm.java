@@ -11,6 +11,10 @@ import java.lang.annotation.Target;
  * and {@code Fate name()}. The alarm is cleared, or advanced if it repeats, before the handler runs; so the handler may
  * set or cancel it. An exception is a panic, as in the handler of a message. Under
  * {@link io.kay.failure.FailurePolicy#UNDO} the call is undone instead, and the alarm is postponed.
+ *
+ * <p>After a panic, {@code RETRY_MESSAGE} rolls the instance back and fires the alarm again, and so does a restart
+ * without commits. {@code SKIP_MESSAGE} keeps the state that the handler left. {@code rollBackAndDrop} rolls back, and
+ * the alarm counts as fired.
  */
 @Documented
 @Target(ElementType.METHOD)

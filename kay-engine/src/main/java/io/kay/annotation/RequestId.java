@@ -14,6 +14,29 @@ import java.lang.annotation.Target;
  * <p>Each instance has one set of ids for all its messages. A known id with other content or in another class fails a
  * question with a {@code RequestConflictException}, and makes a message a dead letter. Content is compared by value, so 10.50 is 10.5.
  * An empty {@code String} is no id: such a message is handled each time. In JSON and over HTTP it is refused.
+ *
+ * <p>The sign of a zero, the order of a map and an {@code Answer} handle do not count as content either, at any depth.
+ * The handle in a repeated message is not answered. The first message with an empty id is logged. A handler that is
+ * undone leaves no record, like one that panics.
+ *
+ * <p>When {@link #keep} is over, the id is new again. An answer that has not come by then is dropped, and those who
+ * still wait are refused. If the handle of a request is lost, in a {@code Reply} at a restart or by the crash of
+ * another machine, repetitions time out until then. To prevent that, keep the handle in state too, and refuse it from
+ * an alarm.
+ *
+ * <p>A remembered message takes about 57 bytes outside the heap, a question 66 and its answer, and one that is answered
+ * later 37 more. Finding one takes constant time, and a hidden alarm frees expired ones in batches. From 48 MiB in one
+ * instance, a warning names it every ten minutes. From 192 MiB, new questions are refused and can be repeated later
+ * with the same id. From 224 MiB, a new message is parked under the policy undo. Otherwise it is a panic, to be resumed
+ * with {@code RETRY_MESSAGE} once older requests have expired.
+ *
+ * <p>After the death of the instance, a repetition gets the same answer whether it goes to the id, to the key, or with
+ * a birth, which then does not take place. A new instance with the key knows the requests of all before it. For that, a
+ * dead instance leaves a tombstone of about 150 bytes plus its requests: their ids, hashes and answers and a digest of
+ * the key, but no field. Snapshots, commits and the journal keep it; counts, queries, broadcasts and other messages do
+ * not see it. If {@code kay.memory-limit} leaves no room for it, the instance dies without one, and an error is logged.
+ * If a domain that joined later has taken over the key, repeat the request by key, as the new instance there does not
+ * know the tombstone.
  */
 @Documented
 @Target(ElementType.RECORD_COMPONENT)

@@ -8,6 +8,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The code that was generated for an actor type, trait or message does not fit the loaded classes: one of them was
  * compiled again or replaced by another version, and the annotation processor did not run.
+ *
+ * <p>The check runs before any stored state is opened. It compares:
+ * <ul>
+ * <li>constants and components, with their order and types, of each enum and record in state, keys, messages and
+ *     answers, at any depth;
+ * <li>accessors, handlers and the constructor of an actor type and its supertypes;
+ * <li>kay's annotations on all of these, with their values;
+ * <li>the messages inside a trait, and inside a sealed interface of messages.
+ * </ul>
+ *
+ * <p>With a class loader that does not show its class files, only constants and components are compared. Of code from a
+ * processor that recorded less, the state, the constants and the names, order and stored form of components are
+ * compared, but not handlers and annotations. Java actors in a browser's page are not checked there, so build the page
+ * together with the server.
  */
 public final class StaleDefinitionException extends IllegalStateException {
 

@@ -29,7 +29,15 @@ import io.kay.lifecycle.LifeCycle;
 import io.kay.persistence.Snapshots;
 import io.kay.turn.Watch;
 
-/** Inspects one system. Any thread may use it. It costs nothing while it is not used. */
+/**
+ * Inspects one system. Any thread may use it. It costs nothing while it is not used.
+ *
+ * <p>It is a bean in a Spring application; elsewhere, call {@code engine.inspector()}. It also works while a panic
+ * pauses the system. Types and fields are given by name, and values are not masked as those of the endpoint are.
+ * Methods that read instances or queues return a future, because a partition is read by its worker between two turns.
+ * {@link #statistics} and {@link #top} read in slices, so their result is not of one instant. For 100 million instances
+ * they need about a minute.
+ */
 public final class Inspector {
 
     private static final int MAX_PAGE = 1000;

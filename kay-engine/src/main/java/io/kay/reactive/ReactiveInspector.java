@@ -10,7 +10,11 @@ import io.kay.annotation.CheckReturnValue;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.WatchedMessage;
 
-/** Inspects a running or panicked system from reactive code. Any thread may use it. */
+/**
+ * Inspects a running or panicked system from reactive code. Any thread may use it.
+ *
+ * <p>It is a bean in a Spring application.
+ */
 @CheckReturnValue("subscribe to it: nothing happens before")
 public final class ReactiveInspector {
 

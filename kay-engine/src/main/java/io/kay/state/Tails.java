@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
  * <p>This class also tracks the current handler call. A view of a growing value belongs to the call that created it and
  * is rejected afterwards. What a call overwrites is kept until the next call begins. After a panic, this yields the
  * state before the handler: see {@link TailUndo}.
+ *
+ * <p>The capacity of a tail grows alternately by a half and by a third. A tail that has shrunk to less than a quarter
+ * by the end of a turn moves to a smaller one, and unused memory returns to the operating system. A partition remembers
+ * up to 64 decoded texts of at most 15 Latin-1 or 7 other chars, so reading one that many instances share usually makes
+ * no object.
  */
 public abstract class Tails {
 

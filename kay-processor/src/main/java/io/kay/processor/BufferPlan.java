@@ -6,7 +6,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
 
-/** Chooses for each handler whether it works on fields of the flyweight or on staged rows. */
+/**
+ * Chooses for each handler whether it works on fields of the flyweight or on staged rows.
+ *
+ * <p>A handler works on a copy of its numbers, ids, enums, times and bounded lists. Texts, decimals, alarms and growing
+ * values are read and written in place. Its calls within the actor and its supertypes are followed:
+ * <ul>
+ * <li>With up to 18 loads and stores, it works on fields that are loaded before the call and stored after it. A number
+ *     that it sets counts twice, and a growing list or map six times.
+ * <li>With more, or with a bounded list, it works on an array to which a batch of rows is copied. Of wide rows and of
+ *     columns, only the words that it uses are copied.
+ * <li>If it passes {@code this} on, calls a method of a supertype without source, or is not compiled by javac, its
+ *     reach is unknown. It works on the same array, and counts as writing.
+ * </ul>
+ *
+ * <p>The choice affects only speed. An access that was not seen here, as by a function kept in a field, is stored and
+ * rolled back like any other.
+ */
 final class BufferPlan {
 
     /** HotSpot inlines no more loads and stores of a segment into one loop, beside the handler. */

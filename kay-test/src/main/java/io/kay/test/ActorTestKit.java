@@ -52,6 +52,14 @@ import io.kay.simulation.Trace.Kind;
  *
  * <p>A test may have {@linkplain ActorTestKitBuilder#machines several machines}, each with a system. They reach each other
  * by a simulated {@link #network}.
+ *
+ * <p>In one step, a worker takes a partition with pending work and handles some of its messages. Or it publishes what a
+ * turn sent to one other partition, completes futures, or releases the partition. Other workers may run any number of
+ * steps between two of its own. All that kay promises about order holds. Offloaded work is a step too, and may
+ * {@code join()} a future of the system.
+ *
+ * <p>{@code World.now()} starts at 2026-01-01T00:00:00Z. A call that waits for a result, or until nothing is left to
+ * do, fails after a million steps.
  */
 public final class ActorTestKit implements AutoCloseable {
 
@@ -285,6 +293,9 @@ public final class ActorTestKit implements AutoCloseable {
     /**
      * {@return one of the machines of the test} It sends from there; all else is as with this kit.
      *
+     * <p>Steps, time, expectations and the trace are common to all machines. The first number of an id is that of the
+     * machine on which the instance was born.
+     *
      * @param number 0 for the first, which this kit sends from
      * @throws IllegalArgumentException if there are not that many; see {@link ActorTestKitBuilder#machines}
      */
@@ -399,6 +410,10 @@ public final class ActorTestKit implements AutoCloseable {
     /**
      * {@return the events and tasks that handlers of all machines have published, in the order of their calls} First runs
      * until nothing is left to do. What a failure, a refusal or a crash has undone is left out.
+     *
+     * <p>As in an application, a type that publishes needs the policy undo, and an event that its {@code @Publishes}
+     * does not name fails the handler. A test needs no commits for it. Without Spring, events are neither written as
+     * JSON nor delivered, and no task is carried out, so send its result yourself.
      */
     public List<Object> published() {
         run.toRest();
@@ -484,7 +499,13 @@ public final class ActorTestKit implements AutoCloseable {
         return run.simulation().faults();
     }
 
-    /** {@return the system, for code that needs one; only steps complete its futures} A crash replaces it. */
+    /**
+     * {@return the system, for code that needs one; only steps complete its futures} A crash replaces it.
+     *
+     * <p>{@code join()} and {@code get()} on its futures run steps until the future is complete, and fail if nothing is
+     * left to do. Any other way of waiting, such as {@code CompletableFuture.allOf} or Reactor's {@code block()}, fails
+     * after a second with an explanation. A system that a crash has replaced refuses all calls.
+     */
     public ActorSystem system() {
         return run.engine(machine);
     }
@@ -505,6 +526,8 @@ public final class ActorTestKit implements AutoCloseable {
 
     /**
      * Runs until a message equal to this one was sent and handled.
+     *
+     * <p>Each message meets one expectation. The messages of an actor's replies and timers count as sent by that actor.
      *
      * @param message what is expected
      * @return the expectation, to narrow with {@code from} and {@code to}
@@ -530,6 +553,8 @@ public final class ActorTestKit implements AutoCloseable {
     /**
      * Runs until nothing is left to do, and fails if actors sent messages that met no expectation. Messages from
      * outside do not count, and neither do published events.
+     *
+     * <p>A spawning that a handler sends counts, and so does the result of a task.
      */
     public void expectNoMoreMessages() {
         run.toRest();

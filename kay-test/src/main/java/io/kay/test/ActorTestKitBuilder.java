@@ -68,6 +68,8 @@ public final class ActorTestKitBuilder {
     /**
      * Changes settings of the system, such as the number of simulated workers, which is 3 by default.
      *
+     * <p>A second call replaces the first.
+     *
      * @param value changes the builder of each system
      * @return this
      */
@@ -92,6 +94,10 @@ public final class ActorTestKitBuilder {
      * Runs the test with several machines, as in a cluster. {@link ActorTestKit#machine} sends from one of them, and
      * {@link ActorTestKit#network} disturbs the connections between them.
      *
+     * <p>Systems and streams are those of production. Only the network is simulated, and it delays each message for
+     * some steps. No fault loses a message or delivers it twice. A cut only delays messages, so questions may time out
+     * once the test advances the clock.
+     *
      * @param count 1 to {@value #MAX_MACHINES}; 1 by default
      * @return this
      */
@@ -106,6 +112,14 @@ public final class ActorTestKitBuilder {
     /**
      * Runs the test with commits on a simulated disk, so that it can {@linkplain ActorTestKit#crash crash}. Calls such as
      * {@code send} and {@code spawn} then run steps until their commit is durable. Only for one machine.
+     *
+     * <p>In continuations and offloaded work, those calls return at once and acknowledge nothing. The disk is a
+     * temporary directory, and the seed decides what a crash leaves of unflushed writes. A call that a crash interrupts
+     * fails with an {@code ActorSystemStoppedException} whose {@code mayTakeEffect()} is true.
+     *
+     * <p>Dependencies stay over a crash, so they show a handler that ran twice. The trace and the dead letters keep
+     * what a crash has undone. More than 1,000 crashes with one seed fail the test. Commits are not available with
+     * {@code @KayTest}.
      *
      * @return this
      */

@@ -39,6 +39,19 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * }</pre>
  *
  * <p>Each test method has its own context, so each starts without instances and at the first step.
+ *
+ * <p>It uses no snapshots, journal or commits of the application. Each call of a listener, task or schedule is a step
+ * on the test's thread, in an order that the seed decides. {@code run()} delivers what was published, and
+ * {@code advance} lets the time pass for retries and schedules.
+ * <ul>
+ * <li>A method that throws fails the test with its stack trace. Call {@code allowFailures()} to test retries.
+ * <li>The tasks of a component that a filter leaves out are not carried out.
+ * <li>A method may ask the system and {@code join()} the answer. Other steps run meanwhile, but no time passes.
+ * <li>There is no database, and a {@code @Transactional} listener is called like any other. Test its writes with
+ *     {@code @SpringBootTest}.
+ * <li>The {@code concurrency} of a task has no effect.
+ * <li>{@code trace()} shows events and the results of tasks.
+ * </ul>
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -15,6 +15,12 @@ import io.kay.annotation.CheckReturnValue;
  * Actor types, their instances and the workers that run them, seen from outside. Any thread may call any method, but
  * handlers use their {@link World} instead.
  *
+ * <pre>{@code
+ * Id<Wallet> wallet = system.findOrSpawn(new Wallet.Open("ann")).join();
+ * system.send(wallet, new Wallet.Deposit(500));
+ * long balance = system.ask(wallet, new Wallet.Read()).join(); // 500
+ * }</pre>
+ *
  * <p>Messages from outside are limited. While the recipient's inbox is full, the calling thread waits as long as
  * configured and then gets an {@link InboxFullException}. If it is interrupted while waiting, it gets a
  * {@link SendInterruptedException} at once. Essential messages, including essential questions, never wait for room.

@@ -7,7 +7,18 @@ import org.jspecify.annotations.Nullable;
  * parameter instead of returning the answer:
  *
  * <pre>{@code
- * @Receive void checkout(Checkout question, Answer<Receipt> answer, World world)
+ * // In the cart, which passes the handle on:
+ * @Receive void checkout(Checkout question, Answer<Receipt> answer, World world) {
+ *     world.send(new Wallet.Open(customer()), new Wallet.Settle(total(), answer));
+ * }
+ * }</pre>
+ *
+ * <pre>{@code
+ * // In the wallet, which answers whoever asked the cart:
+ * @Receive void settle(Settle settle, World world) {
+ *     balance(balance() - settle.cents());
+ *     world.answer(settle.answer(), new Receipt(settle.cents(), balance()));
+ * }
  * }</pre>
  *
  * <p>It is an immutable value of 16 bytes for state and messages, valid on all machines of a cluster. Pass it to

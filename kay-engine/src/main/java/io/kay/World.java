@@ -12,6 +12,13 @@ import io.kay.annotation.CheckReturnValue;
  * What a handler may do besides changing its own state. A handler that declares it as second parameter receives it. Use
  * it only on the handler's thread and until the handler returns. No method blocks; messages leave when the turn ends.
  *
+ * <pre>{@code
+ * @Receive void invite(Invite invite, World world) {
+ *     world.send(new Wallet.Open(invite.friend()), new Wallet.Deposit(500)); // opens the wallet if there is none
+ *     world.sendAfter(Duration.ofDays(7), id(), new Remind(invite.friend()));
+ * }
+ * }</pre>
+ *
  * <p>Delivery is at most once, and in order from one sender to one recipient, broadcasts included. Under
  * {@link io.kay.failure.FailurePolicy#UNDO}, nothing that a handler does here happens if its call fails.
  */

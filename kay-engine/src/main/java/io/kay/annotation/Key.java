@@ -9,6 +9,12 @@ import java.lang.annotation.Target;
 /**
  * Marks what users call an instance by, such as a serial number. No two living instances of a type have the same key.
  *
+ * <pre>{@code
+ * public record Open(@Key String customer) implements KeyedSpawning<Wallet> {}
+ *
+ * @Key abstract String customer();
+ * }</pre>
+ *
  * <p>In an actor type it marks the getter of the key, which has no setter: an instance gets its key at birth and keeps
  * it. In each {@link io.kay.KeyedSpawning} of that type it marks the component that contains the key. A key is a
  * {@code String}, {@code long}, {@code int}, {@code UUID}, an enum constant, or a record of these.

@@ -11,6 +11,16 @@ import java.lang.annotation.Target;
  * question. The handler runs once. A repeated question gets the first answer or refusal, and waits for it if that comes
  * later; a repeated message is dropped. A handler that panics leaves no record.
  *
+ * <pre>{@code
+ * public record Pay(@RequestId String request, long cents) implements Question<Wallet, Long> {}
+ *
+ * // If new Pay("order-17", 150) is asked twice, this runs once, and both askers get the same balance.
+ * @Receive long pay(Pay pay) {
+ *     balance(balance() - pay.cents());
+ *     return balance();
+ * }
+ * }</pre>
+ *
  * <p>Each instance has one set of ids for all its messages. A known id with other content or in another class fails a
  * question with a {@code RequestConflictException}, and makes a message a dead letter. Content is compared by value, so 10.50 is 10.5.
  * An empty {@code String} is no id: such a message is handled each time. In JSON and over HTTP it is refused.

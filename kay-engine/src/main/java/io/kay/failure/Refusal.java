@@ -12,7 +12,11 @@ import java.lang.annotation.Target;
  * <pre>{@code
  * @Refusal(status = 402) public record TooLittle(long missing) {}
  *
- * throw new RefusedException(new TooLittle(5));
+ * void require(long cents) {
+ *     if (cents > balance()) {
+ *         throw new RefusedException(new TooLittle(cents - balance()));
+ *     }
+ * }
  * }</pre>
  *
  * <p>It can have the components of a message, except answer handles. Request ids remember it, and it reaches askers on

@@ -15,6 +15,16 @@ import io.kay.query.Query;
  * Reads the instances of an actor type. An interface that extends it becomes a bean, whose methods are derived from
  * their names, such as {@code List<Offer> findTop20ByOrderByPriceDesc()}. They block, so they are not for handlers.
  *
+ * <pre>{@code
+ * public interface Products extends KayRepository<Product, String> {
+ *     record Offer(String sku, long price) {} // the fields to read
+ *
+ *     List<Offer> findTop20ByOrderByPriceDesc();
+ *
+ *     long countByStockLessThan(int stock);
+ * }
+ * }</pre>
+ *
  * <p>It does not extend Spring Data's {@code Repository}, as JPA or JDBC would then take it for one of theirs.
  *
  * <p>So JPA and JDBC repositories in the same packages need no change, and Spring Data REST and repository fragments do

@@ -11,6 +11,11 @@ import io.kay.annotation.ActorTrait;
 /**
  * The trait of an actor type whose handlers book. It must handle the message {@link Booking}, which brings each outcome
  * exactly once: {@link Booking.State#HELD} if the booking waits, and then the final one.
+ *
+ * <p>So an instance that confirms too late has heard {@link Booking.State#EXPIRED}, and hears nothing more. A call that
+ * reaches no booking of its own is answered by {@link Booking.State#DECLINED} with an empty {@link Declined#by()}. The
+ * kind is then {@link Declined.Kind#CONFLICT} for a request id with other holds, and {@link Declined.Kind#MISSING} for
+ * an unknown one.
  */
 @ActorTrait
 public interface Booker {

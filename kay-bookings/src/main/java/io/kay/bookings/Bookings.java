@@ -14,6 +14,24 @@ import io.kay.engine.ActorSystemBuilder;
  *
  * <p>A request id names one booking in the whole system. A call that is repeated with it books nothing more, and gets the
  * outcome of that booking. So repeat a call that has timed out: its booking goes on. Bad arguments throw at once.
+ *
+ * <p>A repeated call may name the holds in another order, and another duration. Repeating {@link #confirm} or
+ * {@link #release} is harmless. Over HTTP, {@link UnknownBooking} has the status 404, the other refusals 409, a request
+ * id with other holds 422, and a call that takes longer than {@code kay.ask.timeout} 504.
+ *
+ * <p>Only the booking watches the deadline. If it gets {@code confirm} before then, all instances confirm, however late
+ * they hear of it. Time in which a booking's own domain is down counts for its deadline, but not for
+ * {@code kay.bookings.vote-timeout}. An instance that grants its hold after that timeout is released then.
+ *
+ * <h2>Limits and cost</h2>
+ *
+ * <p>A booking has 1 to {@value #MAX_HOLDS} holds. A request id is not blank, and has at most {@value #MAX_REQUEST}
+ * characters. Beyond these limits a call throws a {@link io.kay.LimitExceededException}, over HTTP with the status 400.
+ * A duration out of range gives an {@link IllegalArgumentException}.
+ *
+ * <p>A booking that has ended takes about 230 bytes with a UUID as its request id: 168 for its row, and the rest for
+ * its key. It has forgotten its holds and owners; a declined one keeps its reason. A million a day thus take 230 MB
+ * with the default {@code kay.bookings.keep}.
  */
 public interface Bookings {
 

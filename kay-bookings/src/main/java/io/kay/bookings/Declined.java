@@ -6,6 +6,10 @@ import io.kay.failure.Refusal;
  * Why a booking was declined. If the instance has refused with a record of its own, a {@code RefusedException} with that
  * record is the cause of the caller's exception.
  *
+ * <p>The text of the instance's refusal is shortened to 500 characters. The cause has only that text if the record
+ * takes more than 4 KiB, encoded with its text and schema, or if an upgrade has changed the record. Clients never see
+ * the text of an exception that is no refusal.
+ *
  * @param by the instance: its type, and its key or id
  * @param item of the hold that was declined, or else of the instance's first hold
  * @param why the text of the instance's refusal, or a fixed text for each other kind

@@ -17,6 +17,24 @@ import io.kay.bookings.protocol.Participant;
  * failure policy {@code undo}, so check first and send afterwards.
  *
  * <p>The trait brings its own state and handlers, whose names begin with {@code kay}.
+ *
+ * <p>The holds of a booking for one address are handled in one call, in their order. Each sees what the earlier ones
+ * have changed. An {@link Error} in one of the three methods is left to the failure policy.
+ *
+ * <p>A {@code confirm} or {@code release} that throws is called again after a second, and the pause doubles up to 30
+ * seconds. Meanwhile the booking is {@link Booking.State#PENDING}, and its {@link Booking#problem()} names the instance.
+ * So check in {@code hold} all that could fail later, such as the length of the owner.
+ *
+ * <h2>Open holds</h2>
+ *
+ * <p>A hold is open from its {@code hold} to its {@code confirm} or {@code release}, and is part of its instance's
+ * state. Queries and the inspector see the fields {@code kayOpenHolds}, {@code kayHolds} and {@code kayHoldTexts}. The
+ * lists may have blank entries of closed holds. An instance with an open hold does not expire when it is idle. An
+ * instance has at most 100,000 open holds; a booking beyond that is declined.
+ *
+ * <p>The trait adds 36 bytes to each instance. An open hold takes about 60 bytes there, plus its request id and owner.
+ * On average, its time and its bytes in a commit do not grow with the number of open holds: now and then one call
+ * removes all closed entries.
  */
 @ActorTrait
 public interface Holdable extends Participant {

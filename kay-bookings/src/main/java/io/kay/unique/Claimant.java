@@ -10,12 +10,31 @@ import io.kay.annotation.ActorTrait;
 /**
  * The trait of an actor type whose instances own {@link Unique} values. Implement {@link #claimed}, and call the other
  * methods in your handlers. The changes of one instance take effect in the order of these calls, after the handler.
+ *
+ * <h2>Claims and deaths</h2>
+ *
+ * <p>Each value has a claim, an instance of the type {@code KayClaim} that names the owner. Before kay refuses
+ * another instance or answers a search, it has the owner confirm that it still has the value. So a value is free as
+ * soon as its owner is dead, however it dies.
+ *
+ * <p>A claim also asks its owner once a week, and ends if that is dead: 1.7 questions a second for a million values.
+ * {@link #freeAll} ends the claims at once. These questions restart the owner's idle time. So with
+ * {@code @ExpireWhenIdle}, the weekly question comes only after more than twice that time, in whole weeks. An idle
+ * owner may live twice as long because of it.
+ *
+ * <p>A claim takes 76 bytes off the heap, whatever the length of its value, and the owner 65 more for it. The trait
+ * adds 24 bytes to each row, and a change that waits takes about 1 KB. An application without a {@code Claimant} has
+ * none of this.
  */
 @ActorTrait
 public interface Claimant extends Owner {
 
     /**
      * The instance has a new value, in place of its former one: keep it in the state. If this throws, the former stays.
+     *
+     * <p>An exception other than a refusal gives the caller the status 500. Under the failure policy {@code undo}, the
+     * former value stays. Otherwise it is a panic: {@code rollBackAndDrop} keeps the former value, whereas skipping
+     * also keeps what this method has written.
      *
      * @param name the name of the {@link Unique}
      * @param value as it was typed, without white space around it; empty if the value was freed

@@ -24,6 +24,20 @@ import io.kay.unique.Owner.Request;
  * Claims, finds and frees {@link Unique} values from outside the actors. It is a bean in a Spring application. Futures fail
  * as those of {@code ask} do, and with a {@link RefusedException} whose reason is a {@link Taken}, an {@link InvalidValue}
  * or that of {@link Claimant#claimed}. Any thread.
+ *
+ * <p>When a future completes, {@link #find} shows the change on every pod. A search takes two questions. For a value
+ * that nobody has, the first finds no claim, and counts as a dead letter. {@code @KayTest} has this bean too.
+ *
+ * <ul>
+ * <li>With commits, a change that has reached its owner goes on within five seconds after a crash or a move. Its caller
+ *     may get an error, and can repeat it.
+ * <li>A sign-up goes on if the caller of {@code trySpawn} is gone, and after a plain {@code spawn}. A refused instance
+ *     then lives for five seconds more, and queries see it meanwhile.
+ * <li>If the owner of a wanted value is paused, or its pod does not answer, it keeps the value, and {@code find} fails.
+ *     The change is tried for a minute, so it may take effect after its caller's timeout. Later changes of the instance
+ *     that wants the value wait.
+ * <li>If two instances want each other's value, both are refused. Free one value first.
+ * </ul>
  */
 public final class Claims {
 

@@ -22,6 +22,28 @@ import io.kay.annotation.CheckReturnValue;
  * A kind of value that no two instances share, such as the e-mail address of customers. Declare it as a constant. Its
  * rule, its name and the name of its type are part of what is stored; after a change of one, claim all values again.
  *
+ * <p>A class can be renamed freely if {@link ActorType#name} keeps its name. To share values among several types, name
+ * a trait of theirs that extends {@link Claimant}.
+ *
+ * <h2>When two values are the same</h2>
+ *
+ * <p>White space around a value is removed. Apart from that, the owner keeps it as it was typed.
+ *
+ * <ul>
+ * <li>{@link #exact} compares by NFC. So a letter with an accent is the same as one character and as two.
+ * <li>{@link #ignoringCase} applies NFKC, the lower case of {@code Locale.ROOT} with the ordinary sigma for the final
+ *     one, and NFKC again. So {@code Ada}, {@code ADA} and the same word in full-width letters are one value, as are a
+ *     ligature and its letters.
+ * <li>Under both rules, the sharp s differs from {@code ss}, the Turkish dotless and dotted forms from {@code i}, a
+ *     Cyrillic letter from the Latin one that looks like it, and {@code a.b@example.com} from {@code ab@example.com}.
+ * </ul>
+ *
+ * <p>Both rules refuse a value that is null, blank or longer than 256 characters. They also refuse control and format
+ * characters such as a zero-width space or joiner, variation selectors, fillers, private-use characters, unpaired
+ * surrogates, and characters that the JDK does not know yet. Unicode never changes the normal form of a known
+ * character, so values stay valid with a newer JDK. The rare exception is a known capital that gets its first small
+ * letter; then claim the values again.
+ *
  * @param <A> the actor type of the owners, or a trait if several types share the values
  */
 public final class Unique<A extends Claimant> {

@@ -82,6 +82,12 @@ export interface Options {
 /**
  * One connection to a server. It survives short interruptions: whatever is sent meanwhile arrives later. When it has ended,
  * its actors and all ids that it has seen are dead. Every method throws a `KayError` after that.
+ *
+ * `send` throws a `TypeError` that names the component, and `ask` rejects with one, if a value does
+ * not fit its Java type: a number or date out of range, an array with a hole, or more than 256 levels of a record
+ * inside itself. A message above 64 KiB or the server's `kay.max-message-size` gives a `RangeError`. An id
+ * that the page may not name gives a `KayError` with the reason `refused`. Nothing is sent then, and the
+ * connection stays. Only the server checks rights, the constructors of records, and the maximum lengths of state.
  */
 export declare class Kay {
     private constructor();

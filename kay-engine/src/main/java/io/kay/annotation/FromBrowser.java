@@ -13,6 +13,17 @@ import java.lang.annotation.Target;
  *
  * <p>A page decides what the components contain, within their types. An id in them is no proof of a right. Use
  * {@link Caller} to learn the name of the user.
+ *
+ * <p>A message without this annotation is not in the generated scripts, and calling it there says so. An actor type
+ * without any such message is not exported at all.
+ *
+ * <p>A page may address an instance by its key, but cannot spawn one. The server looks up the id, and then applies the
+ * rules for ids, including {@code BrowserAccess.maySend}. Later messages of the page wait for the lookup, so the order
+ * holds across keys and ids. A message is refused if its key is not looked up within 10 seconds, or if 1 MB waits
+ * already.
+ *
+ * <p>If the handler of a page's message throws, the state is rolled back and the message is skipped. Unlike a panic,
+ * this pauses nothing. The log shows one such failure a second for each partition.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -9,6 +9,36 @@ import java.lang.annotation.Target;
 /**
  * Marks an actor type or a trait whose instances live in pages of browsers. Only messages of such types and traits leave
  * the server, apart from answers to a page's questions.
+ *
+ * <p>In JavaScript a handler is named after its message, so two messages of a trait need different names. The handler
+ * of a question returns the answer, or a {@code Promise} of it.
+ *
+ * <h2>Actors written in Java</h2>
+ *
+ * <p>In a page, state, messages, traits, timers, alarms, idle expiry and questions work as on a server. These things
+ * differ:
+ *
+ * <ul>
+ * <li>{@code world.all} and {@code world.here} address the page's own actors, including those in JavaScript.
+ * <li>If a handler throws, its state is rolled back and the message is skipped, but nothing is paused. The console
+ *     shows the error. An alarm whose handler throws is skipped too.
+ * <li>{@code world.now()} and alarms follow the browser's clock, in milliseconds, and are late in hidden tabs. Named
+ *     timers belong to the page. Like its other timers, they ignore changes of the clock.
+ * <li>A page may send request ids, and ask what the server answers later. Its own handlers take neither a
+ *     {@link RequestId} nor an {@link io.kay.Answer}, and no answer handle travels between page and server: that does
+ *     not compile.
+ * <li>Calls by key throw an {@link UnsupportedOperationException}. In an actor type the compiler refuses them, or
+ *     warns. {@code offload}, {@code collect} and {@code publish} throw that exception too.
+ * <li>{@code UUID.randomUUID()} is not available. Use {@code world.newUuid()}.
+ * <li>Constructors of actor types get what {@code PageStart.provide} adds.
+ * <li>What the page sends must be declared in the module of the page, either in the package of its main class or as
+ *     {@code public}. With several modules, write the main class yourself, after the one that the annotation processor
+ *     generates.
+ * <li>At most 65,535 instances of one type live at a time.
+ * </ul>
+ *
+ * <p>Such actors run in JUnit without a browser: {@code new BrowserWorld(program, "", PageAddress.alone(), port)} is
+ * the world of a page.
  */
 @Documented
 @Target(ElementType.TYPE)

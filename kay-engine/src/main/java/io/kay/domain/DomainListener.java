@@ -7,6 +7,8 @@ import io.kay.annotation.ActorTrait;
 /**
  * Has all instances of an actor type told when the domains of pages are gone for good. An instance that keeps ids of pages
  * of browsers should have this trait, and forget the dead ones. Else it sends to them for ever.
+ *
+ * <p>In a cluster, the instances on all machines are told.
  */
 @ActorTrait
 public interface DomainListener {

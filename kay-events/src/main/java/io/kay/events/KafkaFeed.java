@@ -12,6 +12,18 @@ import io.kay.Message;
  * Turns Kafka's records into messages that take effect once. kay stores the offset of each consumer group and partition in
  * the same commit as the messages, and a consumer that is assigned a partition continues there. It is a bean, needs commits,
  * and serves any number of listeners.
+ *
+ * <p>Kafka's own offset counts only until kay has one. So resetting it has no effect, and a listener that stops using
+ * the feed needs a new consumer group. Gaps between offsets, as compaction and the markers of transactions leave them,
+ * do no harm. A topic that is deleted and made anew has another id, and so new offsets in kay; what was left of the old
+ * one is dropped.
+ *
+ * <p>The feed serves batch listeners that subscribe to topics or to a pattern, and not those with fixed partitions.
+ * Each container gets an admin client with its consumers' settings, which asks for the topics' ids at each assignment
+ * and for each batch of the feed. That needs Kafka 2.8 or later.
+ *
+ * <p>In a {@code @KayTest} the feed needs no broker: call your listener with records of your own. It drops repeated
+ * offsets there too, and does not wait.
  */
 public interface KafkaFeed {
 
@@ -21,6 +33,14 @@ public interface KafkaFeed {
      *
      * <p>While kay cannot take the records, it waits until the listener's container stops. If the consumer turns out to be
      * ahead of kay, it seeks back and returns without sending, and the records come again.
+     *
+     * <p>It logs a warning and waits while kay is full, paused or away, and while an older pod cannot read the message
+     * yet. So no error handler skips a record for such a reason. The records are durable on return also with
+     * {@code kay.commits.sync=interval}.
+     *
+     * <p>Recipients and messages are checked as by {@link TransactionalSender}, and a message with its key must also
+     * fit {@code kay.max-message-size} as JSON. A function that returns null counts as one that throws. The functions
+     * get a tombstone as a record whose value is null.
      *
      * @param <R> the records
      * @param records the batch, or those of its records that matter, in their order

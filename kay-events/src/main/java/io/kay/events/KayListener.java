@@ -23,6 +23,42 @@ import java.lang.annotation.Target;
  *
  * <p>If the method or its class is {@code @Transactional}, what it writes in that transaction takes effect exactly once.
  * Several events share one transaction, and any exception rolls it back, whatever {@code noRollbackFor} says.
+ *
+ * <h2>Delivery</h2>
+ *
+ * <p>A batch has 1 to 1,000 events. With an interface as {@code E}, one listener gets several kinds of records in one
+ * order.
+ *
+ * <p>Each listener has four queues, its lanes. All events of an instance take the same lane. The lanes are delivered at
+ * the same time, each by the pod that holds it.
+ *
+ * <p>When the method throws, its batch is repeated event by event. The lane stays at the bad event, and tries it after
+ * pauses that grow from 100 ms to 30 seconds. Other lanes and listeners go on. The log gets the stack trace once a
+ * minute for each lane. An event that cannot be read, or whose listener this version lacks, holds up its lane in the
+ * same way.
+ *
+ * <h2>In a transaction</h2>
+ *
+ * <p>The annotation may be that of Spring or of Jakarta, and the transaction that of JDBC or JPA. kay begins the
+ * transaction, and stores the lane's position in it: the number and the id of the last event. So a batch that comes
+ * again is recognized on any pod, also if the answer to a {@code COMMIT} was lost.
+ *
+ * <ul>
+ * <li>One transaction takes as many waiting events as fit into a second, at most 1,000. The annotation's manager,
+ *     isolation and timeout apply to all of it.
+ * <li>Checked exceptions roll it back too, and so does a rollback-only mark.
+ * <li>Only what is part of the transaction happens once. A mail, a {@code REQUIRES_NEW} method or a plain {@code send}
+ *     may be repeated. To send once, use a {@link TransactionalSender}.
+ * <li>Lanes that update the same rows can deadlock. The batch is then repeated, and the listener's lanes take turns for
+ *     five minutes. Taking turns needs the isolation {@code READ COMMITTED}; with a stricter one, the lanes only try
+ *     again.
+ * <li>With JPA, the persistence context is flushed and cleared after each call. To batch inserts, take a {@code List}.
+ * <li>The application does not start with {@code readOnly}, a propagation that does not join, or a manager without a
+ *     {@code DataSource}.
+ * <li>Each transactional listener uses only its share of a HikariCP pool, so that one which hangs leaves connections
+ *     for others. The share is the pool's size divided by one more than the number of these listeners, but 1 to 4. Give
+ *     any other pool four connections for each listener.
+ * </ul>
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -12,6 +12,43 @@ import java.lang.annotation.Target;
  *
  * <p>The method is called on a virtual thread once the task is committed, and again until it returns or the attempts are
  * used up. Attempts may overlap, and all have the same id. The publisher gets one result or one {@link TaskFailed}.
+ *
+ * <p>{@code @Transactional} works on the method, but does not prevent a repetition. The application does not start if a
+ * task has no method or two, if two methods have one name, or if a publisher does not handle a result or
+ * {@code TaskFailed}. Nor does it start with a wrong attribute or signature, or with {@code @Async}.
+ *
+ * <h2>Attempts</h2>
+ *
+ * <p>The pauses between attempts follow Spring's {@code ExponentialBackOff}. A task that waits for its next attempt
+ * holds up no other.
+ *
+ * <p>An attempt is counted and committed before the call, so even a task that kills its process comes to an end. A
+ * crash, or a move to another pod, uses up that attempt even if it comes before the call. So with {@code attempts = 1}
+ * the method is called at most once. A task that waits for one of the {@link #concurrency} permits uses no attempt,
+ * whatever happens to its pod. Up to a thousand such tasks share one thread.
+ *
+ * <p>A stopping application begins no further call, and waits up to {@code kay.shutdown.drain-timeout} for the running
+ * ones.
+ *
+ * <h2>Failures</h2>
+ *
+ * <ul>
+ * <li>A result is ignored if it comes after the {@link #timeout}, or from a frozen pod that has lost the task.
+ * <li>If the method returns null, or a record that cannot be sent, the publisher gets {@code TaskFailed} at once.
+ * <li>If a call ignores the interrupt at its timeout, the attempt fails, but the call keeps its permit. Give your
+ *     clients timeouts of their own.
+ * <li>If the publisher has died, the task is still carried out, and its result is a dead letter. The result goes to the
+ *     id, so a new instance with the same key does not get it.
+ * <li>If the publisher's handler of the result throws, the result is parked. The task is not repeated.
+ * <li>If this version has no method with the task's name, or cannot read its record, the task is stuck. It uses no
+ *     attempt, and looks again every 30 seconds. Deploy a version that has it, or skip it. {@code kay.snapshot.dry-run}
+ *     refuses such a version beforehand.
+ * <li>If an operator skips a task, a running call is interrupted, and the publisher gets {@code TaskFailed}.
+ * </ul>
+ *
+ * <p>The logger {@code io.kay.events.KayTask} has at most one warning and one error for each name in ten seconds. Each
+ * open task is an instance of the actor type {@code KayTask} in its publisher's domain, so queries and the inspector
+ * show it.
  */
 @Documented
 @Target(ElementType.METHOD)

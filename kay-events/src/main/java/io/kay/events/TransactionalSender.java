@@ -16,6 +16,20 @@ import io.kay.Message;
  * <p>Each method throws an {@link IllegalStateException} unless a transaction that may write is open on that
  * {@code DataSource}. What could not be sent later is refused at once: by an {@link IllegalArgumentException}, a
  * {@link io.kay.LimitExceededException} or a {@link io.kay.MessageTooLargeException}.
+ *
+ * <p>That applies to a null, a wrong key, a text beyond its {@code @MaxLength}, an {@link io.kay.Answer}, the address
+ * of all instances, and more than 65,536 characters of JSON. The transaction may go on after such a refusal.
+ *
+ * <ul>
+ * <li>It works with Spring's transaction managers for JDBC and JPA, on the primary {@code DataSource}, also in a
+ *     transactional {@link KayListener}. A rollback to a savepoint takes back the messages since then.
+ * <li>For the order, an instance's id and its key count as two recipients.
+ * <li>A row is deleted only when its message is durable, so {@code kay.commits.sync=interval} loses nothing.
+ * <li>If the recipient's handler throws, that is a failure as after any other {@code send}.
+ * <li>In a {@code @KayTest} without a {@code DataSource}, it checks the message and sends it at once, with or without a
+ *     transaction. With a {@code DataSource} it uses the table, so the transaction must commit, which that of a
+ *     {@code @Transactional} test never does.
+ * </ul>
  */
 public interface TransactionalSender {
 

@@ -14,6 +14,48 @@ import io.kay.imports.read.Shown;
  *
  * <p>It checks the whole file before it spawns anybody, and repeating it spawns nobody twice. A row whose key is taken
  * changes nothing. For births without a key, and if it has a name, the system keeps a record of the spawned rows.
+ *
+ * <p>The record is one instance of {@code KayImportBatch} for each 1,024 rows. In a cluster these spread over the
+ * domains, and their rows with them. Each actor type has one record for each name, and one without a name. With a
+ * record, failed rows may be changed and rows may be appended; a file in which a spawned row has changed or moved is
+ * refused before anybody is born.
+ *
+ * <p>If a {@code @Spawn} handler throws under the failure policy {@code panic}, the import stops with an
+ * {@link ImportException}. Resolve the panic, and repeat the import.
+ *
+ * <h2>What a file may look like</h2>
+ *
+ * <p>The content tells CSV from JSON Lines. These need no option:
+ *
+ * <ul>
+ * <li>Files in UTF-8 or UTF-16, with any line ending. The separator is a comma, semicolon, tab or pipe, or what a
+ *     {@code sep=} line names. There may be a title, empty rows and empty last columns. So the output of PostgreSQL's
+ *     {@code COPY} with {@code CSV HEADER} fits.
+ * <li>Columns named {@code unitPrice}, {@code Unit price} or {@code UNIT_PRICE}, and {@code position.x} for a nested
+ *     record.
+ * <li>Numbers as {@code 1234.5}, {@code 1.234,5} or {@code 1 234,5}. None is rounded.
+ * <li>Times as {@code 2030-01-31}, {@code 31.01.2030}, {@code 31 Jan 2030} or {@code 2030-01-31 12:00:00+01}, and
+ *     durations as {@code PT90M}, {@code 01:30:00} or {@code 90m}.
+ * <li>Booleans such as {@code true}, {@code t}, {@code yes} or {@code 1}, enums in any case, bytes as Base64, lists and
+ *     maps as JSON, and a {@code KeyAddress} as its key.
+ * </ul>
+ *
+ * <p>Cells without quotes lose their padding. An empty cell is an empty text, list or {@code Optional}, or
+ * {@code Id.none()}. Only an {@code Optional} may lack its column. The result names unused columns; one that resembles
+ * a missing column is a problem.
+ *
+ * <p>What is ambiguous is a problem that names its option. {@code 1,234} needs {@link #decimalSign}, and so does
+ * {@code 1.234}, except for a fractional component in JSON or between commas. Totals rows, rows with too many or too
+ * few cells, and numbers that Excel has rounded to {@code 1.2E+17} are problems too. No problem shows a {@code @Hidden}
+ * value.
+ *
+ * <p>An export of kay's endpoint imports as it is, where the birth has its fields, and loses its protecting
+ * apostrophes. After a spreadsheet has saved it again, it needs {@link #dropApostrophes}. Instances get new ids, but
+ * ids in fields stay as they are. A masked value is a problem.
+ *
+ * <p>A row has at most 2,000,000 characters, 16,384 columns and 100 levels of JSON, and a number 616 digits. At most 99
+ * lines with content precede the header. Checking keys takes 24 bytes for each row in {@code java.io.tmpdir}, and a
+ * stream is copied to a private file there first.
  */
 public final class Import {
 

@@ -1,6 +1,6 @@
 package io.kay.imports.read;
 
-/** What bounds the memory and the time that one row can take. docs/import.md states them. */
+/** What bounds the memory and the time that one row can take. The Javadoc of {@code Import} states them. */
 final class Limits {
 
     /** Characters of a row, and so of a line and a cell. */

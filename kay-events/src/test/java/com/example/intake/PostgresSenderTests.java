@@ -63,7 +63,7 @@ class PostgresSenderTests extends SenderContract {
                 .rootCause()
                 .hasMessageContainingAll("kay_outgoing", "permission denied"));
 
-        String guide = Files.readString(Path.of("../docs/into-kay.md"));
+        String guide = Files.readString(Path.of("../docs/reference/events.md"));
         int start = guide.indexOf("create table kay_outgoing");
         admin.execute(
                 "set search_path = %1$s; %2$s; grant select, insert, update on kay_outgoing to %1$s".formatted(user,

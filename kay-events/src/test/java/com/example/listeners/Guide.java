@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The guide to events. */
+/** The reference of events. */
 final class Guide {
 
     private Guide() {}
@@ -13,7 +13,7 @@ final class Guide {
     /** The first block of code in a language that has a word. */
     static String block(String language, String word) throws IOException {
         return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/events.md")))
+                .matcher(Files.readString(Path.of("../docs/reference/events.md")))
                 .results()
                 .map(block -> block.group(1))
                 .filter(block -> block.contains(word))

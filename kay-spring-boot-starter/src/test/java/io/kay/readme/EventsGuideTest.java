@@ -115,7 +115,8 @@ class EventsGuideTest {
         }
         system = context.getBean(ActorSystem.class);
         database = context.getBean(JdbcClient.class);
-        database.sql(Documentation.blocks(guide, "sql").getFirst() + """
+        Path reference = Documentation.root().resolve("docs/reference/events.md");
+        database.sql(Documentation.blocks(reference, "sql").getFirst() + """
                 ; create table revenue (order_number bigint, cents bigint);
                 create table mail (text varchar, id varchar);
                 create table ticket (id varchar primary key, answer varchar)""").update();

@@ -76,7 +76,7 @@ final class PositionTable {
                 if (!exists(apart)) { // another lane or pod may have been faster
                     throw new IllegalStateException(
                             "The table kay_position can be neither read nor created. Create it as "
-                                    + "the guide Events shows, and grant select, insert and update on it: "
+                                    + "docs/reference/events.md shows, and grant select, insert and update on it: "
                                     + e.getMostSpecificCause().getMessage(),
                             e);
                 }

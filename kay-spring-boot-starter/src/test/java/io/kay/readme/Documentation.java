@@ -24,10 +24,11 @@ final class Documentation {
 
     /** All Markdown files. */
     static List<Path> files() {
-        try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
-                    Stream.of("README.md", "demo-app/README.md", "samples/shop/README.md",
-                            "samples/telemetry/README.md").map(ROOT::resolve),
+                    Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "demo-app/README.md",
+                            "kay-benchmarks/RESULTS.md", "samples/shop/README.md", "samples/telemetry/README.md")
+                            .map(ROOT::resolve),
                     docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();

@@ -54,10 +54,16 @@ class DocumentationTest {
             }
         }
 
-        assertThat(Documentation.blocks(Documentation.root().resolve("docs/time-and-requests.md"), "java shop"))
+        assertThat(files().stream().flatMap(file -> Documentation.blocks(file, "java shop").stream()))
                 .isNotEmpty()
                 .flatMap(block -> Pattern.compile("//.*|\n\n").splitAsStream(block).toList())
                 .allSatisfy(excerpt -> assertThat(sources).containsIgnoringWhitespaces(excerpt));
+    }
+
+    @Test
+    void releasesGoByTheirNamesExceptOnThePageAboutUpgrading() {
+        assertThat(files()).filteredOn(file -> !file.endsWith("upgrading.md"))
+                .allSatisfy(file -> assertThat(file).content().doesNotContain("e19960f7", "135ccb18", "72ba3d1d"));
     }
 
     @ParameterizedTest

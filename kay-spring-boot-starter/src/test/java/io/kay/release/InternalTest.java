@@ -48,8 +48,8 @@ class InternalTest {
     void noGuideNamesAnInternalType() throws IOException {
         List<String> known = PublicTypes.all().stream().map(type -> type.thisClass().asInternalName()).toList();
         List<String> named = new ArrayList<>();
-        try (Stream<Path> guides = Stream.concat(Stream.of(Path.of("../README.md")), Files.list(Path.of("../docs")))) {
-            for (Path guide : guides.filter(Files::isRegularFile).toList()) {
+        try (Stream<Path> guides = Stream.concat(Stream.of(Path.of("../README.md")), Files.walk(Path.of("../docs")))) {
+            for (Path guide : guides.filter(file -> file.toString().endsWith(".md")).toList()) {
                 IN_GUIDE.matcher(Files.readString(guide))
                         .results()
                         .forEach(name -> named.add(name.group().replace('.', '/')));

@@ -1,6 +1,22 @@
 package io.kay;
 
-/** A running system uses the snapshot directory. When it stops, another one may begin. */
+/**
+ * A running system uses the snapshot directory. When it stops, another one may begin.
+ *
+ * <p>The file {@code lock} keeps other systems out. A system whose lock was removed or replaced notices that before a
+ * snapshot, and with a journal once a second. If no other system uses the directory, it takes the lock again, and one
+ * snapshot fails to tell you. Otherwise it stops writing there: its snapshots fail, and with a journal it refuses
+ * messages from outside.
+ *
+ * <p>The operating system may also drop the lock. That happens when the process itself opens {@code lock}, as a backup
+ * of the whole directory from within the application does, and when the lease of a file server ends. So the file also
+ * names its owner. On Linux, a second system of the same user and container sees that the owner still runs, and is
+ * refused. Any other system gets in and becomes the owner. The first then stops writing, and what it has not saved is
+ * lost.
+ *
+ * <p>With {@link JournalSync#ALWAYS}, a system checks the owner before each acknowledgement. With the other modes it
+ * may acknowledge until its next check. A network file system may show the new owner late.
+ */
 public final class DirectoryInUseException extends SnapshotException {
 
     private static final long serialVersionUID = 1L;

@@ -7,7 +7,112 @@ import java.util.Set;
 import io.kay.guard.Durations;
 
 /**
- * Where and when snapshots are taken.
+ * Where and when snapshots are taken. A snapshot is cut while every worker is between two handlers, so it is a state
+ * that really existed. A restart restores the newest one, and then the {@linkplain io.kay.commits commits} or the
+ * {@linkplain JournalSettings journal} written after it.
+ *
+ * <p>A normal stop drains all inboxes and takes a last snapshot. It loses nothing, unless that snapshot fails or is
+ * switched off. Without Spring, close the system when the program ends, for example in a shutdown hook.
+ *
+ * <h2>What a restart finds</h2>
+ *
+ * <ul>
+ * <li>Instances have all their state and their ids. An id that is stored elsewhere, as in a database, stays valid.
+ * <li>Unread messages are handled in their order, and a broadcast continues with the instances that it had not visited.
+ * <li>A timer without a name has the same time left. For a named timer the downtime counts, and an overdue one fires
+ *     once. Name a timer that start-up code sets, or each start adds another.
+ * <li>Without commits, the instance of an open panic is rolled back, and its message is the first to be handled again.
+ *     With commits, the panic stays open.
+ * <li>A future, {@code Mono} or {@code Flux} ends with its process. Its question is still handled, and the answer is
+ *     dropped.
+ * <li>A {@link Reply} ends, also that of offloaded work, and the message given to {@code orElseSend} is sent. A
+ *     function given to {@code orElseSend} runs at the last snapshot of a normal stop, with an
+ *     {@link AskTimeoutException} that tells of the restart, and its result is sent after the restart. After a crash
+ *     the function is lost, and the log counts such replies.
+ * <li>{@link External} objects are absent, and {@code getOrSet} makes each again when it is needed. If all must exist
+ *     at once, send a message of your own to all instances when {@link ActorSystem#restored} is not empty.
+ * <li>Counters, watches and dead letters start empty.
+ * </ul>
+ *
+ * <h2>How a snapshot is written</h2>
+ *
+ * <p>Each worker stops after the message that it is handling, so no backlog delays a snapshot. The pause hardly depends
+ * on the number of instances, as kay only notes what must be written. Afterwards, each worker copies a chunk of its
+ * instances (4 MiB) between two turns, or before a handler writes to it. One thread for each core writes the copies,
+ * and up to sixteen files are flushed at a time, which keeps the disk busy.
+ *
+ * <p>The copies normally take the memory of about twenty chunks. If handlers write to everything faster than the disk
+ * accepts it, they can take as much as the state. Where {@code kay.memory-limit} allows no more copies, handlers wait
+ * until earlier ones are written. The last snapshot of a stop or a move writes the chunks themselves, and needs no
+ * copies.
+ *
+ * <p>A long handler delays the snapshot, but no other handler. After 10 ms the other workers are released, and they are
+ * called again when it has returned. If another long handler runs by then, they wait twice as long each time. In the
+ * last second of the {@link #patience()} they wait until its end. Then the snapshot fails with an error that names the
+ * handler, its line and how long it has run at least. The next interval tries again.
+ *
+ * <p>An unchanged chunk is not written again. The snapshot gets a hard link to its file, so each snapshot is complete
+ * by itself, and can be deleted or copied alone. A chunk counts as changed once a handler that may write has run in it.
+ * A question or {@code collect} whose handler only reads changes none, unless it has a request id or restarts an idle
+ * time. Unread messages, free slots and chunks that are not yet full are always written.
+ *
+ * <p>The manifest is written last. It is a text file that says what is stored where, with a CRC32C checksum for
+ * everything. The snapshot's folder gets its name only when all of it is on disk. Unfinished files of a dead process
+ * end with {@code .part}, and the next start removes them.
+ *
+ * <h2>How it is restored</h2>
+ *
+ * <p>Chunks are mapped into memory, not decoded. Changes go to memory, never to the files of a snapshot. If the files
+ * are not in the page cache, the first messages wait for the disk, and Linux reads much more than they need.
+ *
+ * <p>Each id contains the numbers of its actor type and partition, and these come from the snapshot. So other partition
+ * settings are ignored for stored types, and the log says so. The number of the domain must be the same.
+ *
+ * <p>A start or dry run refuses a snapshot that does not fit {@code kay.memory-limit}, and gives both figures.
+ * Instances may take three quarters of the limit. Above that, they are restored with a warning if they leave an eighth
+ * of it and 8 MiB free, but they cannot grow. What a journal adds is not known before its replay, which meets the limit
+ * as a running system does.
+ *
+ * <p>A start needs no larger heap than the run did, as inboxes, unconfirmed frames, lists and maps pass through the
+ * heap in pieces. That also holds for snapshots, conversions and the dry run. Three things are on the heap as a whole:
+ * a single message, several times over while it is converted; the requests of one instance whose kept answers are
+ * converted; and, with the journal, each list or map that a skipped handler has changed since the snapshot. A converted
+ * type needs memory outside the heap for both layouts at once.
+ *
+ * <h2>Ids</h2>
+ *
+ * <p>An id that may have been seen is never given to another instance, even if a crash has lost its instance, or if you
+ * move the newest snapshots away. The file {@code ids} says how far ids may have been given out. It is written ahead,
+ * for a million slots at a time, so that spawning does not wait for the disk.
+ *
+ * <p>After a crash, the ids that were free in the snapshot are skipped, and their slots are used with the next version.
+ * The slot of a dead instance is used again when a snapshot contains the death, or when very many such slots wait:
+ * 262,144, or a quarter of all slots if that is more. If no snapshot is taken for a long time, such slots use up many
+ * versions, and a crash skips as many.
+ *
+ * <p>Copy the file together with its directory. If it is missing or damaged, the log says so, and the system skips
+ * about a million slots and 16 versions to be safe. If it cannot be written, the log says so and the system keeps
+ * running, but it may reuse ids after a crash.
+ *
+ * <h2>The directory</h2>
+ *
+ * <p>kay uses only its own names: snapshots such as {@code 2026-11-30T17-24-05-12}, {@code journal-<n>}, {@code ids},
+ * {@code lock}, {@code spare.part}, {@code starting}, {@code stuck}, {@code before-upgrade}, {@code rolled-back}, and
+ * unfinished files. It neither reads nor counts nor removes anything else. What it creates is readable by the owner
+ * only, and an existing directory keeps its permissions. {@link DirectoryInUseException} describes the lock.
+ *
+ * <p>The file system must have file locks and atomic renames, and for a journal also mapped files. kay is tested on
+ * Linux, where its tests imitate the following file systems:
+ *
+ * <ul>
+ * <li>Without hard links, kay copies unchanged chunks, so each snapshot takes its full size.
+ * <li>If files in use cannot be renamed or deleted, as on Windows, kay removes the other old files, warns, and tries
+ *     again after each snapshot. The snapshot that a system was restored from may stay until its next run.
+ * <li>If a chunk cannot be mapped, or its file is read-only, kay reads it at the start.
+ * <li>If a directory cannot be synced, kay warns once and continues. It knows this case by the English text of the
+ *     error.
+ * <li>If the file system reports no size, kay keeps no room free for the next snapshot.
+ * </ul>
  *
  * @param directory where snapshots are stored; used by one system at a time
  * @param interval time from one snapshot to the next; zero to take them only on request
@@ -30,9 +135,20 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
 
     /** When checksums are verified. */
     public enum Verification {
-        /** Before the first message is handled. Damaged data is never used. */
+        /**
+         * Before the first message is handled. Damaged data is never used. Every byte is read once, so the start takes
+         * longer the more state there is.
+         */
         START,
-        /** While the system is already working. If damage is found, the whole system panics at that moment. */
+        /**
+         * While the system is already working, from a second after its start. If damage is found, the whole system
+         * panics at that moment. With commits, this choice has no effect.
+         *
+         * <p>The start reads only what the first messages need. If the files are in the page cache, its time hardly
+         * depends on the number of instances, and most of it goes to loading classes. A class cache removes much of
+         * that: run the program once from jars with {@code -XX:AOTCacheOutput=app.aot}, and from then on with
+         * {@code -XX:AOTCache=app.aot}.
+         */
         BACKGROUND
     }
 

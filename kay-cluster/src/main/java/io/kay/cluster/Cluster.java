@@ -67,6 +67,9 @@ public interface Cluster {
     /**
      * Moves all domains off a machine for good, and returns when it may be stopped.
      *
+     * <p>A drain does not change the voters. A machine whose domains were drained, moved away or given up gets a new
+     * domain at its next start. Draining a pod keeps domains off it.
+     *
      * @param machine its name
      * @throws ClusterException if no other machine can take its domains, or if no majority answers. Also if it takes
      *         longer than the join timeout; the drain then goes on
@@ -78,6 +81,8 @@ public interface Cluster {
     /**
      * Accepts that the state of a domain is lost. Its instances are gone for good, and other domains get its keys.
      *
+     * <p>Pods refuse this.
+     *
      * @param domain its number
      * @throws ClusterException if a machine runs it, or if no majority answers
      */
@@ -87,6 +92,21 @@ public interface Cluster {
 
     /**
      * Begins to move a domain, running or not, which stays where it is moved to.
+     *
+     * <p>The owner takes a last snapshot, whatever {@code kay.snapshot.on-shutdown} says. Handlers stop until the disk
+     * has the chunks that changed last, and the voters have committed three entries. The next machine reads and
+     * verifies the state meanwhile. Among pods, a domain that was moved by hand may be evened out again.
+     *
+     * <ul>
+     * <li>If the target does not see the directory, or the owner cannot take a snapshot, the move is called off before
+     *     the domain stops. A mere copy of the directory is recognised after twice the sum of detection time and
+     *     patience, by default 20 s.
+     * <li>If the target cannot read the state, the domain resumes on its former machine, or with failover on any other.
+     * <li>If a domain cannot resume, health tells why. Each machine tries again after 1 s, doubling up to 16 s.
+     * <li>If a machine's own domain has stopped for a move, the application's {@code ActorSystem} there has ended, and
+     *     {@link ClusteredSystem#whyNotServing} says so. Start the machine again. If its domain has another home by
+     *     then, it gets a new one.
+     * </ul>
      *
      * @param domain its number
      * @param machine name of the machine that is to run it
@@ -106,6 +126,10 @@ public interface Cluster {
     /**
      * Takes a snapshot of all domains that fits together. If one is under way, the next one follows it.
      *
+     * <p>In such a snapshot, each message is either not sent yet, or on its way, or handled. Handlers pause as for any
+     * snapshot. Messages between domains wait until all domains have made their cuts, at most five seconds. If the
+     * attempt fails, the previous snapshot stays valid, whatever {@code kay.snapshot.keep} says. Pods refuse this.
+     *
      * @return completes when all domains have it on disk. Fails with a {@link ClusterException} if a domain does not run or
      *         cannot save its state, or if machines or domains change meanwhile. Waits while there is no majority
      */
@@ -117,6 +141,12 @@ public interface Cluster {
     /**
      * Undoes everything since the newest snapshot of the cluster, also what was acknowledged. All machines are
      * {@linkplain Listener#removed removed}, and resume from that snapshot at their next start.
+     *
+     * <p>You must start all machines again, as their beans and futures remember what is undone. In Spring, the liveness
+     * of a removed machine is {@code BROKEN}, so Kubernetes does that. Elsewhere, let the listener end the process.
+     *
+     * <p>A domain that is younger than the snapshot starts empty, and no id is given out again. Newer files move to the
+     * folder {@code rolled-back} of their domain, and stay there until the next snapshot of the cluster.
      *
      * @throws ClusterException if there is no snapshot, if this machine was removed, or if no majority answers
      */

@@ -15,10 +15,82 @@ import io.kay.lifecycle.EngineModule;
 /**
  * How a machine takes part in a cluster.
  *
+ * <p>All machines need the same byte order, and the same actor classes to resume each other's domains. A cluster gives
+ * out 8,192 numbers of domains. A machine that has no domain takes a new one, and without a snapshot directory it does
+ * so at each start.
+ *
+ * <h2>Membership with voters</h2>
+ *
+ * <p>All machines share one table, which says who belongs to the cluster and which machine runs which domain. They
+ * replicate it with Raft, by MicroRaft over JGroups. Both run inside the application, so there is no server to install.
+ * Messages of actors do not pass through them, but through kay's own links. Both ports use TCP and the same
+ * certificate.
+ *
+ * <p>The voters elect a leader, and a change of the table is committed when a majority of them has it on disk. Other
+ * machines follow the table and run domains, but do not vote. The leader removes unreachable machines, assigns domains
+ * at a failover, and begins periodic cluster snapshots. Without a majority, domains keep running and exchanging
+ * messages, but no machine joins or is removed, and no domain moves.
+ *
+ * <p>The first start needs all voters, and later starts need a majority. A leader that stops hands over first. After
+ * its crash, an election begins when it is unreachable, or was silent for half of the {@link #detection()} time and at
+ * least 3 s. Heartbeats are sent eight times in each detection time. They have platform threads of their own, so a
+ * machine stays in the cluster while your code occupies all virtual threads or the common pool.
+ *
+ * <p>kay limits the logger {@code io.microraft} to errors with Logback, Log4j 2, {@code java.util.logging} and
+ * slf4j-simple. Set it to {@code DEBUG} to see more.
+ *
+ * <h2>The Raft log</h2>
+ *
+ * <p>Each machine has one file, {@code <machine>.raft}, in its {@link #directory()}. Never restore it from a backup;
+ * start without it instead.
+ *
+ * <ul>
+ * <li>If it is missing on a minority of the voters, the machine catches up, votes again, and only then joins.
+ * <li>If it is missing on a majority, nothing is decided, and the error names the way out. No new cluster is founded
+ *     while a connected machine remembers the old one. But a machine that names only itself as a voter founds a new
+ *     cluster if it has lost its file and finds no other machine.
+ * <li>If it is damaged, newer, another machine's or in use, the start is refused, and the file stays as it is.
+ * <li>If it is from another cluster, the machines ignore each other, with a warning.
+ * <li>If it cannot be written, as on a full disk, a running machine logs an error and follows without voting. It tries
+ *     again each second.
+ * </ul>
+ *
+ * <p>The table records for each domain its epoch, its newest snapshot, and whether it has a journal or commit log. It
+ * hears of a snapshot within about a second, and only while it has a majority. The file {@code domain.properties} in
+ * the domain's folder names the cluster and the epoch, and lists all domains.
+ *
+ * <p>If all machines start without their Raft logs, the new table waits for all voters and is rebuilt from those files.
+ * Domains keep their numbers and keys, also those whose machines come later, and resume as after a crash. Cluster
+ * snapshots, drains and changes of the voters are forgotten.
+ *
+ * <h2>Failover</h2>
+ *
+ * <p>Nothing is lost if the network cuts a machine off for less than the detection time. After that and the
+ * {@link #patience()}, the leader removes it. It runs until it hears of that, and then stops. After a restart of all
+ * machines, a failover waits up to the {@link #joinTimeout()} for the machine of each domain, so that the first ones do
+ * not take the domains of all. Move the domain to end that wait.
+ *
+ * <p>With commits, the next machine takes a domain even from a removed one that still holds the lock of its folder. An
+ * owner changes the folder only through a symbolic link beside it, {@code .domain-N.fence-...}. The successor removes
+ * that link, and replaces the lock, the log and {@code ids} by new files, which needs room for a copy of the log. So a
+ * former owner that wakes changes nothing there.
+ *
+ * <p>The owner looks for its link after each flush, before anything leaves. Reads wait for such a look too, so they
+ * wait for a slow handler or a commit under way. A deposed owner fails all calls with a
+ * {@link io.kay.commits.CommitException}.
+ *
+ * <ul>
+ * <li>If the file system has no symbolic links, kay warns at the start, and the lock of a frozen owner blocks the
+ *     failover. So does a process that freezes while it restores the domain.
+ * <li>Network storage must show the current names of a directory once that is opened, as NFS does unless it is mounted
+ *     with {@code nocto}. This fencing is tested on local file systems only.
+ * </ul>
+ *
  * @param cluster name of the cluster; machines of another one are ignored
  * @param machine its name, unique in the cluster; the same one at each start
- * @param voters names of the machines that decide, the same on all machines and for the life of the cluster. With 1, none
- *            may fail; with 3, one; with 5, two
+ * @param voters names of the machines that decide, the same on all machines. With 1, none may fail; with 3, one; with
+ *            5, two. A new value takes effect once all machines were started with it and all that it names have joined;
+ *            {@link Cluster#changeVoters} needs no restart
  * @param host IP address or host name of this machine, at which the others reach it
  * @param port port for links; {@code port + 1} is for membership
  * @param discovery how it finds the others
@@ -109,6 +181,15 @@ public record ClusterSettings(String cluster, String machine, List<String> voter
 
     /**
      * Protects all connections.
+     *
+     * <p>On both ports, each side verifies the other's authority. A link also verifies the name of the host that it
+     * dials. Membership dials IP addresses, and relies on each machine checking its own certificate before either port
+     * shows it.
+     *
+     * <p>That check fails the start if there is no private key, or if the certificate does not name the
+     * {@link #host()}. Unless it is self-signed, the certificate must also not have expired, and its extended key usage
+     * must not lack {@code serverAuth} or {@code clientAuth}. In Spring, a missing or empty trust store fails the start
+     * too. At a reload, these mistakes log an error, and the previous bundle stays in use.
      *
      * @param context as {@link #tls()}
      * @return a copy with this value

@@ -29,6 +29,14 @@ import io.kay.route.GuestType;
  * clustered.start();
  * clustered.system().send(clustered.system().all(Car.class), new Tick(1)); // reaches the cars of all machines
  * }</pre>
+ *
+ * <p>{@code join} calls its factory for the machine's own domain, and for each one that the machine takes over. A
+ * {@code join} or {@code start} that fails frees all ports and locks. Two checks belong to the Spring integration, and
+ * are not made here: a host that others can reach is accepted without TLS, and {@link Recovery#CLUSTER} is accepted
+ * with a journal.
+ *
+ * <p>A domain counts as saved only if its last snapshot is complete and the cluster has heard so. If that snapshot
+ * fails or is switched off, the domain counts as crashed, and with {@link Recovery#CLUSTER} all domains roll back.
  */
 public final class ClusteredSystem implements AutoCloseable {
 

@@ -7,7 +7,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
-/** How a machine finds the others when it starts. */
+/**
+ * How a machine finds the others when it starts.
+ *
+ * <p>One machine that runs is enough. The addresses are read every five seconds, by threads of their own. While the
+ * name server or the database is silent, the last addresses stay in use. Pods need no discovery, and refuse it.
+ */
 public sealed interface Discovery {
 
     /**
@@ -49,6 +54,10 @@ public sealed interface Discovery {
 
     /**
      * By a table in a database, to which each machine adds itself.
+     *
+     * <p>The table is created with or without auto-commit. The row of a killed machine delays nobody, and is deleted
+     * when that machine has joined again, or after about a minute. A login or statement without an answer is given up
+     * after 10 s; a Hikari pool needs the driver's {@code loginTimeout} to survive that.
      *
      * @param dataSource the database; the table {@code jgroups} is created if it is missing
      */

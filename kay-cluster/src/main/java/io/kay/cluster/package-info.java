@@ -1,6 +1,150 @@
 /**
  * Several machines as one system: who belongs to the cluster, and which machine runs which domain. Nothing here sends
  * messages of actors; the links follow what this package decides.
+ *
+ * <p>A cluster has either voters, which decide by Raft, or pods, which keep their decisions and state in PostgreSQL.
+ * kay replicates no state in either.
+ *
+ * <h2>Addresses</h2>
+ *
+ * <p>An id leads to its instance wherever its domain runs. A browser may be connected to any machine, and reaches the
+ * actors of all. The id of an actor in a browser, and a broadcast to such actors, reach the browsers of all machines.
+ * When a machine fails, its browser pages are gone.
+ *
+ * <p>A question to all brings one answer of each instance over the network. If you need only a sum or the like, make it
+ * a {@link io.kay.MergingQuestion}, so that each machine sends a few merged answers.
+ *
+ * <p>An instance with a key is unique in the whole cluster. The domains that begin together share the keys evenly, so
+ * {@code findOrSpawn} may spawn on another machine. A machine that joins later takes over a part of the keys, but no
+ * instances. Messages by key then go through the machine that had the key first. So a message by id can overtake one by
+ * key that the same sender has sent earlier; use only one of the two. On the new machine, {@code find} can miss an
+ * instance until its system has started.
+ *
+ * <p>If a machine keeps no state, its domain and its instances end with it, and the other machines get its keys. A
+ * machine that was cut off runs its instances until it hears that it was removed, so for that time two instances can
+ * have one key. With a snapshot directory that does not happen.
+ *
+ * <h2>Delivery</h2>
+ *
+ * <ul>
+ * <li>Messages from one sender to one recipient arrive in order, even if a connection breaks or a domain moves. Across
+ *     a crash, that holds only with commits.
+ * <li>No message is lost or repeated while both machines run and belong to the cluster. Without commits, a crash can do
+ *     both.
+ * <li>An ask fails with a {@link io.kay.DomainLostException} when the machine of its recipient fails, and may have been
+ *     handled. One that was passed on by key waits for its timeout instead.
+ * <li>A {@code collect} also fails in that way when a domain moves before all its instances have answered; ask again.
+ *     Without a majority of the voters it waits for machines that do not answer, so use {@code orTimeout}.
+ * </ul>
+ *
+ * <h2>With commits</h2>
+ *
+ * <p>A {@code send} that returned takes effect once, and so does each message that follows from it. That holds across
+ * crashes, power cuts, moves and joins, and for messages that are passed on by key. A message leaves when the sender's
+ * commit is durable, and the sender keeps it until the receiver's is. So each hop waits for a commit.
+ *
+ * <ul>
+ * <li>A thread's {@code send} to another domain waits for the commits of both, so a later read through any machine
+ *     finds it. With voters, if the other domain is away, it returns after {@code kay.inbox.max-wait}; the message is
+ *     durable and arrives later.
+ * <li>A thread's {@code ask}, {@code find} or {@code findOrSpawn} needs no commit of the asker. If it changes nothing,
+ *     neither machine writes. It is not sent again after a crash of either, so repeat it with a request id.
+ * <li>A question is committed like a message if it is sent in {@code together}, comes with a birth, is asked by a
+ *     handler or a browser, or is passed on by key.
+ * <li>A {@code collect} leaves after the asker's next commit. If it changes nothing, it is written only by a commit
+ *     that finds it under way.
+ * </ul>
+ *
+ * <p>Machines can switch to commits one by one, and the promise holds between two domains that both have them. After a
+ * restore from commits, the meter {@code kay.link.missing} does not count what an older backup lacks.
+ *
+ * <h2>With the journal</h2>
+ *
+ * <p>A thread's {@code send} to another domain returns when the message is journaled there, which adds a round trip to
+ * the write. If that domain does not run for longer than {@code kay.inbox.max-wait}, {@code send} throws a
+ * {@link io.kay.JournalException}, and the message still waits for the domain.
+ *
+ * <p>A replay passes messages on by key again, and the machine that joined later drops the duplicates. With snapshots
+ * alone, such a message takes effect a second time if it is unread in the snapshot. With the journal it can repeat only
+ * in these cases:
+ *
+ * <ul>
+ * <li>The replay decides otherwise whether the key has an instance in the failed domain, as when a timer had ended it.
+ * <li>The message came just as a machine joined, and overtook or was overtaken because of {@code @Essential} or a
+ *     panic.
+ * <li>The message is within 56 bytes of 64 MiB.
+ * </ul>
+ *
+ * <h2>While versions differ</h2>
+ *
+ * <p>A version cannot read a message if it lacks the class or its handler, or has other components, enum constants or
+ * answers in it. Stored messages are converted at a start, but the old version does not know the result.
+ *
+ * <ul>
+ * <li>If a thread sends, asks or sets a timer with such a message, it gets an {@link io.kay.UnknownMessageException},
+ *     which is status 503 over HTTP. Nothing is sent. So a timer that each start sets must not have a new message yet.
+ * <li>If a handler or timer sends it, or the domain changes its version while it is under way, it waits until one
+ *     version runs both ends. All later messages from that domain or front to the other domain wait behind it. The
+ *     receiver's log and the health {@code kayCluster} say so.
+ * <li>If a browser sends it or is to get it, it is a dead letter.
+ * </ul>
+ *
+ * <p>A pod, or a machine that takes over, drops nothing from a domain unless its settings name it. It declines a domain
+ * with data for which its version has no place, and the domain waits for the other version; {@code kayCluster} and the
+ * log say why. An old pod that starts again fails if it is given such a domain. So a version that removes a field needs
+ * {@code kay.snapshot.discard-fields} on pods and with failover, and old pods may then find the field empty. A machine
+ * that starts while its own domain runs nowhere converts it as a single system does, whoever ran it last.
+ *
+ * <h2>The threads of a pod</h2>
+ *
+ * <p>The domains of a pod share their threads, about one for each CPU, and commit together in one statement. So the
+ * more callers there are, the less each call costs. More domains make each move shorter, but each commit smaller. The
+ * threads come from the builder's {@code threads}, are named {@code kay-worker-shared-<n>}, and also send the commits
+ * to the database.
+ *
+ * <p>A slow or blocked handler holds up the commits of its own domain. The other domains lose a few milliseconds, as
+ * kay adds a thread for them and leaves the slow domain out of their commits. But a very large change, such as a
+ * broadcast that writes millions of instances, delays all domains of the pod while it is collected and written.
+ *
+ * <p>The domains divide the CPUs as workers. With 64 CPUs and 8 domains, a domain gets 8 workers on a pod that is
+ * alone, and 32 on one of four pods. It gets at least one, and keeps them until it moves. So until the next rolling
+ * update, a pod uses fewer CPUs after a scale-out, and has up to twice as many workers as CPUs after a scale-in.
+ * {@code kay.workers} sets the number for each domain instead.
+ *
+ * <h2>The memory of a pod</h2>
+ *
+ * <p>{@code kay.memory-limit} is the budget of the whole pod: its domains, front and links, and the dry run of a domain
+ * that it is about to take. What a pod does depends on the share of that limit which it would hold:
+ *
+ * <ul>
+ * <li>Up to 5/8, it takes running domains to even out the shares, until these differ by at most one domain.
+ * <li>Up to 11/16, it takes domains that would otherwise run nowhere, or that you move to it.
+ * <li>Above 11/16, it gives domains to pods that have room, the largest first.
+ * <li>At 3/4, instances can grow no further, and their handlers get an {@code OutOfMemoryError}.
+ * <li>Up to 7/8, an empty pod takes one domain.
+ * </ul>
+ *
+ * <p>A new pod takes waiting domains first. Where small domains are in the way of a large one, kay moves them. So a
+ * cluster can start from zero and stop pod by pod, while a part of its state does not answer.
+ *
+ * <p>The parts of the cache that a domain has mapped count in full. The kernel also charges the container for other
+ * cached files, but takes that memory back when it is needed. A domain takes messages from others until its inboxes
+ * hold its part of half of {@code kay.inbox.total-limit}, or 2 MiB if that is more.
+ *
+ * <h2>A pod without the database</h2>
+ *
+ * <p>A pod asks the others over its links when its heartbeats have failed for half of {@code kay.cluster.detection}, or
+ * its commits for {@code kay.store.jdbc.timeout}. It refuses traffic once one of these has held for 2 s:
+ *
+ * <ul>
+ * <li>Another pod reaches the database.
+ * <li>It has no link to another pod, which may therefore have taken over. That also holds if a pod ends during an
+ *     outage of all.
+ * <li>A pod that it does not know has greeted it.
+ * </ul>
+ *
+ * <p>A single system cannot learn of a successor without the database, nor can a pod that was alone and that no other
+ * reaches. Both stay ready.
  */
 @NullMarked
 package io.kay.cluster;

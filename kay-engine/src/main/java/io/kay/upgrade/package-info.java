@@ -1,4 +1,122 @@
-/** What a new version of an application says about the state that an older one has stored. */
+/**
+ * What a new version of an application says about the state that an older one has stored.
+ *
+ * <p>A start converts the state of each type whose layout has changed, instance by instance, and maps all others. If it
+ * cannot, it is refused and changes no file, so the old version still starts. A dry run builds the system from the
+ * snapshot, reads the journal or commits, and discards the system; it gives a line for each change, or throws the
+ * refusal.
+ *
+ * <h2>Fields</h2>
+ *
+ * <p>Fields are matched by name. The same rules apply to each record or plain value in a list or map.
+ *
+ * <ul>
+ * <li>A new field starts with its {@link io.kay.upgrade.Backfill}, or as zero, false, empty or the first constant. For
+ *     a record, annotate its components. The compiler checks the text.
+ * <li>A field or component that was renamed keeps its value with {@link io.kay.annotation.Formerly}.
+ * <li>{@code byte}, {@code short} and {@code int} may become wider, {@code float} and {@code int} may become
+ *     {@code double}, and a {@code @MaxLength} may grow.
+ * <li>The {@code @MaxLength} of a list may be added, changed or removed. If a stored list is longer, the refusal names
+ *     its instance.
+ * <li>The constants of an enum are found by name. A removed constant is refused if an instance has it.
+ * <li>The {@code layout} may change from rows to columns, and back.
+ * <li>The plain values of a map, other than texts, may become records. Each value goes to the component with
+ *     {@code @Formerly("this")}; without one, the start is refused.
+ * <li>Anything else, such as {@code String} to {@code int}, is refused with both layouts.
+ * </ul>
+ *
+ * <p>An actor class may be renamed or moved if the name of its {@code @ActorType} stays. Otherwise the old type is
+ * gone. That is refused if it has instances or unread births, unless {@code kay.snapshot.discard-types} names it.
+ *
+ * <h2>Dropped values</h2>
+ *
+ * <p>The values of a removed field are dropped, and the start warns with their number: {@code Wallet.balance: 1200
+ * values dropped}. A list or map that is dropped whole counts as one value. Zero, false and empty values are no loss
+ * and do not count, unless a new field of that type or class has a {@code @Backfill}.
+ *
+ * <p>If commits are on or have written the state, a start is refused when one actor type or message class both drops
+ * values and adds a field, as that may be a rename. Pods, and machines that take over a domain, drop nothing unasked.
+ * To allow the loss, name the field in {@code kay.snapshot.discard-fields}, or in {@code discardFields} of the builder.
+ * That setting never drops a field that the classes still have.
+ *
+ * <ul>
+ * <li>{@code Wallet.balance} names a field or an alarm of an actor type.
+ * <li>{@code Cart.lines.price} names a component of a record, or of the elements of a list or map. {@code Cart.lines}
+ *     names all of them.
+ * <li>{@code Deposit.note} names a component of a message, whose class may be given by an end of its name.
+ * <li>{@code Pay.answer.fee} names a component of the answers that are kept for a question.
+ * </ul>
+ *
+ * <p>A start that drops values, instances or messages first copies the snapshot and its journal or commits. It is
+ * refused if it cannot. The copy does not count in {@code kay.snapshot.keep}, and is deleted after
+ * {@code kay.snapshot.keep-before-upgrade}:
+ *
+ * <ul>
+ * <li>A running system deletes it within a minute of that time, even if it is idle. A stopped one deletes it a minute
+ *     after its next start.
+ * <li>A shorter setting also applies to the copies that exist. To keep one longer, rename its folder.
+ * <li>A process measures the age of its own copy without the wall clock, and keeps no copy for longer than that time.
+ *     For the copy of an earlier process it reads the clock, but not in its first minute, nor for an hour after a jump
+ *     forward.
+ * </ul>
+ *
+ * <h2>Stored messages</h2>
+ *
+ * <p>The rules for fields convert all stored messages: those in inboxes, panics, unfinished broadcasts,
+ * {@code orElseSend}, timers, the journal and unconfirmed frames to other domains, and the answers kept for request
+ * ids. They also apply inside nested records, lists, maps and {@code Optional}s. A refusal names the class, the change
+ * and one place where such a message is stored.
+ *
+ * <ul>
+ * <li>Components may be added, removed, reordered, widened, or renamed with {@code @Formerly}.
+ * <li>A class that was renamed or moved, also with the class around it, is found by its {@code @Formerly}.
+ * <li>A question that has become a message is handled without an answer.
+ * <li>The start and the dry run construct each converted message, and are refused if its constructor rejects the
+ *     values.
+ * <li>A new {@code @RequestId} component is refused if it is no {@code String} or has a {@code @Backfill}, as all
+ *     messages would have the same id.
+ * <li>A message whose class or handler is gone is refused. So is any other change, such as {@code String} to
+ *     {@code Optional<String>}.
+ * <li>After a crash, a journal with a skipped panic may refuse a changed class even so. Start and stop the old version
+ *     first.
+ * </ul>
+ *
+ * <p>{@code kay.snapshot.discard-messages} drops the messages of a class instead, and the log counts them. Give the
+ * stored name, such as {@code com.example.Cart.Expire}, or an end of it that fits one class.
+ *
+ * <ul>
+ * <li>Messages that can be handled without a conversion are kept, so the setting does not drop what the new version
+ *     stores.
+ * <li>A timer ends with its discarded message, and a discarded birth leaves no instance.
+ * <li>A journaled message was handled before the crash, so discarding it loses its effect.
+ * <li>A request whose kept answer cannot be converted stays known. Its repetition fails with an
+ *     {@link io.kay.UnknownMessageException}.
+ * </ul>
+ *
+ * <h2>Keys</h2>
+ *
+ * <p>A key decides in which partition, and on which machine, its instance lives. Instances keep their ids, so they
+ * cannot move.
+ *
+ * <ul>
+ * <li>A key may be renamed with {@code @Formerly}, an {@code int} may become a {@code long}, a {@code @MaxLength} may
+ *     grow, and constants may be added or reordered. Instances are still found, and stored messages by key are
+ *     delivered. Those from a machine with the other build are delivered only if the message class is unchanged.
+ * <li>A key that is renamed without {@code @Formerly} is refused with the annotation to write. Another type, such as
+ *     {@code String} for {@code long}, is refused too.
+ * <li>If {@code @Key} was added or moved, or the components of a key record were reordered, added or removed, the index
+ *     is rebuilt. That needs distinct keys, each in its partition, which in practice means a single partition.
+ *     Otherwise the start is refused, and in a cluster always.
+ * <li>If {@code @Key} was removed, the instances are kept, and are reached by id.
+ * </ul>
+ *
+ * <p>In all but the first case, a stored message by key refuses the start and the dry run, unless its class is
+ * discarded. Such a message from a machine with the other build waits, and an asker gets an
+ * {@code UnknownMessageException}.
+ *
+ * <p>Until a snapshot contains a type, its journaled births by key refuse a start with more partitions. Set
+ * {@code kay.partitions}, as the default follows the number of workers.
+ */
 @NullMarked
 package io.kay.upgrade;
 

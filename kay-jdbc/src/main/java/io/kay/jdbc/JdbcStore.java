@@ -162,6 +162,13 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
      * Copies the state of a stopped system or cluster into this unused store, all or nothing: the newest snapshot of
      * each domain, and the journal or commits after it. The directory keeps its state.
      *
+     * <p>The directory must be writable for its lock. Copies in {@code before-upgrade} are not imported. A later call
+     * does nothing, but is refused if a system has run in that directory since. An imported journal is replayed at the
+     * first start, and a {@code send} before that start times out, so stop normally before you import.
+     *
+     * <p>In a cluster of pods, imported instances stay in their domains. Added domains take only new keys, and messages
+     * by key still pass through the imported ones.
+     *
      * @param directory a snapshot directory; for a cluster, with the folders of all its domains
      * @return false if it was imported before, and is unchanged or gone
      * @throws SnapshotException if it is empty, incomplete, damaged or in use, or the store has other state
@@ -178,6 +185,8 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
 
     /**
      * Writes the state of all domains as it was at one moment, even while they run. Changes nothing in the store.
+     *
+     * <p>The export of a cluster of pods is a cluster whose one machine is named {@code kay-0}.
      *
      * @param directory missing or empty; becomes a snapshot directory
      * @throws SnapshotException if it is not empty or cannot be written, or the store is empty or damaged

@@ -1,4 +1,131 @@
-/** Keeps commits and snapshots in PostgreSQL, so that a machine needs no disk that survives. */
+/**
+ * Keeps commits and snapshots in PostgreSQL, so that a machine needs no disk that survives.
+ *
+ * <p>All promises of commits hold as long as the database keeps what it has committed. The store needs commits, and
+ * excludes the journal. The snapshot settings apply, except for the directory and the number to keep.
+ *
+ * <p>Each answer waits for the database: a change for its commit, and a read for a {@code select} that confirms the
+ * claim. All who wait share one statement. Reads and an idle system write nothing, but the first call to an empty
+ * system stores a snapshot, even if it is a read. A watched answer causes a statement only when it has changed.
+ *
+ * <h2>When a start claims</h2>
+ *
+ * <p>A start downloads the state, checks by a dry run that it can read it, and claims it. The claim fences the former
+ * owner, whether that is dead, frozen or running. Its calls fail with {@code Another system has taken over domain}, and
+ * its health stays down.
+ *
+ * <p>The builder's {@code build()} claims at once. For an {@code Engine} bean of your own, use
+ * {@code buildUnclaimed()}. In Spring, kay claims when the context starts: after all beans are made, the constructors
+ * of the actor types were tried, and the ports of the web servers were found free. A pod joins its cluster at the same
+ * moment. So a failing bean, a taken port and a training run with {@code spring.context.exit=onRefresh} leave the owner
+ * alone. Such starts still need the database, create missing tables and do an import. A failure after the claim, as in
+ * an {@code ApplicationRunner}, leaves the former owner fenced.
+ *
+ * <p>A bean may use kay before the context starts:
+ *
+ * <ul>
+ * <li>Sending, spawning, asking, timers, {@code count()}, {@code inspect}, running a query, panics and parked messages
+ *     claim, and throw if that fails.
+ * <li>Injecting any bean of kay, calling {@code actors}, building a query, reading meters and adding a listener do not
+ *     claim. Counters then show the state at the download.
+ * <li>{@code all}, {@code here}, {@code parse}, {@code domain()} and the methods of the bean {@code Cluster} do not
+ *     claim, but make a pod join.
+ * <li>{@code restored()} makes a pod join, and claims only if the store was empty. Without a claim it describes the
+ *     download.
+ * </ul>
+ *
+ * <h2>Connections</h2>
+ *
+ * <p>The store holds three connections to the primary, whose {@code application_name} begins with {@code kay:}. With
+ * Spring's Hikari pool they come on top of the pool, and are made with its URL, credentials, driver properties,
+ * {@code schema} and {@code connection-init-sql}. Any other {@code DataSource} lends them until the stop, and gets them
+ * back as they were.
+ *
+ * <p>kay works behind PgBouncer, also in transaction mode, and needs no setting for it. It notices the pooler, and then
+ * leaves neither settings nor prepared statements in a session. This is tested with PgBouncer 1.18. A commit is still
+ * one round trip, but the server plans it each time, so connect directly where the latency of a single call matters.
+ *
+ * <p>Gateways forget connections without telling either side. So each wait has a limit, after which kay connects again
+ * and repeats its work. The limits follow the {@linkplain io.kay.jdbc.JdbcStoreSettings#timeout() timeout}:
+ *
+ * <ul>
+ * <li>A login, from the name lookup to the first queries, gets the timeout, and at least 5 s.
+ * <li>Each of several hosts in the URL gets half the timeout, and at least 2 s. kay takes only a primary, and begins
+ *     with the host that answered last.
+ * <li>A statement without an answer gets the timeout, at least 5 s, and a second more for each 2 MB that it sends. An
+ *     answer that trickles gets twice that, and twice as long again at each repetition.
+ * <li>An idle connection is checked every 2 s, and before each claim or snapshot, by an empty statement that writes
+ *     nothing. The check gets a tenth of the timeout, and at least 1 s. If it finds its connection forgotten, the other
+ *     connections of the process get only that time for their next answer.
+ * </ul>
+ *
+ * <p>If a connection is forgotten while kay creates its tables or imports, starts fail until PostgreSQL ends that
+ * transaction. It does so after a minute, and for an import a second more for each 2 MB, up to an hour.
+ *
+ * <h2>Settings of the database</h2>
+ *
+ * <ul>
+ * <li>kay uses its own isolation, {@code work_mem} and {@code search_path} in its transactions, and its own timeouts of
+ *     statements, locks, transactions and idle sessions.
+ * <li>Of {@code synchronous_commit}, it keeps {@code remote_write}, {@code on} and {@code remote_apply}, and raises the
+ *     other values to {@code on}. A start refuses those that would lose commits. {@code fsync=off}, the default of
+ *     Testcontainers, gets only a warning.
+ * <li>It works with any {@code role}, encoding, format of dates and texts, {@code temp_file_limit},
+ *     {@code track_activities} and mode of the driver.
+ * <li>With {@code default_transaction_read_only}, it takes the server for a standby, and waits for a primary.
+ * <li>A start is refused for row-level security, rules, {@code before} triggers, unlogged tables, and a publication
+ *     that forbids updates. An {@code after} trigger works if its function sets its own {@code search_path}.
+ * <li>The role needs {@code pg_stat_activity} and {@code pg_terminate_backend}. If these were revoked, the refusal has
+ *     the grants.
+ * </ul>
+ *
+ * <p>The tables are checked only at a start, so do not alter them under a running system.
+ *
+ * <p>If no schema is set, a start looks along the search path for this application's tables, and otherwise creates them
+ * in the first schema. It is refused if the state may lie elsewhere: in two schemas, in tables that the role cannot
+ * read, or in a schema that an administrator has taken off the path. A path that the application sets itself, as by
+ * {@code currentSchema}, may lead to an empty start. A running system keeps its schema. Two applications with the same
+ * name and the same actor types are not told apart.
+ *
+ * <h2>Snapshots and the cache</h2>
+ *
+ * <p>A snapshot is written to the local cache and cut into pieces of 1 MiB, which are named by their SHA-256. Only new
+ * pieces are uploaded, but changes that are spread over all instances touch all pieces. One transaction then replaces
+ * the snapshot, and deletes older pieces and commits.
+ *
+ * <p>The cache may be stale, damaged or missing at a start, as only files with the right hashes are used. If it is
+ * wiped while the system runs, commits go on, one snapshot may fail, and the next writes everything again. Do not
+ * change its files under a running system, as they are mapped. Several processes may share one cache.
+ *
+ * <h2>Failures</h2>
+ *
+ * <ul>
+ * <li>After an outage that was longer than the timeout, kay recovers with a snapshot.
+ * <li>If the answer to a commit is lost, or its wait for the standby is cancelled, it is written again and takes effect
+ *     once.
+ * <li>If a process dies inside a statement, whoever waits a second for its locks ends its connection.
+ * </ul>
+ *
+ * <p>The log, the {@code reason} of the health and the exceptions name the cause and the way out, as for a wrong
+ * password, a full disk or a missing standby. They show no password and no row. An outage logs each cause once, a
+ * reminder each minute, and its end. The level {@code debug} of the logger {@code io.kay.jdbc} adds stack traces.
+ *
+ * <p>Each write checks that the server has neither changed nor restarted, and that the tables were not restored. If one
+ * of these has happened, commits wait until each owner has looked for its own:
+ *
+ * <ul>
+ * <li>If all commits are there, the pods go on about a second after the last has connected.
+ * <li>If one is missing, its owner stops, and in a cluster all pods do. The stored state is that of one earlier moment,
+ *     so no message is missing between two domains.
+ * <li>If a domain has no owner that answers within 10 s, as its pod has died or it is moving, the other domains start
+ *     again from the database, as after a takeover. Their open questions fail with a
+ *     {@link io.kay.DomainLostException}.
+ * </ul>
+ *
+ * <p>A pod acknowledges commits on the former primary until one of its connections reaches the new one, and refuses the
+ * former from then on. Rows that are deleted by hand, or a virtual machine that is reset with its memory, look like the
+ * same server. Then only the pod that misses a commit holds its domains back at once.
+ */
 @NullMarked
 package io.kay.jdbc;
 

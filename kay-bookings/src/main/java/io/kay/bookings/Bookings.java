@@ -12,6 +12,12 @@ import io.kay.engine.ActorSystemBuilder;
  * Books at several {@link Holdable} instances, all or none. It is a bean in a Spring application. Handlers use a
  * {@link Booker} instead. Any thread.
  *
+ * <pre>{@code
+ * Hold seat = Hold.of(sections.key("A")).withItem(12).withOwner("ann");
+ * Hold neighbour = Hold.of(sections.key("B")).withItem(1).withOwner("ann");
+ * Booking booking = bookings.allOrNone("order-17", List.of(seat, neighbour)).join();
+ * }</pre>
+ *
  * <p>A request id names one booking in the whole system. A call that is repeated with it books nothing more, and gets the
  * outcome of that booking. So repeat a call that has timed out: its booking goes on. Bad arguments throw at once.
  *

@@ -13,6 +13,28 @@ import io.kay.bookings.protocol.Participant;
  * The trait of an actor type that can be booked. Each hold that {@link #hold} grants is followed by exactly one successful
  * {@link #confirm} or {@link #release}. The three run as handlers of the instance.
  *
+ * <pre>{@code
+ * @ActorType
+ * public abstract class Section implements Actor<Section>, Holdable {
+ *     public record Open(@Key String name) implements KeyedSpawning<Section> {}
+ *
+ *     @Key abstract String name();
+ *     abstract LongMap<String> seats(); // the owner of each seat; empty while it is only held
+ *
+ *     @Spawn void open(Open open) {}
+ *
+ *     @Override public void hold(Hold hold, World world) {
+ *         if (seats().contains(hold.item())) {
+ *             throw new RefusedException("Seat " + hold.item() + " is taken");
+ *         }
+ *         seats().put(hold.item(), "");
+ *     }
+ *
+ *     @Override public void confirm(Hold hold, World world) { seats().put(hold.item(), hold.owner()); }
+ *     @Override public void release(Hold hold, World world) { seats().remove(hold.item()); }
+ * }
+ * }</pre>
+ *
  * <p>If one of them throws, the instance is rolled back and nothing panics. What it has sent is withdrawn only under the
  * failure policy {@code undo}, so check first and send afterwards.
  *

@@ -22,6 +22,21 @@ import io.kay.annotation.CheckReturnValue;
  * A kind of value that no two instances share, such as the e-mail address of customers. Declare it as a constant. Its
  * rule, its name and the name of its type are part of what is stored; after a change of one, claim all values again.
  *
+ * <pre>{@code
+ * @ActorType
+ * public abstract class Member implements Actor<Member>, Claimant {
+ *     public static final Unique<Member> EMAIL = Unique.ignoringCase(Member.class, "email");
+ *
+ *     public record SignUp(String email) implements Spawning<Member> {}
+ *
+ *     abstract String email();
+ *     abstract void email(String value);
+ *
+ *     @Spawn void signUp(SignUp signUp, World world) { claimOrDie(EMAIL, signUp.email(), world); }
+ *     @Override public void claimed(String name, String value, World world) { email(value); }
+ * }
+ * }</pre>
+ *
  * <p>A class can be renamed freely if {@link ActorType#name} keeps its name. To share values among several types, name
  * a trait of theirs that extends {@link Claimant}.
  *

@@ -10,6 +10,13 @@ import java.lang.annotation.Target;
  * Marks the method of a bean that carries out a {@link Task}. It takes the task, and may also take its {@link EventId}. It
  * returns a message for the publisher, as a record or a sealed interface of records, or nothing.
  *
+ * <pre>{@code
+ * @KayTask(name = "charge", concurrency = 50)
+ * Invoice.Charged charge(Invoice.Charge task, EventId id) {
+ *     return new Invoice.Charged(provider.charge(task.cents(), id.toString())); // the id is the idempotency key
+ * }
+ * }</pre>
+ *
  * <p>The method is called on a virtual thread once the task is committed, and again until it returns or the attempts are
  * used up. Attempts may overlap, and all have the same id. The publisher gets one result or one {@link TaskFailed}.
  *

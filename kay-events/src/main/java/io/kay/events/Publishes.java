@@ -10,6 +10,20 @@ import java.lang.annotation.Target;
  * Names the events and tasks that the handlers of an actor type give to {@link io.kay.World#publish}. The type needs the
  * policy {@link io.kay.failure.FailurePolicy#UNDO}. On a trait, it counts for all types that have the trait.
  *
+ * <pre>{@code
+ * @ActorType
+ * @OnFailure(FailurePolicy.UNDO)
+ * @Publishes(Till.Sold.class)
+ * public abstract class Till implements Actor<Till> {
+ *     public record Open() implements Spawning<Till> {}
+ *     public record Sell(long cents) implements Message<Till> {}
+ *     public record Sold(long cents) {}
+ *
+ *     @Spawn void open(Open open) {}
+ *     @Receive void sell(Sell sell, World world) { world.publish(new Sold(sell.cents())); }
+ * }
+ * }</pre>
+ *
  * <p>An event may have the components of a message, but no {@link io.kay.Answer}. It is stored as JSON of at most
  * 65,536 characters. Jackson's annotations and the application's settings do not change that JSON.
  *

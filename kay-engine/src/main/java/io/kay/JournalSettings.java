@@ -125,6 +125,9 @@ import io.kay.guard.Durations;
  * <p>A file ends with the number of the next. So if the newest files are missing, the start is refused with the name of
  * the first missing one. If all are missing, the log warns and the system starts from the snapshot.
  *
+ * <p>Journals of the formats 1 and 2 contain only messages. In their replay, handlers see the time of the restart, and
+ * timers fire after the messages.
+ *
  * @param sync when a message counts as durable
  * @param interval time between flushes with {@link JournalSync#INTERVAL}
  * @param fileBytes size of a file, {@value #MIN_FILE_BYTES} to {@value #MAX_FILE_BYTES}; a message too large for it

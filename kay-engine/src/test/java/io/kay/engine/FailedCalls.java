@@ -43,7 +43,7 @@ import io.kay.file.SnapshotDirectory;
 import io.kay.link.DomainIdentity;
 import io.kay.reactive.ReactiveActorSystem;
 
-/** Makes each row of the guide's table of failed calls happen, in each way that it can. */
+/** Makes each row of the manual's table of failed calls happen, in each way that it can. */
 final class FailedCalls {
 
     private final Path directory;
@@ -60,7 +60,7 @@ final class FailedCalls {
     }
 
     static List<Row> rows() throws IOException {
-        return Files.readAllLines(Path.of("../docs/actors.md"))
+        return Files.readAllLines(Path.of("../docs/reference/exceptions.md"))
                 .stream()
                 .dropWhile(line -> !line.startsWith("| what happened |"))
                 .takeWhile(line -> line.startsWith("|"))

@@ -22,6 +22,7 @@ import io.kay.test.ActorTestFailure;
 class TestingGuideTest {
 
     private static final String SENDS = "world.send(order.buyer(), new Buyer.Parcel(order.item()));";
+    private static final String PUBLISHES = "world.publish(new Sold(order.item()));";
 
     @TempDir Path folder;
 
@@ -41,8 +42,14 @@ class TestingGuideTest {
     }
 
     @Test
-    void theTestOfEventsPasses() throws Exception {
-        run(guide(), "TillTest", "aSaleIsPublished");
+    void theTestOfTheGuideFailsIfTheShopPublishesNothing() {
+        assertThat(guide()).anyMatch(source -> source.contains(PUBLISHES));
+
+        assertThatThrownBy(() -> run(guide().stream().map(source -> source.replace(PUBLISHES, "")).toList(),
+                "ShopTest", "aBuyerOrdersAndTheShopSends"))
+                .isInstanceOf(InvocationTargetException.class)
+                .cause()
+                .hasStackTraceContaining("Sold[item=pear]");
     }
 
     @Test

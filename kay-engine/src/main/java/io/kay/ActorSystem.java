@@ -469,7 +469,7 @@ public interface ActorSystem extends AutoCloseable {
     }
 
     /**
-     * {@return the handle of an actor type}
+     * {@return the {@link Actors} of an actor type}
      *
      * @param <A> the actor type
      * @param type the actor type
@@ -478,7 +478,7 @@ public interface ActorSystem extends AutoCloseable {
     <A> Actors<A> actors(Class<A> type);
 
     /**
-     * {@return the handle of an actor type}
+     * {@return the {@link Actors} of an actor type}
      *
      * @param <A> the actor type
      * @param type the actor type

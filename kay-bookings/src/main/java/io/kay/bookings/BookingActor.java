@@ -53,6 +53,13 @@ import io.kay.hidden.Hidden;
  *
  * <p>Votes and acknowledgements are messages, which commits deliver once and in order. A failed reply only says why none
  * will come. It may be lost, so the alarm repeats each question until there is one or the other.
+ *
+ * <p>This is a commit in two phases, in which holds take the place of locks. The booking asks each instance, as a
+ * question can be refused and rolled back under both failure policies. A vote that nobody waits for is answered by a
+ * release.
+ *
+ * <p>Only the booking watches the deadline, or an instance could free what is being confirmed. An instance asks the
+ * booking about a hold that is long overdue, and releases it if the booking is over or gone.
  */
 @ActorType(name = BookingActor.NAME)
 @OnFailure(FailurePolicy.UNDO)

@@ -23,6 +23,9 @@ import io.kay.unique.Owner.Verdict;
 /**
  * Names the only instance that may have a value. Whether it does, only that instance knows. So a claim gives way, or
  * dies, only after that instance has disowned the claim's ticket or was found dead.
+ *
+ * <p>Its key is the digest of the value. An owner's "no" and its death are both final, so no hook for deaths is needed.
+ * Removing a former claim only frees memory.
  */
 @Internal
 @ActorType(name = "KayClaim")

@@ -19,6 +19,9 @@ import io.kay.message.MessageType;
 /**
  * Joins the actors of a page to its JavaScript, in the file {@code java.js}. Both sides call few functions with plain
  * numbers. So the page needs neither {@code eval} nor a library of its compiler.
+ *
+ * <p>{@code shared-link.js} stands between the connection of the page and its link to the server. It brings each record
+ * to Java, to JavaScript or to the server.
  */
 public final class WebAssemblyPage {
 

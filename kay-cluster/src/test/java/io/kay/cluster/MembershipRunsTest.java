@@ -13,7 +13,18 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
-/** Seeded runs of a cluster's life keep each {@link MembershipOracle.Invariant}. */
+/**
+ * Seeded runs of a cluster's life keep each {@link MembershipOracle.Invariant}.
+ *
+ * <p>Three to five machines run on one thread, and a seed chooses their settings and ten events: stops, moves, drains,
+ * removals, giving up, changes of voters, kills, power cuts, freezes, full disks, missing volumes, emptied Raft logs,
+ * partitions, and lost, repeated or late messages.
+ *
+ * <p>{@code Membership}, MicroRaft and its store, the table, {@code DomainHost}, and the labels and checks of
+ * directories are real. The network and its failure detection, engines, locks, and the waits of {@code ClusterMember}
+ * and {@code HostDriver} are modelled. Left out are cluster snapshots and rollbacks, migration, older backups, machines
+ * without state, and failover without shared storage.
+ */
 class MembershipRunsTest {
 
     private static final int SEEDS = 25;

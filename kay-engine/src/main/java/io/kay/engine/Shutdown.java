@@ -23,6 +23,11 @@ import io.kay.worker.Worker;
 /**
  * Shuts one system down on a dedicated thread, so that files are written and closed whatever the state of the calling
  * thread. If a step throws, the remaining steps still run. Any thread.
+ *
+ * <p>First the system refuses everything new from outside, and drains. Then a last snapshot is taken. User messages
+ * that are still queued at its cut are left to the system that resumes from it, or they would be handled twice. The
+ * workers end, unread messages are counted, companions are closed, and all off-heap memory is returned. The journal and
+ * the directory are closed. Last, the pending futures fail.
  */
 final class Shutdown {
 

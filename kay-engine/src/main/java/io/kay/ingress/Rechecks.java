@@ -41,6 +41,9 @@ import io.kay.world.Questions;
  *
  * <p>A stream holds each answer until a commit, so a front rechecks by a call. If the call brings no outcome, the same
  * ask takes the stream, which knows how to deal with moves, failures and other builds.
+ *
+ * <p>A former owner would find each answer unchanged. So the gate is skipped only while the store answers, and only
+ * where a lost claim is noticed without a commit: by the store's check in each second, or by a pod's table.
  */
 public final class Rechecks {
 

@@ -20,7 +20,7 @@ public record LateAnswer(Answer<?> handle, byte[] outcome) implements Message<Ob
     public static final MessageCodec<LateAnswer> CODEC = new Codec();
 
     /**
-     * The same in a form that a machine of 72ba3d1d drops, for an outcome that it would misread: the ticket and the
+     * The same in a form that a machine on Cedar drops, for an outcome that it would misread: the ticket and the
      * question move from the handle to the end of the outcome.
      */
     public LateAnswer hidden() {

@@ -23,6 +23,9 @@ import io.kay.store.InstanceStore;
  * Converts the answers that one file keeps for request ids: in instances, and on their way to them. One thread.
  *
  * <p>A discarded answer stays as it is, and is never decoded. So its request is still not handled a second time.
+ *
+ * <p>Files have an entry such as {@code answer to shop.Wallet$Pay} for each question with a request id, with the schema
+ * of its answers.
  */
 public final class KeptAnswers {
 

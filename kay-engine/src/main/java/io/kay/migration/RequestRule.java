@@ -14,7 +14,7 @@ import io.kay.snapshot.Manifest;
 
 /**
  * The {@code @RequestId} of a message class. Files list it after their message classes, as
- * {@code request id of shop.Wallet$Pay} with the text {@code request 86400000000}. Those of kay 72ba3d1d do not.
+ * {@code request id of shop.Wallet$Pay} with the text {@code request 86400000000}. Those of the release Cedar do not.
  */
 record RequestRule(String component, long keepMicros) {
 

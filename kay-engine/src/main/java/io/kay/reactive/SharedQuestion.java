@@ -14,6 +14,9 @@ import reactor.core.scheduler.Scheduler;
 /**
  * The asks that the watchers of one question to one recipient share. It has no timer: whoever is due and finds no ask
  * that serves it begins one. Any thread; its monitor guards all fields, and no user code runs under it.
+ *
+ * <p>An answer may depend on the time or on a bean, so the handler runs in each period. Each watcher keeps its own
+ * pace, and takes the latest ask of any other if that began after its own last answer. Answers are shared as bytes.
  */
 final class SharedQuestion {
 

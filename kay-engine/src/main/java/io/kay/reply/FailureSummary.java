@@ -23,7 +23,7 @@ import io.kay.route.EncodedMessage;
  * | MARK: long | FOR_OLDER_BUILDS | in doubt: byte | millis: long | instance: long | text | type | message | cause |
  * </pre>
  *
- * <p>A machine of 72ba3d1d takes an outcome that it does not know for a dead instance. So a failure has one of the
+ * <p>A machine on Cedar takes an outcome that it does not know for a dead instance. So a failure has one of the
  * outcomes that it knows, chosen to give it the right {@code mayTakeEffect}, and the mark tells it from those.
  */
 public final class FailureSummary {

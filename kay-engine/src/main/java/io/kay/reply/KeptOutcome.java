@@ -22,7 +22,7 @@ import io.kay.route.PayloadConverter;
  * | question: int | format: int | refused: byte | payload |
  * </pre>
  *
- * <p>Some formats are marks instead of hashes. So a machine of 72ba3d1d takes a failure for an answer that it cannot read,
+ * <p>Some formats are marks instead of hashes. So a machine on Cedar takes a failure for an answer that it cannot read,
  * which also may take effect.
  *
  * @param question {@linkplain AnswerHandles#hash hash} of the name of the question's class

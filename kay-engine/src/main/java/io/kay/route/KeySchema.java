@@ -23,6 +23,9 @@ import io.kay.state.StateLayout;
  * As a text it has the names, the encoding and any maximum length of each part: {@code seat.hall|seat.room text 8,
  * seat.number number 0}.
  *
+ * <p>Its entry has a name such as {@code key of Seat}, and a tag that no message has. The files of Birch have no such
+ * entries.
+ *
  * @param parts in the order of their bytes; none if the type has no key
  */
 public record KeySchema(List<Part> parts) {

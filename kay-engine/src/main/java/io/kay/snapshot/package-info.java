@@ -1,6 +1,6 @@
 /**
- * Snapshots as files: the manifest; writing, checking and mapping chunks; and migrating state whose layout has changed.
- * Nothing here knows a running engine: the package {@code io.kay.persistence} takes snapshots and restores them.
+ * Snapshots as files: the manifest, and writing, checking and mapping chunks. Nothing here knows a running engine: the
+ * package {@code io.kay.persistence} takes snapshots.
  */
 @Internal
 @NullMarked

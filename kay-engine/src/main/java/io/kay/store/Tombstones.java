@@ -27,6 +27,8 @@ import io.kay.state.StateLayout;
  * </pre>
  *
  * <p>No row has a value of an instance, not even its key. Files do not describe the layout, so it never changes.
+ *
+ * <p>Files keep the tombstones of an actor type as stores under the type's number plus 1024.
  */
 public final class Tombstones {
 

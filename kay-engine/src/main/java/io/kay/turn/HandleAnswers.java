@@ -87,7 +87,7 @@ public final class HandleAnswers {
             KeptOutcome outcome = KeptOutcome.of(asked, refusal);
             if (refusal.reason() == null || registry.isHere(AwaitedRequests.recipient(handle))) {
                 send(handle, outcome);
-            } else { // a machine of 72ba3d1d passes over the first, and any other over the second
+            } else { // Cedar passes over the first, and any other over the second
                 send(handle, new LateAnswer(handle, outcome.bytes()).hidden());
                 send(handle, KeptOutcome.ofText(asked, refusal));
             }

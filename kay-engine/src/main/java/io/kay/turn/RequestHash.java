@@ -24,7 +24,7 @@ import io.kay.state.RequestTable.Request;
  * and never change. The message's bytes would not do: a repetition may bring a map in another order, or another handle.
  *
  * <p>The content counts by value: 10.50 is 10.5, and -0.0 is 0.0. Tables may also have hashes of the content as it was
- * written, which kay 72ba3d1d stored.
+ * written, which the release Cedar stored.
  */
 final class RequestHash {
 

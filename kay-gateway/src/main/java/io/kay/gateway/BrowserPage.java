@@ -21,6 +21,8 @@ import io.kay.message.MalformedMessageException;
  * One page. It outlives its connection: when that breaks, the page may come back on another one for a while, with a secret
  * that it got in the hello. Both sides keep the frames that the other one has not received, and send them again. So all
  * messages arrive once and in order, as if nothing had happened. Any thread.
+ *
+ * <p>What a page has not confirmed counts as waiting, so one that reads nothing costs a limited amount of memory.
  */
 final class BrowserPage {
 

@@ -13,6 +13,9 @@ import io.kay.Id;
 /**
  * The records of one page that a newer one can still replace. They leave in the order in which they were sent. Guarded by
  * the lock of the queue.
+ *
+ * <p>They are kept by recipient, message and key. They join a frame when that leaves, or when another message to the
+ * same recipient comes. So some are left out, but none overtakes another.
  */
 final class LatestRecords {
 

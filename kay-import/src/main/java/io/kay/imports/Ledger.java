@@ -23,6 +23,9 @@ import io.kay.imports.ImportException.Reason;
 /**
  * The record of one import, as its {@link Batch}es had it when a run began. A file fits it if it is the same file, or if
  * each row that was spawned is unchanged and at its place. For one thread.
+ *
+ * <p>The first is known by the hash of the file, and survives a change of the birth's class. The second is known by the
+ * sum of the hashes of the taken rows, and survives a mended file.
  */
 final class Ledger {
 

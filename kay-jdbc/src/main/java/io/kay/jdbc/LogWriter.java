@@ -23,6 +23,8 @@ import io.kay.jdbc.Backlog.Step;
  * Appends for all domains of a store, in rounds of one statement, so that they share a flush. A pod makes its rounds
  * {@linkplain #together itself}. The thread of this class makes all others, and repeats a round until it knows the
  * outcome. So a row of the log has only one possible body, and an abandoned statement that takes effect late does no harm.
+ *
+ * <p>It appends only if the database still has the previous row and the last snapshot of every domain of the pod.
  */
 final class LogWriter implements AutoCloseable {
 

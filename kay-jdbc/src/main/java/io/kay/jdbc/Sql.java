@@ -32,6 +32,9 @@ import io.kay.SnapshotException;
  * transaction of its own. Behind a pooler it is sent with its {@link LocalSettings}, in one round trip; a session that
  * belongs to this connection alone has them until the close. A name that begins with {@code kay_} after a space gets
  * the schema. One thread at a time.
+ *
+ * <p>A direct connection is known by its true process id. Behind a pooler, each transaction checks that the server is
+ * still the same primary.
  */
 final class Sql {
 

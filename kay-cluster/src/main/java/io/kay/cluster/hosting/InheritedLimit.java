@@ -12,7 +12,7 @@ import io.kay.cluster.FixedDomains;
 import io.kay.store.MemoryBudget;
 
 /**
- * A {@code kay.memory-limit} that was chosen for each domain, as versions up to 72ba3d1d count it. Their state may be
+ * A {@code kay.memory-limit} that was chosen for each domain, as releases up to Cedar count it. Their state may be
  * many times as large, so that one value keeps its meaning. Each pod passes it on in a comment of the labels that it
  * saves; a label without that comment comes from such a version.
  *

@@ -33,6 +33,9 @@ import io.kay.hidden.Hidden;
  *
  * <p>It needs no relay, lease or polling. Offloaded work begins only when its commit is durable, on the pod that owns the
  * lane, and the message of {@code orElseSend} comes even after a crash or a move.
+ *
+ * <p>The hash of the publisher's key or id chooses one of a listener's four lanes. A former owner may still deliver,
+ * but its verdict is never committed.
  */
 @ActorType(name = "KayEventLane", partitions = 1)
 @OnFailure(value = FailurePolicy.UNDO, keepOrder = true)

@@ -29,6 +29,9 @@ import io.kay.events.lane.Position;
  * A {@code @Transactional} listener. Each step is one transaction, which locks the lane's row, calls the listener with the
  * events behind the row's position, and advances the row. So it does not matter who delivers a batch, or how often, or
  * whether the answer to a commit arrives.
+ *
+ * <p>The row names the last event by its number and by its random id, as numbers are used again after a restore. Any
+ * other position stops the lane.
  */
 final class TransactionalReceiver implements Receiver {
 

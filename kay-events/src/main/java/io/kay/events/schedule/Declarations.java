@@ -17,6 +17,9 @@ import io.kay.events.runtime.Reasons;
 /**
  * Tells each {@link Schedule} the times that this process has for it. It starts after the system, so it causes no early
  * claim. It asks on a thread of its own, so a domain that is away delays no start.
+ *
+ * <p>It repeats that every 15 seconds, which is a read while all pods agree. The schedule's alarm alone would not do,
+ * as an instance does not notice that it has moved to another version.
  */
 final class Declarations implements SmartLifecycle {
 

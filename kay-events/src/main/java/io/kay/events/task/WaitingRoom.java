@@ -25,6 +25,8 @@ import io.kay.failure.OnFailure;
 /**
  * Tasks of one name and domain that wait for a permit. One thread waits for all of them, and nothing is written meanwhile.
  * The room has no key, so it lives and moves with its tasks. It ends when it is empty.
+ *
+ * <p>It holds up to a thousand ids. After a crash or a move, its {@code orElseSend} makes it wait again on its new pod.
  */
 @ActorType(name = "KayTaskWaitingRoom", partitions = 1)
 @OnFailure(FailurePolicy.UNDO)

@@ -59,6 +59,12 @@ import io.kay.store.ChunkStorage;
  *     Id<Car> car = system.spawn(new Enter(road));
  * }
  * }</pre>
+ *
+ * <p>
+ * In a Spring application, most settings are a property with a similar name, and the same meaning and default. These
+ * names differ: {@link #blockBytes} is {@code kay.block-size}, {@link #maxMessageBytes} is
+ * {@code kay.max-message-size}, {@link #inboxTotal} is {@code kay.inbox.total-limit}, and {@link #inboxWait} is
+ * {@code kay.inbox.max-wait}.
  */
 public final class ActorSystemBuilder {
 

@@ -13,7 +13,8 @@ package io.kay.link;
  * @param roundTripNanos the last measured time to the other machine and back; 0 before the first
  * @param reconnects how often a connection was replaced
  * @param resentFrames frames that were sent more than once, by the domains that run here now
- * @param missingMessages messages that were lost before they arrived in a domain that runs here, as after a crash
+ * @param missingMessages messages that were lost before they arrived in a domain that runs here, as after a crash.
+ *     After a restore from commits, it does not count what an older backup lacks
  * @param problem why it is not connected; empty while it is
  */
 public record LinkView(String machine, boolean connected, long framesSent, long bytesSent, long framesReceived,

@@ -11,8 +11,8 @@ import io.kay.spring.boot.actuate.upload.Importer;
  * Imports over HTTP.
  *
  * @param enabled Whether files may be posted to the endpoint. Its access must be unrestricted too.
- * @param maxSize Size of the largest file that may be posted. kay.import.max-size holds too.
- * @param concurrency Most imports over HTTP that a machine runs at a time.
+ * @param maxSize Largest file that may be posted. kay.import.max-size holds too.
+ * @param concurrency Most imports over HTTP that a process runs at a time.
  */
 @ConfigurationProperties(Importer.PROPERTIES)
 record KayImportEndpointProperties(@DefaultValue("false") boolean enabled, @DefaultValue("256MB") DataSize maxSize,

@@ -8,9 +8,10 @@ import org.springframework.util.unit.DataSize;
 /**
  * The limits of imports.
  *
- * @param maxSize Size of the largest file that is imported.
- * @param maxRows Most rows of a file that is imported.
- * @param maxProblems How many problems the result of an import lists. It counts all.
+ * @param maxSize Largest file that is imported. A larger one gets an ImportException, before it is read if its size is
+ *     known.
+ * @param maxRows Most rows of a file. A longer one gets an ImportException before anybody is born.
+ * @param maxProblems How many problems an import's result lists. It counts all.
  */
 @ConfigurationProperties("kay.import")
 record KayImportProperties(@DefaultValue("2GB") DataSize maxSize, @DefaultValue("20000000") int maxRows,

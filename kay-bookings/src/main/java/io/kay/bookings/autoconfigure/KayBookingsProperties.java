@@ -9,9 +9,9 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * The times of bookings.
  *
- * @param voteTimeout How long instances may take to grant or refuse their holds before the booking is declined, 1s to 1d.
- *     It should outlast a failover.
- * @param keep How long the outcome of a booking is kept for repetitions of its request id, 1s to 365d.
+ * @param voteTimeout How long instances may take to grant or refuse their holds before the booking is declined, 1s to
+ *     1d. Let it outlast a failover.
+ * @param keep How long the outcome of an ended booking is kept, 1s to 365d. Then its request id is new again.
  */
 @ConfigurationProperties("kay.bookings")
 record KayBookingsProperties(@DefaultValue("1m") Duration voteTimeout, @DefaultValue("24h") Duration keep) {

@@ -7,7 +7,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * How many events may wait.
  *
- * @param limit The most events that may wait for one listener. Beyond it, calls that change state are refused.
+ * @param limit Most events that may wait for one listener. Beyond it, calls that change state are refused. Let them fit
+ *     kay.memory-limit, at about 170 bytes for a small one: in a full memory, delivery stops.
  */
 @ConfigurationProperties("kay.events")
 record KayBacklogProperties(@DefaultValue("2000000") long limit) {

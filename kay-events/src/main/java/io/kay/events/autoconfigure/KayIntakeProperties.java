@@ -8,8 +8,9 @@ import org.springframework.core.env.Environment;
 /**
  * Settings of the messages from transactions.
  *
- * @param name Whose rows in kay_outgoing this system writes and sends. By default the application's name, a slash and
- *     kay.name. The pods of a cluster need the same one, and other systems on that database another.
+ * @param name Name of this system's rows in kay_outgoing. The pods of a cluster need the same name. Two systems on one
+ *     table need different ones, or both may send a row. If you rename the application, set the old value. Defaults to
+ *     kay.store.application or else spring.application.name, a slash, and kay.name.
  */
 @ConfigurationProperties("kay.events.intake")
 public record KayIntakeProperties(@Nullable String name) {

@@ -9,9 +9,10 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * How listeners get their events.
  *
- * @param linger How long a busy lane waits for a fuller batch, 0 to 10s. An event in an idle lane does not wait.
- * @param idleTransactionTimeout How long the transaction of a listener may make no statement before PostgreSQL ends it,
- *     1s to 1d. The lanes of a frozen pod wait so long. With 0, the database's own setting holds.
+ * @param linger How long a busy lane, one of the queues of a listener, waits for a fuller batch, 0 to 10s. An idle lane
+ *     does not wait.
+ * @param idleTransactionTimeout How long a listener's transaction may make no statement before PostgreSQL ends it, 1s
+ *     to 1d. The events of a frozen pod wait that long. With 0, the database's own setting holds.
  */
 @ConfigurationProperties("kay.events")
 record KayListenerProperties(@DefaultValue("20ms") Duration linger,

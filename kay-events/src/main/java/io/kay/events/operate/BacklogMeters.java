@@ -42,13 +42,13 @@ final class BacklogMeters implements MeterBinder, ApplicationListener<ContextRef
                     continue; // Micrometer warns of a gauge that is registered twice
                 }
                 gauge("kay.events.waiting", look, name, (_, backlog) -> (double) backlog.waiting())
-                        .description("Events, tasks or messages that are not done, in the whole cluster")
+                        .description("Events, tasks or messages that are waiting or running, in the whole cluster")
                         .register(registry);
                 gauge("kay.events.failing", look, name, (_, backlog) -> (double) backlog.failing())
-                        .description("Those that wait after a failed attempt, in the whole cluster")
+                        .description("Waiting work whose last attempt has failed, in the whole cluster")
                         .register(registry);
                 gauge("kay.events.lag", look, name, (known, backlog) -> known.lag(backlog).toMillis() / 1000.0)
-                        .description("Age of the oldest that waits, in the whole cluster")
+                        .description("Age of the oldest waiting work in the whole cluster; 0 if none waits")
                         .baseUnit("seconds")
                         .register(registry);
             }

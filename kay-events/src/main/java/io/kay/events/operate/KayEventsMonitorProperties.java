@@ -10,9 +10,10 @@ import org.springframework.validation.Validator;
 /**
  * How listeners, tasks, schedules and messages from transactions are watched.
  *
- * @param maxLag Age of the oldest waiting event or task above which health is degraded, at least 1s.
+ * @param maxLag Age of the oldest waiting event or task above which health is degraded, at least 1s. Keep it above your
+ *     longest task or schedule.
  * @param grace How long a failure, or work without a listener or bean, may last before health is degraded.
- * @param timeout Maximum time that meters, health and the endpoint wait for their figures, up to 60s.
+ * @param timeout How long meters, health and the endpoint wait for their figures, up to 60s.
  */
 @ConfigurationProperties("kay.events.monitor")
 record KayEventsMonitorProperties(@DefaultValue("5m") Duration maxLag, @DefaultValue("10s") Duration grace,

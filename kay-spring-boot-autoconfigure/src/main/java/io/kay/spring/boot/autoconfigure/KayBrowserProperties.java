@@ -15,25 +15,30 @@ import io.kay.spring.boot.browser.BrowserSettings;
 /**
  * Properties of the gateway for pages of browsers. They validate themselves, as {@link KayProperties} do.
  *
- * @param enabled Whether pages of browsers can join the actor system. Spring MVC needs spring-boot-starter-websocket.
+ * @param enabled Whether pages can join the actor system. Spring MVC needs spring-boot-starter-websocket.
  * @param path Path of the WebSocket, below the context path.
  * @param allowedOrigins Origins of other sites whose pages may connect, such as https://app.example.com.
- * @param requireAuthentication Whether a user must be signed in to connect.
- * @param tickets Whether pages may get tickets by POST to <path>/ticket, for applications without cookies.
- * @param pages Maximum number of pages at a time, up to 8000.
- * @param pagesPerPrincipal Maximum number of pages of one user.
- * @param pagesPerAddress Maximum number of pages from one address whose users are not signed in.
- * @param newPagesPerMinute Maximum number of pages that one user may open in a minute; of an address if nobody is signed in.
- * @param queueLimit Maximum size of what waits for one page, 64KB to 1GB. A page that reads too slowly is closed.
- * @param memory Maximum size of what waits for all pages. Beyond it, the page with most is closed.
- * @param messagesPerSecond Maximum number of messages that a page may send in a second, on average.
- * @param bytesPerSecond Maximum size of what a page may send in a second, on average.
- * @param asks Maximum number of questions of a page that wait for answers.
- * @param helloTimeout Maximum time until a new connection says who it is, up to 1h.
- * @param ping Time of silence after which a page is asked for a sign of life, up to 1h.
- * @param grace Time for which a page may come back after its connection has broken, up to 1m. 0 turns that off.
+ * @param requireAuthentication Whether a user must be signed in to connect. Without Spring Security, the start warns
+ *     until you set it.
+ * @param tickets Whether pages may name their user with a ticket, for applications without cookies. They get it by a
+ *     POST to /ticket below the path.
+ * @param pages Most pages at a time, up to 8000.
+ * @param pagesPerPrincipal Most pages of one user.
+ * @param pagesPerAddress Most pages from one address whose users are not signed in.
+ * @param newPagesPerMinute Most pages that one user may open in a minute, or one address if nobody is signed in.
+ * @param queueLimit How much may wait for one page, 64KB to 1GB. A page that reads too slowly is closed.
+ * @param memory How much may wait for all pages, at least the queue limit. Beyond it, the page furthest behind is
+ *     closed.
+ * @param messagesPerSecond Most messages of one page in a second, on average. Twice as many may come at once.
+ * @param bytesPerSecond Most bytes of one page in a second, on average, 64KB or more.
+ * @param asks Most unanswered questions of one page.
+ * @param helloTimeout How long a new connection may take to say who it is, up to 1h.
+ * @param ping Silence after which server and page ping each other, up to 1h. After twice that time, the connection
+ *     counts as broken.
+ * @param grace How long a page may take to reconnect, 0 to 1m. Meanwhile it counts as a page.
  * @param maxAge Time after which a page must connect again, so that its user is checked.
- * @param sessionCheck Time between two checks whether the HTTP sessions of pages still exist, up to 1h.
+ * @param sessionCheck Time between two checks that the HTTP sessions of pages still exist, up to 1h. Each check reads
+ *     every such session from its store.
  */
 @ConfigurationProperties("kay.browser")
 record KayBrowserProperties(@DefaultValue("false") boolean enabled, @DefaultValue("/kay/browser") String path,

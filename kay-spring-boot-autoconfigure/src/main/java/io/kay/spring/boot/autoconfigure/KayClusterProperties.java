@@ -17,30 +17,32 @@ import io.kay.cluster.Recovery;
 /**
  * Properties of a cluster. They validate themselves, as {@link KayProperties} do.
  *
- * @param enabled Whether this application is one machine of a cluster. Needs kay-cluster.
- * @param name Name of the cluster. Machines of another one are ignored.
- * @param machine Name of this machine, unique in the cluster and the same at each start. Defaults to the host name.
- * @param voters Names of the machines that decide: 1, 3 or 5, the same on all machines. Defaults to this machine alone.
- * @param host Host name or IP address of this machine, at which the others reach it.
- * @param port Port for messages, 1 to 65534. The next port is for membership.
+ * @param enabled Whether this process is part of a cluster. Needs kay-cluster.
+ * @param name Name of the cluster. Processes of another one are ignored.
+ * @param machine Name of this process, unique in the cluster. With voters, it must be the same at each start. Defaults
+ *     to the host name.
+ * @param voters Names of the 1, 3 or 5 machines that decide, the same on all machines. Other machines only follow.
+ *     Defaults to this machine alone.
+ * @param host Host name or IP address at which the others reach this process.
+ * @param port Port for messages, 1 to 65534. With voters, the next port is for membership.
  * @param discovery How this machine finds the others.
- * @param sslBundle SSL bundle that protects all connections between machines. Needed unless the host is a loopback
- *     address.
- * @param insecure Whether connections may do without TLS on a host that is no loopback address.
- * @param directory Directory where this machine keeps what the cluster has agreed. It must survive a restart.
- * @param joinTimeout Maximum time to join the cluster at the start, up to 1d.
- * @param detection Time without a sign of life after which a machine counts as unreachable, 2s to 1d.
- * @param patience How much longer an unreachable machine belongs to the cluster, up to 1d.
+ * @param sslBundle Bundle in spring.ssl.bundle that protects all connections within the cluster. Needed except on
+ *     loopback.
+ * @param insecure Whether hosts other than loopback may connect without TLS.
+ * @param directory Directory of this machine's Raft log. It must survive a restart.
+ * @param joinTimeout Timeout for joining the cluster at the start, up to 1d.
+ * @param detection Time without a heartbeat after which a process counts as unreachable, 2s to 1d.
+ * @param patience How much longer an unreachable process belongs to the cluster, up to 1d.
  * @param failover Whether other machines resume the domains of one that leaves or fails. Needs a kay.snapshot.directory
  *     that all machines share.
- * @param snapshotInterval Time from the end of one snapshot of the whole cluster to the start of the next, up to 1d. With 0,
- *     they are taken only on request. Needs kay.snapshot.directory.
- * @param recovery What goes back to a snapshot when a machine fails: its domain, or the whole cluster. After the whole
- *     cluster went back, all machines must be started again.
- * @param acceptLoss Token from a refused start. With it, the machine starts although state is missing or older than the
- *     cluster knows. It accepts that one loss only.
- * @param domains Number of domains that spread over the machines, 1 to 62. Needed with kay.store.type=jdbc, and fixed
- *     at the first start.
+ * @param snapshotInterval Pause between two snapshots of the whole cluster, up to 1d. With 0, none is scheduled. Needs
+ *     kay.snapshot.directory.
+ * @param recovery What rolls back to a snapshot when a machine fails: its domain, or the whole cluster. The latter
+ *     needs kay.cluster.snapshot-interval, and a restart of all machines afterwards.
+ * @param acceptLoss Tokens from a refused start, separated by commas. Each lets the machine start despite that one loss
+ *     of state.
+ * @param domains Number of domains that spread over the pods, 1 to 62. Needed with kay.store.type=jdbc, and fixed at
+ *     the first start.
  */
 @ConfigurationProperties("kay.cluster")
 record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValue("kay") String name,
@@ -111,9 +113,11 @@ record KayClusterProperties(@DefaultValue("false") boolean enabled, @DefaultValu
      * How a machine finds the others. At most one way can be set. By default, the names of the voters are looked up as host
      * names.
      *
-     * @param seeds Membership addresses of machines, each as host:port. This port is one above kay.cluster.port.
-     * @param dns DNS name that leads to all machines, such as a headless service of Kubernetes.
-     * @param jdbc Whether machines find each other by a table in the application's database.
+     * @param seeds Machines as host:port, with the port after their kay.cluster.port. Defaults to the voters as host
+     *     names.
+     * @param dns DNS name of all machines, such as a headless service of Kubernetes.
+     * @param jdbc Whether machines find each other by a table in the application's database. A silent login or
+     *     statement is given up after 10s; a Hikari pool needs the driver's loginTimeout to survive that.
      */
     record Discovery(@DefaultValue List<String> seeds, @Nullable String dns,
             @DefaultValue("false") boolean jdbc) {

@@ -15,8 +15,8 @@ import io.kay.engine.ActorSystemBuilder;
 /**
  * How callers wait for commits.
  *
- * @param sync When callers are acknowledged: when their commit is on disk (always), or at once (interval), so that a
- *     crash loses the last moments.
+ * @param sync When callers are acknowledged: when their commit is durable (always), or at once (interval), so that a
+ *     crash loses the last moments. Pods refuse the latter.
  * @param interval With sync=interval, the longest time from a change to the beginning of its commit, 1ms to 1h.
  * @param timeout How long a sender waits for its commit before it gets a CommitException. Defaults to
  *     kay.inbox.max-wait, but at least 1s.

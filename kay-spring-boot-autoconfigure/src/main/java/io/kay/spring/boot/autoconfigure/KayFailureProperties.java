@@ -17,11 +17,14 @@ import io.kay.failure.FailurePolicy;
 /**
  * What happens when a handler throws.
  *
- * @param policy What happens when a handler throws, for the actor types without the annotation OnFailure.
- * @param types The policy and keep-order of single actor types, by their names. They override the annotation OnFailure.
- * @param park Message classes that are parked without calling their handlers, such as Report.Render.
+ * @param policy What happens when a handler throws, in types without the annotation OnFailure: panic, or undo, which
+ *     rolls the call back.
+ * @param types Overrides the annotation OnFailure for one type, as in kay.failures.types.Wallet.policy=undo. With
+ *     kay.failures.types.Wallet.keep-order=true, no message overtakes a failed one.
+ * @param park Message classes that are parked without calling their handlers, such as Report.Render. With @ and an id
+ *     behind it, an entry applies to one instance.
  * @param stuck How long one handler call may run before kay halts the process, so that the next start parks its
- *     message. At least 1s, and only with commits. Off unless set.
+ *     message. At least 1s. Needs commits. Defaults to off.
  */
 @ConfigurationProperties(KayFailureProperties.PREFIX)
 record KayFailureProperties(@DefaultValue("panic") FailurePolicy policy, @DefaultValue Map<String, OfType> types,

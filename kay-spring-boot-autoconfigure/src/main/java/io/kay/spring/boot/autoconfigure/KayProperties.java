@@ -27,27 +27,28 @@ import io.kay.engine.ActorSystemBuilder;
  * even without a Bean Validation provider.
  *
  * @param name Name of the system and prefix of its thread names.
- * @param domain Number of this system in the ids it creates, 0 to 8191. Systems that exchange ids need different numbers.
- * @param packages Packages to scan for actor types, instead of the packages of the application.
- * @param workers Number of threads that run actors, 1 to 64. Defaults to one per core.
- * @param partitions Number of partitions of each actor type that does not set its own, a power of two up to 64.
- *     Defaults to the smallest number that gives every worker a partition.
- * @param turnMessages Number of messages after which a turn ends and the worker runs another partition, 1 to 1048576.
+ * @param domain Number of this system in its ids, 0 to 8191. Systems that exchange ids need different numbers. A
+ *     cluster ignores it.
+ * @param packages Packages to scan for actor types. Defaults to those of the application.
+ * @param workers Threads that run handlers in each domain, 1 to 64. Defaults to the cores, which the domains of a pod
+ *     divide.
+ * @param partitions Partitions of each actor type that does not set its own, a power of two up to 64. Defaults to the
+ *     fewest that give each worker one.
+ * @param turnMessages Messages after which a turn ends and another partition runs, 1 to 1048576.
  * @param blockSize Size of the blocks that carry messages, 1KB to 1MB.
- * @param memoryLimit Memory outside the heap for instances, messages and copies for snapshots, 1MB or more. Defaults to
- *     what the machine or container has beside the maximum heap and the JVM itself.
+ * @param memoryLimit Memory outside the heap for instances, messages and copies for snapshots, 1MB or more. On a pod,
+ *     all domains share it. Defaults to what the machine or container has beside the heap and the JVM.
  * @param inbox Messages waiting to be handled.
  * @param ask Questions.
- * @param slowHandler Duration after which a call of a handler, or of a continuation on a worker, is reported as slow.
- *     Set to 0 to disable.
+ * @param slowHandler Time after which a handler, or a continuation on a worker, is reported as slow. With 0, none is.
  * @param panic What happens when a handler throws.
  * @param shutdown Shutdown of the application.
  * @param snapshot State that survives the end of the process.
  * @param journal External messages since the last snapshot.
- * @param machine Number of this system in the ids it creates, 0 to 16382. Above 8191 it excludes pages and a cluster.
- * @param maxMessageSize Maximum encoded size of a message from an external sender, 1KB to 64MB.
- * @param maxBodySize Maximum size of a request body that Spring MVC reads into the heap, 1KB or more. Defaults to 1/32 of
- *     the maximum heap for bodies with messages or addresses, and to 1/4 for others.
+ * @param machine Number of this system in its ids, 0 to 16382. Above 8191 it excludes pages and a cluster.
+ * @param maxMessageSize Largest encoded message of an external sender, 1KB to 64MB.
+ * @param maxBodySize Largest request body that Spring MVC reads into the heap, 1KB or more. Defaults to 1/32 of the
+ *     heap for bodies with messages or addresses, and 1/4 for others.
  * @param commits Changed state since the last snapshot.
  * @param store Where commits and snapshots are kept.
  */
@@ -206,10 +207,10 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     /**
      * Messages waiting to be handled.
      *
-     * @param limit Inbox size of one partition at which external senders start to block, 1KB or more.
-     * @param totalLimit Total size of all inboxes at which external senders start to block, 1KB or more. Defaults to a
-     *     quarter of the memory limit, which is also the maximum.
-     * @param maxWait Maximum time an external sender blocks at a full inbox before it fails. Set to 0 to fail at once.
+     * @param limit Size of one partition's inbox at which external senders block, 1KB or more.
+     * @param totalLimit Size of all inboxes together at which external senders block, 1KB or more. Defaults to its
+     *     maximum, a quarter of kay.memory-limit.
+     * @param maxWait How long a sender blocks at a full inbox before an InboxFullException. With 0, it fails at once.
      */
     public record Inbox(@DefaultValue("256MB") DataSize limit, @Nullable DataSize totalLimit,
             @DefaultValue("10s") Duration maxWait) {}
@@ -217,17 +218,17 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     /**
      * Questions.
      *
-     * @param timeout Maximum time to wait for an answer, unless the ask sets its own timeout.
+     * @param timeout Timeout of an ask that does not set its own.
      */
     public record Ask(@DefaultValue("5s") Duration timeout) {}
 
     /**
      * What happens when a handler throws.
      *
-     * @param scope What a panic pauses. Essential messages are handled nevertheless.
-     * @param types Panic scopes of single actor types, by name. Case and separators do not matter.
-     * @param healthScope Smallest scope of an unresolved panic that takes the health down. By default, a panic of one
-     *     instance only adds a detail.
+     * @param scope What a panic pauses: the system, the type or the instance. Essential messages are still handled.
+     * @param types Scopes of single actor types, as in kay.panic.types.Wallet=instance. Case and separators do not
+     *     matter.
+     * @param healthScope Smallest scope of an unresolved panic that takes the health down: system, type or instance.
      */
     public record Panic(@DefaultValue("system") PanicScope scope, @DefaultValue Map<String, PanicScope> types,
             @DefaultValue("type") PanicScope healthScope) {}
@@ -235,7 +236,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     /**
      * Shutdown of the application.
      *
-     * @param drainTimeout Maximum time to drain inboxes at shutdown. Keep it below
+     * @param drainTimeout How long a shutdown goes on handling queued messages. Keep it below
      *     spring.lifecycle.timeout-per-shutdown-phase.
      */
     public record Shutdown(@DefaultValue("20s") Duration drainTimeout) {}
@@ -243,19 +244,21 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     /**
      * State that survives the end of the process.
      *
-     * @param directory Directory of the snapshots. Without it, no state survives.
-     * @param interval Time from the end of one snapshot to the start of the next. Set to 0 to take snapshots only on
-     *     request.
-     * @param keep Number of snapshots to keep.
-     * @param onShutdown Whether to take a last snapshot when the application stops.
-     * @param verify When to verify the checksums of the restored snapshot, at the start or in the background.
-     * @param patience Maximum time a snapshot waits for running handlers to return. Other handlers keep running, except in
-     *     the last second.
-     * @param maxAge Age above which the last snapshot takes the health down. Defaults to three intervals, but at least
-     *     a minute.
-     * @param dryRun Whether to report what would happen to the state in the newest snapshot, instead of starting.
-     * @param discardTypes Names of removed actor types whose instances in a snapshot are discarded.
-     * @param discardMessages Names of changed or removed message classes whose stored messages are discarded.
+     * @param directory Directory of the snapshots, commits and journal, for one system at a time. Without it or
+     *     PostgreSQL, no state survives.
+     * @param interval Pause between two snapshots. With 0, none is scheduled.
+     * @param keep How many snapshots a directory keeps; they share unchanged data. A domain of a cluster keeps one more
+     *     when it stops.
+     * @param onShutdown Whether a shutdown takes a last snapshot.
+     * @param verify When the checksums of a restored snapshot are verified: at the start or, without commits, in the
+     *     background.
+     * @param patience How long a snapshot waits for running handlers to return, up to 1d. Other handlers keep running,
+     *     except in the last second.
+     * @param maxAge Age above which the last snapshot takes the health down. Defaults to three intervals, if set, but
+     *     at least a minute.
+     * @param dryRun Whether to report what a start would do to the stored state, instead of starting.
+     * @param discardTypes Removed actor types whose stored instances are discarded. Case and separators do not matter.
+     * @param discardMessages Changed or removed message classes whose stored messages are discarded.
      */
     public record Snapshot(@Nullable Path directory, @DefaultValue("0s") Duration interval,
             @DefaultValue("2") int keep, @DefaultValue("true") boolean onShutdown,
@@ -303,11 +306,11 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     /**
      * External messages since the last snapshot.
      *
-     * @param enabled Whether to keep a journal of external messages.
-     * @param sync When to fsync a message: before it is acknowledged (always), within an interval after that
-     *     (interval), or whenever the operating system does (off).
-     * @param interval Time between fsyncs if sync is interval, up to 1h.
-     * @param fileSize Size of one journal file, 64KB to 1GB.
+     * @param enabled Whether to journal the external messages since the last snapshot. Needs kay.snapshot.directory.
+     * @param sync When a message is flushed to disk: before it is acknowledged (always), soon after that (interval), or
+     *     when the operating system decides (off).
+     * @param interval Time between two flushes with sync=interval, up to 1h.
+     * @param fileSize Size of one journal file, 64KB to 1GB. A larger message gets a larger file.
      */
     public record Journal(@DefaultValue("false") boolean enabled, @DefaultValue("always") JournalSync sync,
             @DefaultValue("100ms") Duration interval, @DefaultValue("16MB") DataSize fileSize) {}
@@ -315,8 +318,8 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     /**
      * Changed state since the last snapshot.
      *
-     * @param enabled Whether to log changed state, and hold back acknowledgements and answers until it is on disk.
-     *     Needs a snapshot directory or a database, and excludes the journal.
+     * @param enabled Whether acknowledgements and answers wait until changed state is durable. Needs
+     *     kay.snapshot.directory or PostgreSQL. Excludes the journal and kay.cluster.recovery=cluster.
      */
     public record Commits(@DefaultValue("false") boolean enabled) {}
 
@@ -324,11 +327,12 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
      * Where commits and snapshots are kept.
      *
      * @param type Where state is kept: in the snapshot directory, or in PostgreSQL (jdbc), which needs commits.
-     * @param application Name under which the database keeps the state. Defaults to spring.application.name, else to
+     * @param application Name under which the database keeps the state. Defaults to spring.application.name, else
      *     kay.name.
-     * @param cache Directory for local copies of what the database has. It may be wiped. Defaults to temporary files.
-     * @param importFrom Snapshot directory that is copied into an unused database before the start.
-     * @param exportTo Empty directory to which the state in the database is written, instead of starting.
+     * @param cache Directory for local copies of the state. It may be wiped, or shared by processes. Defaults to
+     *     temporary files.
+     * @param importFrom Snapshot directory that the start copies into an unused database.
+     * @param exportTo Empty directory to which the state is exported, instead of starting.
      * @param jdbc The database.
      */
     public record Store(@DefaultValue("directory") Type type, @Nullable String application, @Nullable Path cache,
@@ -352,10 +356,11 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         /**
          * The database.
          *
-         * @param schema Schema of kay's tables. Defaults to the current schema of a connection.
-         * @param initializeSchema Whether to create the schema and kay's tables if they are missing.
+         * @param schema Schema of kay's tables, one for each application. Case matters. Defaults to the one found along
+         *     the search path.
+         * @param initializeSchema Whether to create a missing schema and kay's tables.
          * @param dataSource Name of the DataSource bean. Defaults to the only or primary one.
-         * @param timeout Time for which the database may be away before calls are refused, up to 1h.
+         * @param timeout How long the database may be away before calls, or a start, are refused, up to 1h.
          */
         public record Jdbc(@Nullable String schema, @DefaultValue("true") boolean initializeSchema,
                 @Nullable String dataSource, @DefaultValue("10s") Duration timeout) {}

@@ -15,7 +15,8 @@ import io.kay.engine.ActorSystemBuilder;
  * How a start treats stored values that a new version of the application has no place for.
  *
  * @param discardFields Removed fields whose values may be dropped although others are added, such as Wallet.balance.
- * @param keepBeforeUpgrade How long the state from before a start that drops values is kept. With 0, none is kept.
+ * @param keepBeforeUpgrade How long the state from before a start that drops values is kept, 1s to 3650d. With 0, none
+ *     is kept.
  */
 @ConfigurationProperties(KayUpgradeProperties.PREFIX)
 record KayUpgradeProperties(@DefaultValue Set<String> discardFields, @DefaultValue("7d") Duration keepBeforeUpgrade) {

@@ -20,16 +20,16 @@ import io.kay.spring.boot.metrics.MeteredSystems.Total;
 record CommitMeters(Inspector inspector, MeteredSystems systems, MeterRegistry registry) {
 
     void register() {
-        timer("kay.commits.flushes", "Commits written and flushed", view -> view.log().commits(),
-                view -> view.log().flushTime());
-        timer("kay.commits.pauses", "Time that commits stopped all handlers", view -> view.log().commits(),
+        timer("kay.commits.flushes", "Commits written and flushed, to the disk or the database",
+                view -> view.log().commits(), view -> view.log().flushTime());
+        timer("kay.commits.pauses", "Pauses of all handlers, one for each commit", view -> view.log().commits(),
                 view -> view.log().pauseTime());
         counter("kay.commits.written", "Bytes of all commits", BaseUnits.BYTES, view -> view.log().written());
         gauge("kay.commits.bytes", "Bytes of the commits that a restart would read", BaseUnits.BYTES,
                 view -> view.log().logBytes());
         counter("kay.commits.failures", "Failed attempts to commit", null, view -> view.log().failures());
-        timer("kay.commits.gate.waits", "Time that outputs waited for their commit", view -> view.gate().released(),
-                view -> view.gate().waited());
+        timer("kay.commits.gate.waits", "Waits of outputs, such as answers, for their commit",
+                view -> view.gate().released(), view -> view.gate().waited());
         gauge("kay.commits.gate.waiting", "Outputs that wait for their commit", null, view -> view.gate().waiting());
         counter("kay.commits.gate.failures", "Outputs whose commit did not come in time", null,
                 view -> view.gate().failed());

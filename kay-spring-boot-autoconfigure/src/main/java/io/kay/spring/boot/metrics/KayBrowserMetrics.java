@@ -39,8 +39,8 @@ public final class KayBrowserMetrics implements MeterBinder {
                 BrowserTraffic::messagesSent, BrowserTraffic::messagesReceived, registry);
         directed("kay.browser.bytes", "Size of the messages", BaseUnits.BYTES, BrowserTraffic::bytesSent,
                 BrowserTraffic::bytesReceived, registry);
-        counter("kay.browser.replaced", "Messages to pages that newer ones replaced", BrowserTraffic::replaced)
-                .register(registry);
+        counter("kay.browser.replaced", "Waiting @Latest messages that newer ones replaced; many mean slow pages",
+                BrowserTraffic::replaced).register(registry);
         counter("kay.browser.panics", "Actors in pages that failed, as the pages say", BrowserTraffic::panics)
                 .register(registry);
         gateway.traffic()

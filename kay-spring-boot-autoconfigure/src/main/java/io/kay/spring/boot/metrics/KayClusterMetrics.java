@@ -47,17 +47,17 @@ public final class KayClusterMetrics implements MeterBinder {
 
     private void register(MeterRegistry registry) {
         Gauge.builder("kay.cluster.machines", clustered, all -> all.cluster().machines().size())
-                .description("Machines that belong to the cluster")
+                .description("Pods or machines that belong to the cluster")
                 .register(registry);
         Gauge.builder("kay.cluster.domains", clustered, all -> all.systems().size())
-                .description("Domains that this machine runs")
+                .description("Domains that this process runs")
                 .register(registry);
         Gauge.builder("kay.cluster.domains.unavailable", clustered,
                 all -> all.cluster().domains().stream().filter(domain -> !domain.isRunning()).count())
-                .description("Domains that no machine runs")
+                .description("Domains that run nowhere")
                 .register(registry);
         Gauge.builder("kay.cluster.majority", clustered, all -> all.cluster().leader().isPresent() ? 1 : 0)
-                .description("1 while a majority of the voters is connected, else 0")
+                .description("1 while a majority of the voters is connected, or a pod's heartbeats reach the database")
                 .register(registry);
         TimeGauge.builder("kay.cluster.snapshot.age", clustered, TimeUnit.MILLISECONDS, KayClusterMetrics::snapshotAge)
                 .description("Age of the newest snapshot of the whole cluster")
@@ -104,17 +104,17 @@ public final class KayClusterMetrics implements MeterBinder {
         List<Meter> register() {
             return List.of(
                     Gauge.builder("kay.link.connected", clustered, value(link -> link.connected() ? 1 : 0))
-                            .description("1 while the machines are connected, else 0")
+                            .description("1 while the peer is connected, else 0")
                             .tag("peer", name)
                             .register(registry),
                     Gauge.builder("kay.link.unconfirmed", clustered, value(LinkView::unconfirmedBytes))
-                            .description("Size of the messages that the other machine has not confirmed")
+                            .description("Size of the messages that the peer has not confirmed")
                             .baseUnit(BaseUnits.BYTES)
                             .tag("peer", name)
                             .register(registry),
                     TimeGauge.builder("kay.link.round.trip", clustered, TimeUnit.NANOSECONDS,
                             value(LinkView::roundTripNanos))
-                            .description("Time to the other machine and back")
+                            .description("Time to the peer and back")
                             .tag("peer", name)
                             .register(registry),
                     counter("kay.link.sent", "Bytes sent, before encryption", BaseUnits.BYTES, LinkView::bytesSent),

@@ -28,6 +28,9 @@ public final class KayMetrics implements MeterBinder {
 
     /** Used instead of the name of an actor type. */
     private static final String NOBODY = "nobody";
+    /** A registry may show only one description for a name. */
+    private static final String DEAD =
+            "Messages without a live recipient; the type is \"nobody\" if the id belongs to no actor type";
 
     private final Inspector inspector;
     private final boolean stored;
@@ -77,7 +80,7 @@ public final class KayMetrics implements MeterBinder {
     public void bindTo(MeterRegistry registry) {
         Total toNobody = systems.total(one -> one.system().deadToNobody());
         FunctionCounter.builder("kay.messages.dead", inspector, _ -> toNobody.get())
-                .description("Messages to ids that belong to no actor type of this system")
+                .description(DEAD)
                 .tag("type", NOBODY)
                 .register(registry);
         for (TypeView type : inspector.types()) {
@@ -86,7 +89,7 @@ public final class KayMetrics implements MeterBinder {
             }
         }
         Gauge.builder("kay.timers", inspector, _ -> systems.each(Inspector::timerCount).sum())
-                .description("Timers that are set, with and without names")
+                .description("Timers that are set; alarms count as state instead")
                 .register(registry);
         Gauge.builder("kay.timers.bytes", inspector, _ -> systems.each(Inspector::timerBytes).sum())
                 .description("Off-heap memory of timers")
@@ -112,34 +115,36 @@ public final class KayMetrics implements MeterBinder {
 
         void register() {
             gauge("kay.instances", "Live instances", Counters::instances).register(registry);
-            gauge("kay.inbox.messages", "Queued messages; a broadcast counts once per partition",
+            gauge("kay.inbox.messages",
+                    "Queued messages, also for paused or unborn instances; a broadcast counts once per partition",
                     Counters::inboxMessages).register(registry);
             gauge("kay.inbox.bytes", "Size of the queued messages", Counters::inboxBytes)
                     .baseUnit(BaseUnits.BYTES)
                     .register(registry);
-            gauge("kay.store.bytes", "Off-heap memory of the state of instances", Counters::storeBytes)
+            gauge("kay.store.bytes", "Off-heap memory of instances and their indexes", Counters::storeBytes)
                     .baseUnit(BaseUnits.BYTES)
                     .register(registry);
             TimeGauge.builder("kay.inbox.oldest.message.age", inspector, TimeUnit.NANOSECONDS,
                     _ -> systems.each(one -> counters(one).oldestMessageAge().toNanos()).max().orElse(0))
-                    .description("Age of the oldest queued message")
+                    .description("Age of the oldest queued message; after a restart it counts from the start, or from"
+                            + " the panic of a paused recipient")
                     .tag("type", type)
                     .register(registry);
             counter("kay.messages.handled", "Handled messages; a broadcast counts once per instance",
                     Counters::handled);
-            counter("kay.messages.dead", "Messages without a live recipient", Counters::dead);
+            counter("kay.messages.dead", DEAD, Counters::dead);
             counter("kay.messages.rejected", "External messages rejected because the inbox was full",
                     Counters::rejected);
             counter("kay.births.refused", "Births refused by their handlers", Counters::refusedBirths);
             counter("kay.panics", "Handlers that threw", Counters::panics);
             Total failures = systems.total(one -> one.failures(type));
             FunctionCounter.builder("kay.failures", inspector, _ -> failures.get())
-                    .description("Calls that have failed and are undone")
+                    .description("Calls that failed and were undone, without refusals that reach their asker")
                     .tag("type", type)
                     .register(registry);
             Total slow = systems.total(one -> one.slowCalls(type));
             FunctionCounter.builder("kay.handlers.slow", inspector, _ -> slow.get())
-                    .description("Calls of handlers and continuations that have exceeded kay.slow-handler")
+                    .description("Calls of handlers and continuations that exceeded kay.slow-handler")
                     .tag("type", type)
                     .register(registry);
             Gauge.builder("kay.handlers.slow.active", inspector, _ -> systems.each(this::slowCalls).sum())
@@ -167,7 +172,7 @@ public final class KayMetrics implements MeterBinder {
                     .register(registry);
             Gauge.builder("kay.index.ready", inspector,
                     _ -> ofIndex(field, index -> index.ready() ? 1 : 0).min().orElse(1))
-                    .description("1 if queries can use an index, 0 while they scan some of its instances")
+                    .description("1 if queries can use an index, 0 while it is being built or has no memory")
                     .tags("type", type, "field", field)
                     .register(registry);
         }

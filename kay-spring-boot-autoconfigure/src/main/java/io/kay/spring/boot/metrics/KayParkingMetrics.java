@@ -47,7 +47,8 @@ public final class KayParkingMetrics implements MeterBinder {
                 .forEach(type -> Gauge
                         .builder("kay.messages.parked", own,
                                 _ -> lots().mapToLong(lot -> lot.counts().getOrDefault(type, 0L)).sum())
-                        .description("Messages that could not be handled, and wait for a retry or a drop")
+                        .description("Parked messages, which wait for a retry or a drop;"
+                                + " absent where none can be parked")
                         .tag("type", type)
                         .register(registry));
     }

@@ -90,15 +90,15 @@ public final class KayMetricsAutoConfiguration {
         MeterBinder kayMemoryMetrics(ClusteredSystem clustered) {
             return registry -> clustered.whenJoined(() -> { // reading a gauge would make a pod join
                 Gauge.builder("kay.memory.limit", clustered, all -> all.system().machineMemoryLimit())
-                        .description("Off-heap memory that all domains and links of this machine may take")
+                        .description("Off-heap memory that this process's domains and links may take")
                         .baseUnit(BaseUnits.BYTES)
                         .register(registry);
                 Gauge.builder("kay.memory.used", clustered, all -> all.system().machineMemoryBytes())
-                        .description("Off-heap memory that all domains and links of this machine have taken")
+                        .description("Off-heap memory that this process's domains and links have taken")
                         .baseUnit(BaseUnits.BYTES)
                         .register(registry);
                 Gauge.builder("kay.cluster.pods.missing", clustered, all -> all.table().missingPods())
-                        .description("Further pods that the domains need which fit nowhere")
+                        .description("Further pods needed for the domains that fit nowhere")
                         .register(registry);
             });
         }

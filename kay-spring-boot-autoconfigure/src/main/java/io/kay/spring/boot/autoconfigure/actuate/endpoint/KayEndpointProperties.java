@@ -14,10 +14,9 @@ import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
 /**
  * Properties of {@link KayEndpoint}.
  *
- * @param showValues When to show unsanitized values.
- * @param roles Roles used to determine whether a user is authorized to be shown unsanitized values. When empty, all
- *     authenticated users are authorized.
- * @param timeout Maximum time a request waits for the state of instances, up to 60s.
+ * @param showValues When values of state and messages are shown: never, always or when-authorized.
+ * @param roles Roles that see values with when-authorized. Without any, every authenticated user does.
+ * @param timeout How long a request waits for the workers, up to 60s.
  */
 @ConfigurationProperties("management.endpoint.kay")
 public record KayEndpointProperties(@DefaultValue("never") Show showValues, @DefaultValue Set<String> roles,

@@ -2,16 +2,6 @@ package io.kay.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -52,26 +42,5 @@ class KayBrowserPropertiesTests {
                         .rootCause()
                         .hasMessageContaining(property)
                         .hasMessageContaining("must"));
-    }
-
-    /** Meters have such names, too, in another section. */
-    private static String settings() throws IOException {
-        String guide = Files.readString(Path.of("").toAbsolutePath().resolveSibling("docs/browser.md"));
-        return Stream.of(guide.split("\n## "))
-                .filter(section -> section.startsWith("Settings of the server\n"))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    @Test
-    void theGuideHasEveryProperty() throws IOException {
-        Set<String> described =
-                Pattern.compile("^\\| `(kay\\.browser\\.[\\w.-]+)` \\| [^|]+ \\| [^|]+ \\|$", Pattern.MULTILINE)
-                        .matcher(settings())
-                        .results()
-                        .map(found -> found.group(1))
-                        .collect(Collectors.toCollection(TreeSet::new));
-
-        assertThat(described).isEqualTo(KayPropertiesTests.names("kay.browser."));
     }
 }

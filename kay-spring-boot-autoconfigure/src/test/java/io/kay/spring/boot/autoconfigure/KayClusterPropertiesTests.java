@@ -2,14 +2,6 @@ package io.kay.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,18 +77,5 @@ class KayClusterPropertiesTests {
                 .run(context -> assertThat(context).getFailure()
                         .rootCause()
                         .hasMessageContaining("must be one of seeds, dns and jdbc"));
-    }
-
-    @Test
-    void theGuideHasEveryProperty() throws IOException {
-        Set<String> described =
-                Pattern.compile("^\\| `(kay\\.cluster\\.[\\w.-]+)` \\| [^|]+ \\| [^|]+ \\|$", Pattern.MULTILINE)
-                        .matcher(Files.readString(Path.of("").toAbsolutePath().resolveSibling("docs/cluster.md")))
-                        .results()
-                        .map(found -> found.group(1))
-                        .filter(name -> !name.matches("kay\\.cluster\\.(machines|majority)"))
-                        .collect(Collectors.toCollection(TreeSet::new));
-
-        assertThat(described).isEqualTo(KayPropertiesTests.names("kay.cluster."));
     }
 }

@@ -147,7 +147,7 @@ class KayPropertiesTests {
     }
 
     /** The names of all properties with a prefix. */
-    static Set<String> names(String prefix) throws IOException {
+    private static Set<String> names(String prefix) throws IOException {
         return metadata().get("properties")
                 .valueStream()
                 .map(property -> property.get("name").asString())
@@ -173,7 +173,7 @@ class KayPropertiesTests {
                     .matches("[A-Z].*\\.");
             assertThat(property.path("type").asString("")).isNotEmpty();
         }
-        names.removeAll(names("kay.browser.")); // the guide for pages has them
+        names.removeAll(names("kay.browser.")); // the generated reference has them
         assertThat(names).containsExactly("kay.ask.timeout", "kay.block-size", "kay.cluster.accept-loss",
                 "kay.cluster.detection",
                 "kay.cluster.directory", "kay.cluster.discovery.dns", "kay.cluster.discovery.jdbc",

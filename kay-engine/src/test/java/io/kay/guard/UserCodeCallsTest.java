@@ -29,7 +29,7 @@ import io.kay.test.ActorTestKit;
 /**
  * Knows every place where kay calls an object that a user may have made. The list beside this test names each of them and
  * says whose code that is; a new one fails the test until somebody has thought about what happens if it misbehaves, and
- * added it here and to docs/user-code.md.
+ * added it here and to docs/reference/failures.md.
  */
 class UserCodeCallsTest {
 

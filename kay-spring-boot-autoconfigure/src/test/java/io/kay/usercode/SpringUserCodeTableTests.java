@@ -59,12 +59,12 @@ import io.kay.usercode.Patient.End;
 import io.kay.usercode.Patient.Fall;
 import io.kay.usercode.Patient.Sum;
 
-/** Makes happen what the second table in docs/user-code.md says, cell by cell. */
+/** Makes happen what the second table in docs/reference/failures.md says, cell by cell. */
 @ExtendWith(OutputCaptureExtension.class)
 class SpringUserCodeTableTests {
 
     private static final Path DOCUMENT = Stream.of("..", ".")
-            .map(folder -> Path.of(folder, "docs", "user-code.md"))
+            .map(folder -> Path.of(folder, "docs", "reference", "failures.md"))
             .filter(Files::exists)
             .findFirst()
             .orElseThrow();

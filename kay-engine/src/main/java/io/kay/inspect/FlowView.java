@@ -12,6 +12,10 @@ import io.kay.sample.Second;
 /**
  * Who has sent what to whom.
  *
+ * <p>Light traffic is counted exactly. Of heavy traffic between a sender and a partition, as little as one block of
+ * messages in 64 is counted, so a rare message within it can be missed. A broadcast or collect counts once for each
+ * type or other domain that it reaches. Answers to outside code, and to a collect within a domain, are left out.
+ *
  * @param covered the time that was sampled, up to now
  * @param edges the busiest first
  */

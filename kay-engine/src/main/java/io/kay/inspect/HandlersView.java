@@ -15,6 +15,10 @@ import io.kay.sample.Second;
 /**
  * How often handlers were called, and how long they took.
  *
+ * <p>In each second and partition, the first 256 calls of a handler are timed one by one. After that, as little as one
+ * batch in 64 is timed and divided by its calls, as is each slice of a broadcast. So a single slow call of a busy
+ * handler can be missed, or look shorter.
+ *
  * @param covered the time that was sampled, up to now
  * @param handlers the one with the most time first
  */

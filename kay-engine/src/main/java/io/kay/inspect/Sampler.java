@@ -22,6 +22,10 @@ import io.kay.turn.Watch;
 /**
  * The views of one domain that need samples. A call starts the sampling, so the first finds no figures yet. All callers
  * share the samples; they are dropped a minute after the last call or watch. Any thread.
+ *
+ * <p>The actuator endpoint serves these views as JSON, with the unit in the name of each duration. It adds rates per
+ * second, the {@code share} of all workers' time, and to an edge of the flow the age of the oldest message that waits
+ * for the recipient's type. It masks keys and values as it masks state, and gives no counts for a masked alarm.
  */
 public final class Sampler {
 

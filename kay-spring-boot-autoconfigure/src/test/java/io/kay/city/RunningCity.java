@@ -23,7 +23,7 @@ import io.kay.Actors;
 /** The city as a web application on a port of its own. */
 public final class RunningCity implements AutoCloseable {
 
-    /** Else a client that leaves can break the next request; see "Streams" in docs/endpoint.md. */
+    /** Else a client that leaves can break the next request; see "Streams" in docs/reference/endpoint.md. */
     public static final String WEBFLUX_ON_TOMCAT = "server.tomcat.processor-cache=0";
 
     private static final JsonMapper mapper = JsonMapper.builder().build();

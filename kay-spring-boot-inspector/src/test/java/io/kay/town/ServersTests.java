@@ -30,7 +30,9 @@ import io.kay.fixtures.Tier;
 @FromTier(Tier.SOAK)
 class ServersTests extends InBrowser {
 
-    /** With Tomcat's cache a page that leaves can break the next request; see "Streams" in docs/endpoint.md. */
+    /**
+     * With Tomcat's cache a page that leaves can break the next request; see "Streams" in docs/reference/endpoint.md.
+     */
     private static final String WEBFLUX = "spring.main.web-application-type=reactive server.tomcat.processor-cache=0 ";
     private static final String OWN_PORT = "management.server.port=0 management.server.address=127.0.0.1 ";
     private static final String USER = "spring.security.user.name=ann spring.security.user.password=secret"

@@ -25,8 +25,8 @@ import io.kay.events.runtime.Operated.Repair;
 import io.kay.spring.boot.autoconfigure.actuate.endpoint.KayEndpointProperties;
 
 /**
- * All backlogs at {@code /actuator/kayevents}, and one at {@code /listener/mail} below it, where a POST repairs it.
- * {@code /groups} has the failures by cause, and a POST to {@code /groups/{id}/{seen}} repairs one group.
+ * Shows and repairs backlogs at {@code /actuator/kayevents}. A paragraph that begins with a method and a path is a row
+ * of {@code docs/reference/routes.md}.
  */
 @WebEndpoint(id = KayEventsEndpoint.ID, defaultAccess = Access.READ_ONLY)
 class KayEventsEndpoint {
@@ -61,6 +61,7 @@ class KayEventsEndpoint {
         this.sanitizer = sanitizer;
     }
 
+    /** {@code GET kayevents}: Lists all backlogs, and under {@code unanswered} each kind whose figures are unknown. */
     @ReadOperation
     All all(SecurityContext user) {
         List<One> backlogs = new ArrayList<>();
@@ -75,6 +76,17 @@ class KayEventsEndpoint {
         return new All(backlogs, unanswered);
     }
 
+    /**
+     * {@code GET kayevents/{kind}/{name}}: Shows one backlog with up to 20 failures. The kinds are {@code listener},
+     * {@code task}, {@code schedule} and {@code intake}, whose only name is {@code transactions}.
+     *
+     * <p>{@code GET kayevents/groups}: Groups the failures by cause.
+     *
+     * <p>A backlog is {@code gone} if this version of the application has no such name. A failure is {@code stuck}
+     * unless kay will give up on it by itself, as on a task with attempts left. Its {@code reason} may quote data, so
+     * it is masked as the values of the endpoint {@code kay} are, under a key such as
+     * {@code mail.failure.exceptionMessage}. Of the intake, only the 20 listed rows are grouped.
+     */
     @ReadOperation
     WebEndpointResponse<OperationResponseBody> one(SecurityContext user,
             @Selector(match = Match.ALL_REMAINING) String[] path) {
@@ -89,6 +101,18 @@ class KayEventsEndpoint {
         });
     }
 
+    /**
+     * {@code POST kayevents/{kind}/{name}}: {@code retry} tries the failure {@code id} at once, and {@code skip} drops
+     * it for good. {@code accept} lets a listener go on whose position has {@code diverged}. {@code skip-all} takes no
+     * id, and drops all that waits.
+     *
+     * <p>{@code POST kayevents/groups/{id}/{seen}}: Applies {@code retry} or {@code skip} to up to 100,000 failures of
+     * a group.
+     *
+     * <p>Status 200 means that the repair is committed. The repair of a group leaves out what began to fail later, by
+     * the pods' clocks, and answers 409 if it finds more than was seen. A task that fails its last attempt is given up,
+     * and not counted in {@code failedAgain}.
+     */
     @WriteOperation
     WebEndpointResponse<OperationResponseBody> repair(SecurityContext user,
             @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String action, @Nullable String id) {

@@ -18,7 +18,14 @@ import org.springframework.web.socket.server.support.WebSocketHttpRequestHandler
 
 import io.kay.gateway.HandshakeCheck;
 
-/** Lets Spring MVC accept the sockets of pages at one path. */
+/**
+ * Lets Spring MVC accept the sockets of pages at one path.
+ *
+ * <p>{@code GET /kay/browser}: Opens the WebSocket of a page, if {@code kay.browser.enabled} is set.
+ *
+ * <p>{@code POST /kay/browser/ticket}: Gives a signed-in user a ticket for that socket, if {@code kay.browser.tickets}
+ * is set.
+ */
 public final class BrowserWebSocketMapping extends WebSocketHandlerMapping {
 
     /** Before the mappings of controllers and static resources. */

@@ -20,7 +20,14 @@ import org.springframework.http.HttpStatus;
 import io.kay.spring.boot.actuate.upload.Importer;
 import io.kay.spring.boot.actuate.upload.Importer.Ending;
 
-/** The routes {@code imports} and {@code types/{type}/import}: who may post a file, and how much. Any thread. */
+/**
+ * The routes {@code imports} and {@code types/{type}/import}: who may post a file, and how much. Any thread.
+ *
+ * <p>{@code GET kay/imports}: Lists the births that can be imported, with their columns.
+ *
+ * <p>{@code POST kay/types/{type}/import}: Imports the body, if {@code management.endpoint.kay.import.enabled} is set.
+ * The options are those of {@code Import}, as in {@code separator=semicolon&rename=Cost=price}.
+ */
 final class ImportRoutes {
 
     /** What can be imported. */

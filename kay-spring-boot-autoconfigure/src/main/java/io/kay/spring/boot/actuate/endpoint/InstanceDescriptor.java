@@ -8,6 +8,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * One instance.
  *
+ * <p>An alarm reads as its due time or {@code not set}, and an answer handle like {@code Answer[ask 17]}. A masked
+ * value reads {@code ******}, and so does a map with masked keys.
+ *
  * @param state its state by accessor name, each value sanitized; nested records are JSON objects
  */
 public record InstanceDescriptor(String id, Map<String, @Nullable Object> state) implements OperationResponseBody {}

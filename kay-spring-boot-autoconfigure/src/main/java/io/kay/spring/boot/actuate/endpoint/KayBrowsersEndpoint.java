@@ -15,8 +15,8 @@ import io.kay.spring.boot.browser.BrowserSessions.BrowserPermission;
 import io.kay.spring.boot.browser.BrowserSessions.BrowserSession;
 
 /**
- * The pages of browsers that take part in the actor system, at {@code /actuator/kaybrowsers}. DELETE below it, with the
- * domain of a page, closes that page. It names users and their addresses, so nobody has access by default.
+ * The pages of browsers that take part in the actor system, at {@code /actuator/kaybrowsers}. It names users and their
+ * addresses, so nobody has access by default.
  */
 @WebEndpoint(id = "kaybrowsers", defaultAccess = Access.NONE)
 public class KayBrowsersEndpoint {
@@ -41,14 +41,21 @@ public class KayBrowsersEndpoint {
     public record BrowsersDescriptor(List<BrowserSession> pages, List<BrowserPermission> permissions)
             implements OperationResponseBody {}
 
-    /** {@return all pages, and what pages may do} */
+    /**
+     * {@return all pages, and what pages may do}
+     *
+     * <p>{@code GET kaybrowsers}: Lists the connected pages with their users and addresses, and the messages that pages
+     * may send.
+     */
     @ReadOperation
     public BrowsersDescriptor browsers() {
         return new BrowsersDescriptor(gateway.list(), gateway.permissions());
     }
 
     /**
-     * Closes a page. It may connect again.
+     * Closes a page.
+     *
+     * <p>{@code DELETE kaybrowsers/{domain}}: Closes the page with this domain, such as 8192. It may connect again.
      *
      * @param domain the number of its domain
      * @return status 204, or 404 if there is no such page

@@ -24,40 +24,11 @@ import org.springframework.context.ApplicationEventPublisherAware;
 import io.kay.spring.boot.actuate.audit.PanicAuditListener;
 
 /**
- * {@link KayEndpoint} over HTTP: maps paths to operations, and failures to statuses. Below {@code /actuator/kay}:
- * <ul>
- * <li>the system with its types, workers and panics</li>
- * <li>{@code /types}: all types; {@code /types/Car}: one type with its partitions</li>
- * <li>{@code /types/Car/instances?cursor=…&limit=…}: a page of instances with their state, in the order of their
- * slots</li>
- * <li>{@code /types/Car/instances/0.2.17.1}: one instance; with {@code /watch?seconds=…&events=…} the messages that it
- * handles from now on</li>
- * <li>{@code /types/Car/keys/B-AR 17}: the instance with a key</li>
- * <li>{@code /types/Car/statistics/speed?buckets=…}: statistics of a numeric field over all instances</li>
- * <li>{@code /types/Car/top/speed?k=…&order=…}: the instances with the highest or lowest values of a field</li>
- * <li>{@code /types/Car/partitions/0/queue?messages=…}: the messages queued for a partition</li>
- * <li>{@code /timers?cursor=…&limit=…}: a page of timers; {@code /timers/report}: one, which a POST with the
- * {@code action} cancel ends</li>
- * <li>{@code /panics}: the unresolved panics; {@code /panics/1}: the evidence of one. POST with an {@code action}
- * resolves that panic, or at {@code /panics} all, filtered by {@code type} and {@code exception} if given</li>
- * <li>{@code /parked?limit=…}: the oldest parked messages; {@code /parked/types/Car} and {@code /parked/classes/Car.Enter}:
- * some of them; {@code /parked/0-1767225600000000}: the evidence of one. POST with the {@code action} retry or drop changes
- * what the path selects, in all domains</li>
- * <li>{@code /repair?limit=…}: panics and parked messages by cause, in all domains. POST with an {@code action} at
- * {@code /repair/{id}/{seen}} repairs what was seen of one group</li>
- * <li>{@code /snapshots}: the snapshots and the journal, POST takes a snapshot; {@code /snapshots/…}: one snapshot</li>
- * <li>{@code /cluster}: the machines and domains of the cluster. POST takes the {@code action} snapshot or roll-back.
- * POST at {@code /cluster/domains/1} takes a {@code machine} to move it to, or the {@code action} give-up; at
- * {@code /cluster/machines/city-1} the action remove or drain; at {@code /cluster/voters/a,b,c} the action change</li>
- * <li>{@code /cluster/domains/1}, and below it all of the above, {@code /counts} and {@code /dead-letters}: the same for
- * any domain</li>
- * <li>{@code /cluster/panics}, {@code /cluster/dead-letters}, {@code /cluster/snapshots}, {@code /cluster/types},
- * {@code /cluster/timers}, {@code /cluster/types/Car} and its {@code /instances}, and so on: that view of each
- * domain</li>
- * <li>what {@link KayDataRoutes} serves</li>
- * </ul>
- * A request that cannot be answered gets a status and, as JSON, a {@code title} and a {@code detail}. Values are shown
- * only to authorized users. Each change is logged with its user, and published as an audit event.
+ * {@link KayEndpoint} over HTTP: maps paths to operations, and failures to statuses. The manual's page "Routes" lists
+ * them.
+ *
+ * <p>A request that cannot be answered gets a status and, as JSON, a {@code title} and a {@code detail}. Values are
+ * shown only to authorized users. Each change is logged with its user, and published as an audit event.
  */
 @EndpointWebExtension(endpoint = KayEndpoint.class)
 public class KayEndpointWebExtension implements SmartInitializingSingleton, ApplicationEventPublisherAware {

@@ -99,7 +99,10 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
         return instances.sanitizer().sanitize(target.type() + "." + field, value, true);
     }
 
-    /** Reads a page whenever the client has taken the last. The head waits for the first, which may fail. */
+    /**
+     * Reads a page whenever the client has taken the last. The head waits for the first, which may fail. Each page may
+     * take {@code seconds}, by default 60. An order takes a pass over all instances for each page.
+     */
     StreamedAnswer.Body export(ExportFormat format) {
         int limit = parameters.number("limit", 0, Integer.MAX_VALUE, -1);
         Query<?> query = rows(EXPORT_SECONDS).skip(parameters.number("offset", 0, Integer.MAX_VALUE, 0))

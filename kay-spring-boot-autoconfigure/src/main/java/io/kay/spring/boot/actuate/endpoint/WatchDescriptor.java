@@ -10,6 +10,10 @@ import io.kay.inspect.Party;
 /**
  * The messages that an instance handled during a watch.
  *
+ * <p>The recipient of a message that the instance has sent may come from a field, so it is masked under a key such as
+ * {@code Car.recipient}. The sent message itself is left out if the recipient's type is unknown. An alarm has a type
+ * such as {@code alarm remind}.
+ *
  * @param end why the watch ended: TIME_OVER, ENOUGH, DIED, STOPPED or CLOSED
  * @param messages in the order in which they were handled
  */

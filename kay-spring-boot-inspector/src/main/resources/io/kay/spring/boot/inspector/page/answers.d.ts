@@ -1,4 +1,4 @@
-// The answers of the endpoint, as far as the page reads them. docs/endpoint.md describes them.
+// The answers of the endpoint, as far as the page reads them. docs/reference/routes.md lists their routes.
 export type State = Record<string, unknown>;
 export interface Origin { domain: number; machine?: string }
 export interface Unanswered extends Origin { reason: string }

@@ -180,6 +180,17 @@
                             </execution>
                         </executions>
                     </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <configuration>
+                            <systemPropertyVariables>
+                                <!-- TutorialIT runs this Maven, as the one on the path may be too old. -->
+                                <maven.home>${maven.home}</maven.home>
+                                <maven.repository>${settings.localRepository}</maven.repository>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </plugin>
                 </plugins>
             </build>
         </profile>

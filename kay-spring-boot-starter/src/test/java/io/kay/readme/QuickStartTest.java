@@ -26,7 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-/** The quick start of the README, taken from the README. */
+/** The README's million sensors, taken from the README. {@code TutorialIT} runs its service. */
 @ExtendWith(OutputCaptureExtension.class)
 @FromTier(Tier.CI)
 class QuickStartTest {
@@ -46,12 +46,14 @@ class QuickStartTest {
         assertThat(program.status()).isZero();
     }
 
-    /** The guide to actors says what to add for that. */
     @Test
     void withAWebServerActuatorShowsItsSensors(CapturedOutput output) throws Exception {
         Documentation.compile(Documentation.blocks(Documentation.readme(), "java"), folder);
-        Files.writeString(folder.resolve("application.yml"),
-                Documentation.blocks(Documentation.root().resolve("docs/actors.md"), "yaml").getFirst());
+        Files.writeString(folder.resolve("application.yml"), """
+                management:
+                  endpoints.web.exposure.include: health, metrics, kay
+                  endpoint.kay.show-values: always
+                """);
 
         try (URLClassLoader classes =
                 new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader());

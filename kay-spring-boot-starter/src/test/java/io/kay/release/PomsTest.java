@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -103,12 +104,31 @@ class PomsTest {
 
     @Test
     void theGuidesNameThisVersion() throws IOException {
-        for (String guide : List.of("README.md", "docs/browser.md", "docs/cluster.md", "docs/inspector.md",
-                "docs/testing.md")) {
-            assertThat(Files.readString(Path.of("..", guide)).split("<groupId>io.kay</groupId>")).hasSizeGreaterThan(1)
-                    .satisfies(parts -> assertThat(List.of(parts).subList(1, parts.length))
-                            .allMatch(part -> part.contains("<version>" + Pom.parent().version() + "</version>")));
+        List<Path> naming = new ArrayList<>();
+        for (Path guide : markdownFiles()) {
+            List<String> parts = List.of(Files.readString(guide).split("<groupId>io.kay</groupId>", -1));
+            for (String part : parts.subList(1, parts.size())) {
+                assertThat(part).as("%s", guide).contains("<version>" + Pom.parent().version() + "</version>");
+                naming.add(guide);
+            }
         }
+
+        assertThat(naming).contains(Path.of("../README.md"), Path.of("../docs/tutorial.md"));
+    }
+
+    /** Those of the manual, and those beside each pom. */
+    private static List<Path> markdownFiles() throws IOException {
+        List<Path> files = new ArrayList<>();
+        try (Stream<Path> manual = Files.walk(Path.of("../docs"))) {
+            manual.forEach(files::add);
+        }
+        for (String module : Stream.concat(Stream.of(""), Pom.texts(Pom.parent().project(), "modules", "module"))
+                .toList()) {
+            try (Stream<Path> beside = Files.list(Path.of("..", module))) {
+                beside.forEach(files::add);
+            }
+        }
+        return files.stream().filter(file -> file.toString().endsWith(".md")).toList();
     }
 
     /** Else none of the jars could be used as modules together. */

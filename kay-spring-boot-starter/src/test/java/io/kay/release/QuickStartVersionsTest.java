@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
 
-/** The build files of the README are whole, so they name Spring Boot's version too, and kay's in Gradle's notation. */
+/** Whole build files name Spring Boot's version too, and kay's in Gradle's notation. */
 class QuickStartVersionsTest {
 
     @Test
@@ -20,6 +20,14 @@ class QuickStartVersionsTest {
                 .containsIgnoringWhitespaces(
                         "<artifactId>spring-boot-starter-parent</artifactId> <version>" + boot + "</version>")
                 .contains("id 'org.springframework.boot' version '" + boot + "'",
+                        "'org.springframework.boot:spring-boot-starter-webmvc:" + boot + "'",
                         "'io.kay:kay-spring-boot-starter:" + kay + "'", "'io.kay:kay-processor:" + kay + "'");
+    }
+
+    @Test
+    void thePomOfTheTutorialHasTheSpringBootOfThisBuild() throws IOException {
+        assertThat(Files.readString(Path.of("..", "docs", "tutorial.md")))
+                .containsIgnoringWhitespaces("<artifactId>spring-boot-starter-parent</artifactId> <version>"
+                        + Pom.parent().property("spring-boot.version") + "</version>");
     }
 }

@@ -12,18 +12,6 @@ import io.kay.diagnosis.Listing;
 /**
  * Whether and why an instance is stuck. The sentences contain no values of the application.
  *
- * <p>An instance is stuck if its own panic, {@code keepOrder}, or a panic of its type or domain pauses it, or if a slow
- * handler keeps its worker busy. It is delayed if its birth or a message is late, a message is parked, a task fails, or
- * a hold is overdue. Each failed retry is a new panic, so for an instance that {@code keepOrder} holds, the time is
- * that of the last attempt.
- *
- * <p>The parts are {@code waiting}, {@code parked}, {@code answers}, {@code holds}, {@code tasks}, {@code alarms},
- * {@code timers} and {@code deadLetters}. A part is unknown if its domain has not answered, a slow handler runs, or its
- * partition has more than 100,000 messages in an inbox or a million timers. A waiting message above 4 KiB is listed
- * without its content, and one that was sent with a birth counts once, although its inbox counts two. An answer handle
- * in the state counts as owed, although it may have been answered. Dead letters come from the last five of each message
- * class, and timers from the instance's own partition. A diagnosis overtakes queued messages, and starts the sampling.
- *
  * @param summary one sentence, with the first cause
  * @param id null if no instance with the key was seen
  * @param nextDomain the one to ask instead, as it has taken the key over; null if there is none

@@ -9,13 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.spring.boot.actuate.endpoint.DataRequest.Spread;
 import io.kay.spring.boot.actuate.endpoint.DataRequest.Swept;
 
-/**
- * The finite values of a column, merged from the quantiles of its domains.
- *
- * <p>The quantiles are values of instances. Each domain gives 1,000, beyond 10,000 instances from a random sample of
- * that size, whose median lies between the 49th and the 51st percentile in 19 of 20 cases. The bulk of the values, by
- * which outliers are found, is their middle 98 %.
- */
+/** The finite values of a column, merged from the quantiles of its domains. */
 final class Distribution {
 
     /**

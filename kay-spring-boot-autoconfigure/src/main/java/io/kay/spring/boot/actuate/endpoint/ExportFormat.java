@@ -19,12 +19,6 @@ import io.kay.Id;
 /**
  * Writes the lines of an export, in UTF-8. CSV is that of RFC 4180, with every text in quotes.
  *
- * <p>A text that begins with a sign of a formula, also after blanks, or with a tab, a line break or an apostrophe, gets
- * an apostrophe before it. Such a sign or an apostrophe also gets one inside a text: after a semicolon, a tab or a line
- * break, and with a decimal comma after a comma. For Excel, a number of more than 15 digits gets one, and so does a
- * text of digits that has as many or begins with 0. To read the original, drop one apostrophe at each of these places.
- * Values are never cut, and an alarm that is not set is empty or null.
- *
  * @param raw whether a text stays as it is, even if a spreadsheet might evaluate it
  * @param excel whether it begins with a byte order mark, and keeps digits that Excel would drop
  * @param decimalComma whether numbers have a decimal comma, and semicolons separate the cells

@@ -24,24 +24,7 @@ import io.kay.spring.boot.actuate.endpoint.DomainRanking.Row;
 import io.kay.spring.boot.actuate.endpoint.DomainRanking.Total;
 import io.kay.spring.boot.actuate.endpoint.DomainsDescriptor.Unanswered;
 
-/**
- * Lists the hot, backlogged or large instances of all domains as one answer. Needs Jackson 3. Any thread.
- *
- * <p><b>Hot</b> counts the messages and questions of the last ten seconds, but no broadcasts, births or alarms. Each
- * second, a partition counts its first 1,024 calls, and then a random part. A sketch keeps 256 instances of a type and
- * domain, and misses at most 1/128 of the calls there for any one. The {@code error} is what it may have missed, plus
- * three standard deviations of the sample; 0 means exact.
- *
- * <p><b>Backlogged</b> counts waiting messages and questions, but no parked ones, and no broadcasts that are still in
- * an inbox. Behind a paused instance it counts all, and of an inbox the first 20,000. The rest, and a partition that
- * does not answer in two seconds, is {@code notCounted}; there a message that was sent with a birth counts as two. Up
- * to {@code error} more may wait for an instance.
- *
- * <p><b>Large</b> counts the bytes of the row, lists, maps and texts, but no masked or hidden fields, indexes or kept
- * answers. Its scan takes 3 % of a worker.
- *
- * <p>Equal requests within a second get one result, unless they say {@code shared=false}.
- */
+/** Lists the hot, backlogged or large instances of all domains as one answer. Needs Jackson 3. Any thread. */
 final class Rankings {
 
     /** A service of its own, so that an older machine says that it does not offer it. */

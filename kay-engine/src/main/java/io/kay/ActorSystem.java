@@ -294,12 +294,13 @@ public interface ActorSystem extends AutoCloseable {
      * death comes between, and a refused birth fails the ask with its {@link RefusedException}. It is two steps if
      * only one of the records is essential. Otherwise as {@link #ask(Id, Question, Duration)}.
      *
-     * <p>No message, alarm or snapshot comes between either. If the question is refused, the new instance stays. If the
-     * birth panics, the ask fails with a {@link PanickedException}, and the question is handled after a retry. If
-     * either record cannot be encoded, or the inbox stays full, the call throws and nobody is spawned.
+     * <p>No other message, alarm or snapshot comes between the birth and the question. If the question is refused, the
+     * new instance stays. If the birth panics, the ask fails with a {@link PanickedException}, and the question is
+     * handled after a retry. If either record cannot be encoded, or the inbox stays full, the call throws and nobody is
+     * spawned.
      *
-     * <p>It is also two steps if both records together exceed the largest message. After a refused birth or a death
-     * between two steps, the ask fails with a {@link NoSuchInstanceException}.
+     * <p>Birth and question also take two steps if together they exceed the largest message. If the birth is then
+     * refused, or the instance dies between the steps, the ask fails with a {@link NoSuchInstanceException}.
      *
      * @param <A> an actor type
      * @param <R> type of the answer

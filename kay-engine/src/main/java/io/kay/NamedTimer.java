@@ -13,8 +13,8 @@ import java.util.Optional;
  * {@link World} returned can be set only in that handler; otherwise any thread may use it. Under
  * {@link io.kay.failure.FailurePolicy#UNDO}, what a handler does to it takes effect when its call has succeeded.
  *
- * <p>After that one firing, a repeating timer keeps its former rhythm; downtime is not caught up. An overdue timer
- * fires after the unread messages.
+ * <p>A timer that is overdue at a start fires after the unread messages. If it repeats, it then keeps its former
+ * rhythm, and does not catch up on the downtime.
  *
  * <p>In a cluster, a name has one home among the domains that founded the cluster. Any machine can set or cancel the
  * timer, with the delay of a message. {@link #pending} and {@link ActorSystem#timers} show only what their own domain

@@ -19,8 +19,9 @@ import io.kay.annotation.CheckReturnValue;
  * }
  * }</pre>
  *
- * <p>Delivery is at most once, and in order from one sender to one recipient, broadcasts included. Under
- * {@link io.kay.failure.FailurePolicy#UNDO}, nothing that a handler does here happens if its call fails.
+ * <p>Messages arrive in order from one sender to one recipient, broadcasts included. With commits, each takes effect
+ * once, also across a crash; without storage, at most once. Under {@link io.kay.failure.FailurePolicy#UNDO}, nothing
+ * that a handler does here happens if its call fails.
  */
 public interface World {
 

@@ -12,10 +12,10 @@ import io.kay.annotation.ActorTrait;
  * The trait of an actor type whose handlers book. It must handle the message {@link Booking}, which brings each outcome
  * exactly once: {@link Booking.State#HELD} if the booking waits, and then the final one.
  *
- * <p>So an instance that confirms too late has heard {@link Booking.State#EXPIRED}, and hears nothing more. A call that
- * reaches no booking of its own is answered by {@link Booking.State#DECLINED} with an empty {@link Declined#by()}. The
- * kind is then {@link Declined.Kind#CONFLICT} for a request id with other holds, and {@link Declined.Kind#MISSING} for
- * an unknown one.
+ * <p>A {@code confirm} after the deadline gets no message of its own, as the instance has already been told
+ * {@link Booking.State#EXPIRED}. A call whose request id fits no booking is answered by {@link Booking.State#DECLINED}
+ * with an empty {@link Declined#by()}. The kind is then {@link Declined.Kind#CONFLICT} for a request id with other
+ * holds, and {@link Declined.Kind#MISSING} for an unknown one.
  */
 @ActorTrait
 public interface Booker {

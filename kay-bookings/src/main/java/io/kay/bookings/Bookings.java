@@ -35,9 +35,10 @@ import io.kay.engine.ActorSystemBuilder;
  * characters. Beyond these limits a call throws a {@link io.kay.LimitExceededException}, over HTTP with the status 400.
  * A duration out of range gives an {@link IllegalArgumentException}.
  *
- * <p>A booking that has ended takes about 230 bytes with a UUID as its request id: 168 for its row, and the rest for
- * its key. It has forgotten its holds and owners; a declined one keeps its reason. A million a day thus take 230 MB
- * with the default {@code kay.bookings.keep}.
+ * <p>A booking takes two round trips to each instance, so prefer plain messages where only the first step can refuse. A
+ * booking that has ended takes about 230 bytes with a UUID as its request id: 168 for its row, and the rest for its
+ * key. It has forgotten its holds and owners; a declined one keeps its reason. A million a day thus take 230 MB with
+ * the default {@code kay.bookings.keep}.
  */
 public interface Bookings {
 

@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
  * Marks a message, question or spawning record as essential. It overtakes other messages in the inbox and is handled
  * even during a panic. Meant for control and diagnosis, not for speed.
  *
- * <p>It overtakes births as well. Sent by {@code send(birth, message)} it waits for that birth, but may miss one that
- * goes to another machine.
+ * <p>An essential message overtakes births as well. With {@code send(birth, message)} it waits for that birth. But if
+ * the birth goes to another machine, the message may arrive first and find no instance.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -14,8 +14,8 @@ import java.lang.annotation.Target;
  * <p>No message overtakes another. The newer one comes after all that were sent before it. Any other message to the same
  * recipient follows those that it found waiting, which are then no longer replaced.
  *
- * <p>So interleaving both kinds fills the queue of a slow page, in which each message with this annotation counts with
- * 100 bytes more. A page that keeps up gets all messages.
+ * <p>So if messages with and without this annotation alternate, the queue of a slow page fills up. Each one with the
+ * annotation counts there as 100 bytes more than its size. A page that keeps up gets all messages.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -30,18 +30,6 @@ import io.kay.message.MessageCodec;
  *
  * <p>A running JVM accepts compiler directives from itself, so no flag is needed. They are hints: on other JVMs, or where
  * users have their own directives, everything works without them, and the log says so.
- *
- * <p>Each system with new actor types adds one more directive, and a JVM takes at most 50. The user's
- * {@code -XX:CompileCommand}s hold, also those from a file, as each directive repeats {@code inline},
- * {@code dontinline} and {@code exclude} before its own entries. No directive is added, and a warning gives the reason,
- * if such a command has the value {@code false} or the form {@code option,...}, if the runtime lacks the module
- * {@code jdk.management}, if the JVM refuses the directive, or if no file can be written in {@code java.io.tmpdir},
- * {@code /tmp} or {@code /dev/shm}.
- *
- * <p>Even with the directives, HotSpot may leave out a large or rarely used method of another class, also of a
- * superclass, unless its first parameter is the message. It also leaves out a handler that gets and sends so many
- * components that it reaches {@code NodeCountInliningCutoff}. A message that a handler takes from a field, a collection
- * or a method that is not inlined stays an object, and its codec is called.
  */
 final class InliningDirectives {
 

@@ -23,6 +23,20 @@
  *
  * <p>Evidence for panics costs almost nothing, as a handler works on a copy. Growing lists, timers and watches cost
  * nothing in a type that does not use them. A partition without messages has no turn, and workers without turns sleep.
+ *
+ * <h2>Limits of inlining</h2>
+ *
+ * <p>kay gives HotSpot compiler directives that inline handlers into their loops. Each system with new actor types adds
+ * one more directive, and a JVM takes at most 50. The application's {@code -XX:CompileCommand}s hold, also those from a
+ * file, as each directive repeats {@code inline}, {@code dontinline} and {@code exclude} before its own entries. No
+ * directive is added, and a warning gives the reason, if such a command has the value {@code false} or the form
+ * {@code option,...}, if the runtime lacks the module {@code jdk.management}, if the JVM refuses the directive, or if
+ * no file can be written in {@code java.io.tmpdir}, {@code /tmp} or {@code /dev/shm}.
+ *
+ * <p>Even with the directives, HotSpot may leave out a large or rarely used method of another class, also of a
+ * superclass, unless its first parameter is the message. It also leaves out a handler that gets and sends so many
+ * components that it reaches {@code NodeCountInliningCutoff}. A message that a handler takes from a field, a collection
+ * or a method that is not inlined stays an object, and its codec is called.
  */
 @NullMarked
 package io.kay.engine;

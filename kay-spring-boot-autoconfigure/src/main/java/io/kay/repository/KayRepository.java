@@ -27,8 +27,8 @@ import io.kay.query.Query;
  *
  * <p>It does not extend Spring Data's {@code Repository}, as JPA or JDBC would then take it for one of theirs.
  *
- * <p>So JPA and JDBC repositories in the same packages need no change, and Spring Data REST and repository fragments do
- * not apply. A {@code CrudRepository} of an actor type gets a warning, and cannot be injected.
+ * <p>JPA and JDBC repositories in the same packages therefore need no change. Spring Data REST and repository fragments
+ * do not apply. A {@code CrudRepository} of an actor type gets a warning, and cannot be injected.
  *
  * <h2>Derived methods</h2>
  *

@@ -27,6 +27,13 @@
  * beyond the heap. {@code kay.max-body-size} replaces both limits. It counts for each request, and not for an
  * {@code InputStream}, an {@code InputStreamResource} or a {@code MultipartFile}. A body is checked by its
  * {@code Content-Length}, or while it is read. WebFlux has {@code spring.http.codecs.max-in-memory-size} instead.
+ *
+ * <h2>Virtual threads</h2>
+ *
+ * <p>With {@code spring.threads.virtual.enabled=true}, MVC waits up to 100 ms for a future of kay that a controller
+ * returns, or for one derived from it. That saves the second dispatch, so interceptors for asynchronous requests are
+ * not called. A future that takes longer or fails goes Spring's asynchronous way, with its timeout and error handling.
+ * Exclude {@code KayFutureJoinAutoConfiguration} to send all futures that way.
  */
 @NullMarked
 package io.kay.web;

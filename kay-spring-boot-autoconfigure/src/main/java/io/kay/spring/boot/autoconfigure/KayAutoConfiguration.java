@@ -31,39 +31,6 @@ import io.kay.remote.DomainStore;
  * Auto-configuration for an {@link ActorSystem} with the actor types found in the application's packages. It backs off
  * if the application defines an actor system bean. If that bean is an {@link Engine}, it is still started and stopped
  * with the application.
- *
- * <p>kay's other beans, such as its converters, back off in the same way. The context supplies the constructor
- * arguments of actor types when the workers start, so these arguments may themselves need the {@code ActorSystem}.
- * Instances are rows, not beans: an actor class is no component and has no scope.
- *
- * <h2>Warnings at the start</h2>
- *
- * <p>The start fails for a value out of range and for the name of an unknown actor type, and describes the property,
- * its value and the allowed values. It only warns, and says what to write, for these settings:
- * <ul>
- * <li>a duration or size without a unit, which means milliseconds or bytes; YAML reads {@code 1:30} as 90;
- * <li>an unresolved placeholder, and what only a shell would expand or strip, such as {@code ~/state},
- *     {@code $HOME/state}, quotes or a trailing space; all are taken literally;
- * <li>an empty directory name, which counts as not set;
- * <li>a misspelt property or environment variable, and a property that needs another one; these have no effect.
- * </ul>
- *
- * <p>{@code enabled: false} switches a feature off without a warning about its other properties. A variable is not
- * reported if it fills a placeholder, describes a Kubernetes service, or begins like no property, as {@code KAY_HOME}
- * does. The start also warns if it finds no actor type, an empty snapshot directory outside a cluster, or a second
- * system of the same domain in the process.
- *
- * <h2>Closing</h2>
- *
- * <p>The context may be closed, and {@code System.exit} or {@code SpringApplication.exit} called, from anywhere: a
- * continuation, a {@code PanicListener} or offloaded work. Closing blocks until the system has stopped. Only a handler
- * cannot wait for that, because stopping waits for the handler. kay then logs a warning, and another thread stops the
- * system as soon as the handler has returned. The JVM does not exit before that. It is best to leave such a decision to
- * a thread of the application.
- *
- * <p>Several contexts in one JVM work, and so do restarts by DevTools. The systems of a JVM share only a little static
- * state, such as the domain numbers in use, the locked directories, the directives given to the JIT, and whether a
- * cluster has rehearsed a move.
  */
 @AutoConfiguration
 @EnableConfigurationProperties(KayProperties.class)

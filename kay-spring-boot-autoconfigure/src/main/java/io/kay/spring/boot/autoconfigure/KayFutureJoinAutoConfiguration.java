@@ -14,10 +14,7 @@ import io.kay.web.WebMvcFutureJoiner;
 /**
  * Auto-configuration that lets MVC wait for kay's futures on virtual threads.
  *
- * <p>With {@code spring.threads.virtual.enabled=true}, MVC waits up to 100 ms for a future of kay that a controller
- * returns, or for one derived from it. That saves the second dispatch, so interceptors for asynchronous requests are
- * not called. A future that takes longer or fails goes Spring's asynchronous way, with its timeout and error handling.
- * Exclude this class to send all futures that way.
+ * <p>The package {@code io.kay.web} describes the effect.
  */
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)

@@ -11,10 +11,10 @@ package io.kay;
  * <p>With commits or a journal, setting and cancelling from outside return when the change is durable, and throw after
  * the stop. With a journal, calls before the start take effect, and are journaled, after the replay.
  *
- * <p>A timer fires when its partition has handled the messages before it, even if its own message is essential. For a
- * timer to many instances or to another domain, that is the partition that set it, or the first of a type.
- * {@code sendEvery} skips firings while that partition is more than 500 periods behind. Timers that are due within one
- * millisecond may fire together at its end.
+ * <p>A timer fires when its partition has handled the messages before it, even if its own message is essential. That is
+ * its recipient's partition. For a timer to many instances or to another domain, it is the partition whose handler set
+ * the timer, and otherwise the first partition of an actor type. {@code sendEvery} skips firings while that partition
+ * is more than 500 periods behind. Timers that are due within one millisecond may fire together at its end.
  *
  * <p>A timer to an id ends a moment after that instance dies. It sends one dead letter, when it is due or after the
  * next snapshot; beyond 256 such timers of a kind in a partition, they end silently. A timer to an instance of another

@@ -5,6 +5,6 @@ import globals from "globals";
 export default [
     js.configs.recommended,
     { rules: { "eqeqeq": "error", "no-var": "error", "prefer-const": "error" } },
-    { ignores: ["config/**"], languageOptions: { globals: globals.browser } },
-    { files: ["config/**", "**/src/test/**"], languageOptions: { globals: globals.node } },
+    { ignores: ["config/**", "site/**"], languageOptions: { globals: globals.browser } },
+    { files: ["config/**", "site/**", "**/src/test/**"], languageOptions: { globals: globals.node } },
 ];

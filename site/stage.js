@@ -1,0 +1,30 @@
+// Copies the pages to target/pages, each at its path in the repository, and adds the start page.
+import fs from "node:fs";
+import path from "node:path";
+import { CONTENTS, ROOT, files, parts } from "./contents.js";
+
+const STAGE = path.join(ROOT, "site/target/pages");
+
+const unlisted = fs.readdirSync(path.join(ROOT, "docs"), { recursive: true, encoding: "utf8" })
+    .map(name => path.posix.join("docs", ...name.split(path.sep)))
+    .filter(file => file.endsWith(".md") && !files.includes(file));
+const missing = files.filter(file => !fs.existsSync(path.join(ROOT, file)));
+if (unlisted.length > 0 || missing.length > 0) {
+    unlisted.forEach(file => console.error(`${file} is not listed in ${CONTENTS}. Add a line for it.`));
+    missing.forEach(file => console.error(`${CONTENTS} lists ${file}, which does not exist.`));
+    process.exit(1);
+}
+
+files.forEach(file => fs.cpSync(path.join(ROOT, file), path.join(STAGE, file)));
+fs.cpSync(path.join(ROOT, "site/public"), path.join(STAGE, "public"), { recursive: true });
+fs.cpSync(path.join(ROOT, "docs/pictures/city.jpg"), path.join(STAGE, "public/city.jpg"));
+
+// The pages of the first part are the path, and become the cards of the start page. JSON is valid in YAML.
+const cards = parts[0].pages.map((page, index) => ({
+    icon: String(index + 1),
+    title: page.title,
+    details: page.summary.replace(/^./, first => first.toUpperCase()),
+    link: `/${page.file.replace(/\.md$/, ".html")}`,
+}));
+const start = fs.readFileSync(path.join(ROOT, "site/start.md"), "utf8");
+fs.writeFileSync(path.join(STAGE, "index.md"), start.replace("features: []", () => `features: ${JSON.stringify(cards)}`));

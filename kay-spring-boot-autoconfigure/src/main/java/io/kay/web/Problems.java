@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -82,8 +83,19 @@ final class Problems {
         return null;
     }
 
+    /**
+     * Logs a problem. A request that has broken off half-way gets a warning: if its message found no instance, no handler
+     * has thrown, so nothing else in the log explains the status.
+     */
+    static void log(Logger log, ProblemDetail problem, Throwable thrown) {
+        if (unwrapped(thrown) instanceof HandlerFailedException failed && failed.mayTakeEffect()) {
+            log.warn("Answered with status {}. {}", problem.getStatus(), failed.getMessage());
+        }
+        log.debug("Answered with status {}", problem.getStatus(), loggable(thrown));
+    }
+
     /** The exception, or null if its text quotes the request. */
-    static @Nullable Throwable loggable(Throwable thrown) {
+    private static @Nullable Throwable loggable(Throwable thrown) {
         return thrown instanceof BindingResult ? null : HiddenValues.loggable(thrown);
     }
 

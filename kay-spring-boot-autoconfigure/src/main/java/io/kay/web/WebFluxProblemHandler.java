@@ -56,7 +56,7 @@ public final class WebFluxProblemHandler implements WebExceptionHandler, Ordered
         if (problem == null || exchange.getResponse().isCommitted()) {
             return Mono.error(thrown);
         }
-        LOG.debug("Answered with status {}", problem.getStatus(), Problems.loggable(thrown));
+        Problems.log(LOG, problem, thrown);
         return ServerResponse.status(problem.getStatus())
                 .headers(headers -> headers.putAll(Problems.headers(problem)))
                 .contentType(MediaType.APPLICATION_PROBLEM_JSON)

@@ -49,7 +49,7 @@ public final class WebMvcProblemResolver implements HandlerExceptionResolver, Or
         if (problem == null || response.isCommitted()) {
             return null;
         }
-        LOG.debug("Answered with status {}", problem.getStatus(), Problems.loggable(thrown));
+        Problems.log(LOG, problem, thrown);
         try {
             ServerResponse.status(problem.getStatus())
                     .headers(headers -> headers.putAll(Problems.headers(problem)))

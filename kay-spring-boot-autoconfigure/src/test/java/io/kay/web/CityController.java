@@ -30,6 +30,7 @@ import io.kay.Id;
 import io.kay.InboxFullException;
 import io.kay.InspectionException;
 import io.kay.JournalException;
+import io.kay.KayException;
 import io.kay.KeyTakenException;
 import io.kay.MessageTooLargeException;
 import io.kay.NoSuchInstanceException;
@@ -152,6 +153,7 @@ class CityController {
             case "failed" -> new HandlerFailedException(message,
                     new Panic(0, Instant.EPOCH, PanicScope.INSTANCE, "Car", Id.none(), message, new LinkedHashMap<>(),
                             new LinkedHashMap<>(), new IllegalStateException(message), 0, 0, ""));
+            case "halfway" -> KayException.inDoubt((HandlerFailedException) exception("failed"));
             case "taken" -> new KeyTakenException(message, Id.none());
             case "late" -> new AskTimeoutException(message);
             case "full" -> new InboxFullException(message);

@@ -13,9 +13,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpStatus;
@@ -98,6 +101,17 @@ class ProblemDetailsTests {
         assertThat(problem.get("title").asString()).isNotBlank();
         assertThat(problem.get("detail").asString()).isNotBlank();
         assertThat(response.body()).doesNotContain("secret");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void onlyTheLogSaysWhyARequestBrokeOffHalfWay(CapturedOutput log) throws Exception {
+        assertProblem(city.get("/future/failed"), 500);
+        assertThat(log).doesNotContain("Answered with status");
+
+        assertProblem(city.get("/future/halfway"), 500);
+
+        assertThat(log).containsOnlyOnce("Answered with status 500. the secret of failed");
     }
 
     @Test

@@ -157,7 +157,9 @@ final class Intake implements Parking {
             long to = letter.last().to();
             TraceContext trace = turn.runner().outbox().trace();
             LOG.error("{}{} did not handle {}{}. The message is parked{}. {} by ParkedMessages, or at"
-                    + " /actuator/kay/parked", type.name(), KeySuffix.isNamedBy(to) ? "" : " " + new Id<>(to),
+                    + " /actuator/kay/parked: post the action retry or drop, which needs"
+                    + " management.endpoint.kay.access=unrestricted",
+                    type.name(), KeySuffix.isNamedBy(to) ? "" : " " + new Id<>(to),
                     letter.messageClass(),
                     Evidence.traceId(trace == null ? "" : trace.text()).map(id -> " in trace " + id).orElse(""),
                     others == 0 ? "" : ", as were " + others + " like it since the last report",

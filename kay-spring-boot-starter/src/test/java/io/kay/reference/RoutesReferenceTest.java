@@ -87,7 +87,8 @@ class RoutesReferenceTest {
         int index = components.stream().map(RecordComponent::getName).toList().indexOf("path");
         String path = properties
                 .getDeclaredConstructor(components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))
-                .getParameters()[index].getAnnotation(DefaultValue.class).value()[0];
+                .getParameters()[index].getAnnotation(DefaultValue.class)
+                .value()[0];
         Object ticket = ReflectionTestUtils.getField(Class.forName("io.kay.spring.boot.browser.TicketAnswer"), "PATH");
 
         assertThat(routes.stream().filter(route -> route.endpoint().isEmpty()).map(Route::path))

@@ -193,18 +193,6 @@
             </dependencies>
         </profile>
         <profile>
-            <id>ci</id>
-            <activation>
-                <property>
-                    <name>env.CI</name>
-                    <value>true</value>
-                </property>
-            </activation>
-            <properties>
-                <jcstress.skip>${skipTests}</jcstress.skip>
-            </properties>
-        </profile>
-        <profile>
             <id>soak</id>
             <properties>
                 <jcstress.skip>${skipTests}</jcstress.skip>

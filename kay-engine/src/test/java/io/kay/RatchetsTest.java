@@ -13,7 +13,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** Cycles of imports may only shrink. A commit that lowers a figure lowers it in {@code ratchets.properties} too. */
+@FromTier(Tier.CI)
 class RatchetsTest {
 
     private static final Path ROOT = Path.of("..");

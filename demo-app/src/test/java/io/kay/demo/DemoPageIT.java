@@ -32,6 +32,7 @@ import io.kay.inspect.Inspector;
 
 /** The page in a browser. */
 @CityTest
+@FromTier(Tier.SOAK)
 class DemoPageIT {
 
     /** How many pixels of the traffic are drawn, and a number that changes when any of them does. */
@@ -146,7 +147,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void carsMove() {
         wait.until(_ -> drawnPixels() > 1000); // the tiles send their cars one after another
         List<Long> before = traffic();
@@ -155,7 +155,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void figuresAreThoseOfTheCity() {
         wait.until(_ -> number("ticks") > 0 && number("messages") > 0 && text("law").startsWith("Conserved"));
 
@@ -168,7 +167,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void carsThatAreAddedAreCounted() {
         long before = users();
 
@@ -192,7 +190,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aCarThatIsRemovedHasLeftTheCity() {
         long before = users();
         selectACar();
@@ -229,7 +226,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aCrashShowsTheEvidenceAndTheCityGoesOnWhenTheMessageIsSkipped(@Autowired Inspector inspector) {
         selectACar();
 
@@ -261,7 +257,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void theEvidenceMarksNoListThatIsAsItWas(@LocalServerPort int port) {
         long before = users();
         try (Client client = new Client(port)) {
@@ -282,7 +277,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aCrashedCarBrakesWhenItsMessageIsTriedAgain() {
         selectACar();
         crash();
@@ -294,7 +288,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aCrashedCarThatIsKilledHasLeftTheCity() {
         long before = users();
         selectACar();
@@ -308,7 +301,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void theSpeedsAreThoseOfTheCars() {
         wait.until(_ -> browser.findElements(By.cssSelector("#speeds span")).size() > 10);
         assertThat(browser.executeScript(SHIFT)).as("how far a growing figure moves what is clicked next")
@@ -324,7 +316,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void theWheelZoomsAtTheCursor() {
         String before = ground();
 
@@ -345,7 +336,6 @@ class DemoPageIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void thePageFitsAPhone() {
         browser.manage().window().setSize(new Dimension(500, 900));
         browser.executeCdpCommand("Emulation.setDeviceMetricsOverride",

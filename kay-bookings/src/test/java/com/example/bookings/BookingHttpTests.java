@@ -18,12 +18,15 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.bookings.Bookings;
 import io.kay.bookings.Hold;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What clients and operators see. */
 @SpringBootTest(
         properties = {"management.endpoints.web.exposure.include=kay", "management.endpoint.kay.show-values=always",
                 "kay.ask.timeout=1m"})
 @DirtiesContext
+@FromTier(Tier.CI)
 class BookingHttpTests {
 
     private final MockMvcTester http;

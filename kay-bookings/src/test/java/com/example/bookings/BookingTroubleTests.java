@@ -25,6 +25,8 @@ import io.kay.bookings.Declined;
 import io.kay.bookings.Hold;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
@@ -110,6 +112,7 @@ class BookingTroubleTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void anInstanceDeclinesMoreOpenHoldsThanItsLimit() {
         try (ActorTestKit kay = ActorTestKit.of(Wallet.class).settings(Bookings::addTo).inOrder()) {
             Bookings bookings = Bookings.of(kay.system());

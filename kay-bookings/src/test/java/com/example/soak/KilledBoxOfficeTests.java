@@ -17,7 +17,7 @@ import io.kay.fixtures.Pods;
 import io.kay.fixtures.Tier;
 
 /** One process with its state in a directory. It is killed inside a {@code confirm}. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class KilledBoxOfficeTests {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;

@@ -14,6 +14,7 @@ import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
 /** Bookings keep their promises in seeded runs with crashes and moves. */
+@FromTier(Tier.CI)
 class BookingRunsTests {
 
     @Test
@@ -22,7 +23,6 @@ class BookingRunsTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void theRunsComeAcrossEachKindOfTrouble() throws IOException {
         Set<Seen> missing = EnumSet.allOf(Seen.class);
         for (long seed = 0; seed < 30 && !missing.isEmpty(); seed++) {

@@ -14,6 +14,7 @@ import io.kay.fixtures.Tier;
 import io.kay.unique.ClaimRun.Seen;
 
 /** Unique values keep their promises in seeded runs. {@link ClaimRun} has the oracle. */
+@FromTier(Tier.CI)
 class ClaimRunsTests {
 
     @Test

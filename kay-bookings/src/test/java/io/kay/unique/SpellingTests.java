@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.RefusedException;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 class SpellingTests {
 
@@ -34,6 +36,7 @@ class SpellingTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aCanonicalFormIsValidAndItsOwnAndThatOfOtherForms() {
         for (Spelling rule : Spelling.values()) {
             List<String> unstable = IntStream.range(0, 0x20000)

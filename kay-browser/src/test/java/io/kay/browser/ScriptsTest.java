@@ -12,7 +12,11 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** Runs the tests in {@code src/test/js} with Node, where it is installed. */
+@FromTier(Tier.CI)
 public class ScriptsTest {
 
     /** Whether Node is installed. */

@@ -12,7 +12,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The smallest page in a browser, without a server. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class SmallPageIT {
 
     /** Connects as {@code java.js} does, and takes turns until no handler is interrupted any more. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class UuidPageIT {
 
     /** Connects as {@code java.js} does, with known numbers in the place of random ones. */

@@ -31,7 +31,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The domains of a pod share their threads and their commits, but a handler holds up only its own. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class BlockedHandlersTest {
 
     private static final int DOMAINS = 4;

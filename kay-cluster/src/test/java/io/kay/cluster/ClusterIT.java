@@ -17,7 +17,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Machines as processes, without TLS. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ClusterIT {
 
     private final Map<String, MemberProcess> members = new HashMap<>();
@@ -66,7 +66,6 @@ class ClusterIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void killedMachinesAreRemovedWhetherTheyLedOrNotAndMayComeBack() throws IOException {
         String leader = members.get("a").awaitUp("a", "b", "c");
         String follower = leader.equals("c") ? "b" : "c";

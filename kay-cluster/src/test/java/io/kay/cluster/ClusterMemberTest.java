@@ -20,8 +20,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.ClusterMember.Luggage;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Members in one process, without network. */
+@FromTier(Tier.CI)
 class ClusterMemberTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -40,7 +40,7 @@ import io.kay.link.DomainIdentity;
 import io.kay.route.GuestType;
 
 /** Three machines, here in one process, share their actors. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ClusteredSystemTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

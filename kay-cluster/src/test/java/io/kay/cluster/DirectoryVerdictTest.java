@@ -23,6 +23,8 @@ import io.kay.cluster.ClusterEntry.RollBack;
 import io.kay.cluster.hosting.LabelFile;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** A domain runs only on a directory that has its state. */
 class DirectoryVerdictTest {
@@ -111,6 +113,7 @@ class DirectoryVerdictTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.CI)
     void aMoveAndAFailoverLeaveTheDomainAsItWasUntilAnyMachineHasTheState(Fault fault) throws IOException {
         live();
         Path folder = spoil("a", fault);

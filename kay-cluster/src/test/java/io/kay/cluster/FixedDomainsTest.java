@@ -38,7 +38,7 @@ import io.kay.fixtures.Tier;
 import io.kay.query.Query;
 
 /** Real domains follow the pods that come and go. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class FixedDomainsTest {
 
     private static final int DOMAINS = 3;
@@ -187,7 +187,6 @@ class FixedDomainsTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void frontsThatShareANumberShareNoMessages() {
         ActorSystem owner = pods.start(1).system();
         Id<Clerk> clerk = owner.spawn(new Hire(true));

@@ -38,7 +38,7 @@ import io.kay.fixtures.Tier;
 import io.kay.query.Query;
 
 /** All that an application does with its system works on a front, and nothing of it ends with the pod. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class FrontTest {
 
     private static final Duration DAY = Duration.ofDays(1);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
@@ -26,6 +27,7 @@ import io.kay.fixtures.Tier;
  * Machines that are killed while threads of all of them write into ledgers of all of them. Their journals write to the disk
  * before they confirm, so each entry whose {@code send} has returned is in its ledger once, whichever machine has failed.
  */
+@FromTier(Tier.SOAK)
 class JournalFailureIT {
 
     private static final int ROUNDS = Tier.count(1, 1, 5);

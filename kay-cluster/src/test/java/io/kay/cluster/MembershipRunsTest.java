@@ -25,6 +25,7 @@ import io.kay.fixtures.Tier;
  * and {@code HostDriver} are modelled. Left out are cluster snapshots and rollbacks, migration, older backups, machines
  * without state, and failover without shared storage.
  */
+@FromTier(Tier.CI)
 class MembershipRunsTest {
 
     private static final int SEEDS = 25;
@@ -39,7 +40,6 @@ class MembershipRunsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void theFirstSeedsKeepAllPromisesAndReachEachMilestone() throws IOException {
         Set<Milestone> reached = EnumSet.noneOf(Milestone.class);
 

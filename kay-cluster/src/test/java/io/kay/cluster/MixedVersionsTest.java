@@ -36,7 +36,7 @@ import io.kay.link.Channel;
 import io.kay.link.StreamId;
 
 /** An old and a new pod run one of two domains each, as in the middle of an update. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class MixedVersionsTest {
 
     private static final Duration DAY = Duration.ofDays(1);

@@ -19,7 +19,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Networks that lose or delay packets while the accounts of three machines pay each other. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class NetworkFailureIT {
 
     private static final List<String> MACHINES = MemberProcesses.VOTERS;
@@ -55,7 +55,6 @@ class NetworkFailureIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void whoeverIsCutOffIsRemovedAndKeepsItsDomainUntilItHearsOfThat() throws IOException {
         start(MemberProcesses.DETECTION);
         String leader = bank.tell("a", "leader");
@@ -133,7 +132,6 @@ class NetworkFailureIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aSlowLinkLosesNothing() throws IOException {
         start(MemberProcesses.DETECTION);
         String leader = bank.tell("a", "leader");

@@ -96,6 +96,7 @@ class PodBudgetTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void threePodsHoldMoreThanOneMayAndStartRollAndStop() {
         start(LIMIT);
         start(LIMIT);
@@ -154,6 +155,7 @@ class PodBudgetTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aLimitForEachDomainKeepsItsMeaningUntilItIsChanged() {
         start(4 * LIMIT);
         fill(CRATES);

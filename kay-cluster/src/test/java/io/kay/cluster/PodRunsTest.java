@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.SimulatedPods.Member;
 import io.kay.cluster.table.FrontLease;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** The decisions of pods, in simulated time. */
 class PodRunsTest {
@@ -28,6 +30,7 @@ class PodRunsTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void afterAnyFaultsAllPodsServeTheirShare() {
         Seeds.of(PodRunsTest.class, 5, 15, 1_000).forEach(seed -> {
             SimulatedPods run = new SimulatedPods(seed);
@@ -45,6 +48,7 @@ class PodRunsTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void afterAnyFaultsTheMissingPodsLetAllDomainsRunAndThenNothingMoves() {
         Seeds.of(PodRunsTest.class, 3, 10, 1_000).forEach(seed -> {
             SimulatedPods run = new SimulatedPods(seed);
@@ -233,6 +237,7 @@ class PodRunsTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theNumbersOfFrontsGoInACircle() {
         int fronts = 64 - SimulatedPods.DOMAINS;
         ClusterTable table = ClusterTable.EMPTY;

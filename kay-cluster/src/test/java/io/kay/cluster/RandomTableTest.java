@@ -8,9 +8,12 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.ClusterTable.Outcome;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** What holds after any entries. */
+@FromTier(Tier.CI)
 class RandomTableTest {
 
     private static final int ENTRIES = 1_000;

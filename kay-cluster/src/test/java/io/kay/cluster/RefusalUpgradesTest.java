@@ -13,7 +13,11 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** Remembered refusals outlast a build that changes their records. Here, as these tests have the processor. */
+@FromTier(Tier.CI)
 class RefusalUpgradesTest {
 
     private static final String GATE = """

@@ -29,6 +29,7 @@ class RunbookTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void growAndShrink() {
         try (PassbookCluster machines = new PassbookCluster(directory, true, "a")) {
             machines.start("a");

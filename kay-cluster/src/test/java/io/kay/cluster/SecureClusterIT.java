@@ -24,7 +24,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Machines as processes, with mutual TLS. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class SecureClusterIT {
 
     private static final int JOIN_SECONDS = 2 * MemberProcesses.DETECTION;
@@ -50,7 +50,6 @@ class SecureClusterIT {
 
     /** A handshake with a frozen process never ends by itself, and must not hold up what the others say to each other. */
     @Test
-    @FromTier(Tier.SOAK)
     void whileTheLeaderIsFrozenTheOthersKeepTheirMajority() throws IOException, InterruptedException {
         String leader = members.get("a").awaitUp("a", "b", "c");
         List<String> others = MemberProcesses.VOTERS.stream().filter(name -> !name.equals(leader)).toList();

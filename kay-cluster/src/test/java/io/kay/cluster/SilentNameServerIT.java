@@ -21,18 +21,17 @@ import io.kay.fixtures.Tier;
 
 /** Runs {@link SilentNameServerMain}, as a process has only one resolver. It has to end by itself. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "Needs the address 127.0.0.2")
+@FromTier(Tier.SOAK)
 class SilentNameServerIT {
 
     @TempDir private Path directory;
 
     @Test
-    @FromTier(Tier.CI)
     void machinesThatMetBySeedsDecideAndStopWithoutTheNameServer() throws Exception {
         assertThat(run("seeds")).noneMatch(line -> line.startsWith("WARNING"));
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void soDoMachinesThatMetByDnsAndTheirNetworkLogsNoWarning() throws Exception {
         assertThat(run("dns")).noneMatch(line -> line.matches("(?i).*(WARN|ERROR) \\S*(jgroups|tls|poller).*"));
     }

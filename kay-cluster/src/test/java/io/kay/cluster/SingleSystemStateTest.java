@@ -33,6 +33,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The files of a single system become the folder of a domain, and a single system continues in an only domain. */
+@FromTier(Tier.CI)
 class SingleSystemStateTest {
 
     private static final Path RELEASED = Path.of("src", "test", "resources", "stored", "135ccb18");
@@ -135,7 +136,6 @@ class SingleSystemStateTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void anotherMachineContinuesAfterAFailureAtAnyStep(@TempDir Path original) throws IOException {
         books.runAlone(Passbooks.builder(original));
         books.runAlone(Passbooks.builder(original).snapshots(SnapshotSettings.in(original).onShutdown(false)));

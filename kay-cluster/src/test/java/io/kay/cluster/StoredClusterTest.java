@@ -26,6 +26,8 @@ import io.kay.SnapshotException;
 import io.kay.cluster.StoredCluster.Guest;
 import io.kay.cluster.hosting.LabelFile;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What a released commit stored of a cluster opens whole. What a newer one stored is refused and stays as it is. */
 class StoredClusterTest {
@@ -57,6 +59,7 @@ class StoredClusterTest {
 
     @ParameterizedTest
     @MethodSource("stored")
+    @FromTier(Tier.CI)
     void everyGuestIsAsItWas(Path stored) throws IOException {
         copy(stored);
         List<String> given = new ArrayList<>(Files.readAllLines(directory.resolve(StoredCluster.GIVEN)));

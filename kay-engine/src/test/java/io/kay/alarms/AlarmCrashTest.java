@@ -27,8 +27,8 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** A real process with a journal ends during or after the handler of an alarm. */
-@FromTier(Tier.CI)
 @Timeout(120)
+@FromTier(Tier.SOAK)
 class AlarmCrashTest {
     @TempDir private Path directory;
     private final List<String> replayed = new CopyOnWriteArrayList<>();

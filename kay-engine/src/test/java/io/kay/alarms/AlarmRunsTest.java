@@ -23,8 +23,9 @@ import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
 /** Runs seeds of {@link AlarmRun}. A seed always takes the same steps. */
+@FromTier(Tier.CI)
 class AlarmRunsTest {
-    private static final Seeds SEEDS = Seeds.of(AlarmRunsTest.class, 30, 100, 3_000);
+    private static final Seeds SEEDS = Seeds.of(AlarmRunsTest.class, 30, 30, 3_000);
 
     @TempDir private Path directory;
 
@@ -37,7 +38,6 @@ class AlarmRunsTest {
     @ParameterizedTest
     @CsvSource({"io.kay.store.InstanceStore, include", "io.kay.turn.PanicResolution, include",
             "io.kay.turn.AlarmPass, touch"})
-    @FromTier(Tier.CI)
     void aPlantedFaultIsFound(String caller, String callee) throws Exception {
         Method run = new FaultyClasses(caller, callee).loadClass(AlarmRun.class.getName())
                 .getDeclaredMethod("run", long.class, Path.class);

@@ -50,6 +50,8 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.FastDisk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
@@ -351,6 +353,7 @@ class IdleWorkTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "REPEATING.*")
+    @FromTier(Tier.CI)
     void anInstanceStaysUntilItsWorkIsDoneAndNoOtherWithIt(Work work) {
         kay.spawn(new Booking.Open());
         begin(work);
@@ -384,6 +387,7 @@ class IdleWorkTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aTickBetweenAReplyAndItsMessageEndsNobody() {
         for (int seed = 0; seed < 160; seed++) {
             kay.close();

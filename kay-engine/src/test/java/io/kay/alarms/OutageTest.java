@@ -39,11 +39,14 @@ import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
 
 /** Time in which calls are refused is not idle time. The systems take their simulated clock for a real one. */
+@FromTier(Tier.CI)
 class OutageTest {
 
     enum Stored {
@@ -288,6 +291,7 @@ class OutageTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aJournalThatCannotBeWrittenIsAnOutage() {
         sync = JournalSync.ALWAYS;
         begin(Stored.JOURNAL);

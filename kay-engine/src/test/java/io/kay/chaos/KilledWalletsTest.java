@@ -33,7 +33,7 @@ import io.kay.test.ActorTestKit;
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KilledWalletsTest {
 
-    private static final int KILLS = Tier.count(5, 15, 300);
+    private static final int KILLS = Tier.count(5, 5, 300);
 
     @TempDir private Path directory;
     private final List<Fact> facts = new ArrayList<>();

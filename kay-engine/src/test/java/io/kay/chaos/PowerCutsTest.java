@@ -27,6 +27,7 @@ import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
 /** A simulated system with commits loses its power and meets a failing disk. */
+@FromTier(Tier.SOAK)
 class PowerCutsTest {
 
     /** Fixed seeds, so that what they cover and find is the same for each commit that changes no behaviour. */
@@ -60,7 +61,6 @@ class PowerCutsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void crashesFollowEachOutputAndEachKindOfWriteFails() {
         Set<Object> missing = new HashSet<>(List.of(PowerCutRun.OPEN_PANIC, PowerCutRun.FAILED_START,
                 PowerCutRun.RECOVERY, JournalException.class, Disk.Call.CREATE, Disk.Call.WRITE, Disk.Call.FORCE,
@@ -102,7 +102,6 @@ class PowerCutsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void withTheGateOpenEachOutputIsContradicted() throws Exception {
         ClassLoader faulty = Fault.OPEN_GATE.plant();
         Set<Output> missing = new TreeSet<>(List.of(Output.values()));
@@ -115,7 +114,6 @@ class PowerCutsTest {
         assertThat(missing).isEmpty();
     }
 
-    @FromTier(Tier.CI)
     @ParameterizedTest(name = "{0}")
     @CsvSource({"NO_FLUSH, SEND:", "NO_DIRECTORY_SYNC, SnapshotException", "STALE_WATERMARK, READ:"})
     void aPlantedFaultIsFound(Fault fault, String sign) throws Exception {

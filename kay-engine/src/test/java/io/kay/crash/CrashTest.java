@@ -26,7 +26,7 @@ import io.kay.fixtures.Tier;
  */
 class CrashTest {
 
-    private static final int ROUNDS = Tier.count(3, 10, 10);
+    private static final int ROUNDS = Tier.count(2, 3, 10);
     private static final long SEED = Seeds.first();
     /** Then it begins anew in an empty directory, as what must be compared grows. */
     private static final int ROUNDS_OF_A_LIFE = 10;

@@ -35,7 +35,7 @@ import io.kay.fixtures.Tier;
  *
  * <p>The soak tier lets each call fail; the others a share that changes with the commit.
  */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class DiskFaultsTest {
 
     private static final String SYSTEM = "faults";

@@ -43,6 +43,7 @@ class ExitTest {
             "COLLECT, 2, 100, 100, 1", "PAGE, 2, 100, 100, 1", "CONTINUATION, 1, 100, 100, 1",
             "REPLY_FUNCTION, 1, 100, 100, 1", "OFFLOAD, 1, 100, 100, 1", "LISTENER, 1, 100, 100, 1",
             "BACKGROUND, 1, 100, 100, 1"})
+    @FromTier(Tier.SOAK)
     void whoeverExitsLosesNothing(Leaver.Place place, int workers, long counted, long all, long clerks)
             throws Exception {
         Seeds.assumePicked(Tier.choose(5, 3, 1), place + " " + workers);

@@ -30,8 +30,11 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Copies;
 import io.kay.file.SmallDisk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What a system finds that is started on a copy of the directory of one that runs, as if that had been killed. */
+@FromTier(Tier.CI)
 class JournaledSystemTest {
 
     private static final int MANY = 1000;

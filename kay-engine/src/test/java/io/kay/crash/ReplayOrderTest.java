@@ -22,12 +22,15 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.QuietProbe;
 import io.kay.file.Copies;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.WorkerView;
 
 /**
  * Accounts refuse to pay more than they have. So their balances tell whether a replay handles messages in the order in
  * which they were handled before the process was killed.
  */
+@FromTier(Tier.CI)
 class ReplayOrderTest {
 
     private static final int ACCOUNTS = 8;

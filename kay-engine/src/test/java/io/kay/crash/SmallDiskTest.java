@@ -24,8 +24,11 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Copies;
 import io.kay.file.SmallDisk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** A system whose journal has the disk to itself, and fills it. */
+@FromTier(Tier.CI)
 class SmallDiskTest {
 
     private static final int KIBIBYTES = 3 << 10;

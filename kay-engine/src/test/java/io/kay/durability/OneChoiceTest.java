@@ -24,11 +24,14 @@ import io.kay.commit.Commits;
 import io.kay.door.Durability;
 import io.kay.door.InputLog;
 import io.kay.door.OutputGate;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /**
  * {@code Assembly} chooses one {@link Durability}, and no other class asks which. If a rule fails, give the interface a
  * method that does what the asking class would do with the answer.
  */
+@FromTier(Tier.CI)
 class OneChoiceTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");

@@ -25,12 +25,15 @@ import io.kay.PanicScope;
 import io.kay.PanickedException;
 import io.kay.RefusedException;
 import io.kay.SnapshotException;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** An exception tells what became of its call, as the guide says. */
 class FailedCallsTest {
 
     @ParameterizedTest
     @MethodSource("io.kay.engine.FailedCalls#rows")
+    @FromTier(Tier.CI)
     void eachRowOfTheGuideHolds(FailedCalls.Row row, @TempDir Path directory) {
         assertThat(FailedCalls.provoke(row, directory)).isNotEmpty().allSatisfy(failure -> {
             assertThat(failure.thrown()).isInstanceOfSatisfying(KayException.class,

@@ -30,8 +30,8 @@ import io.kay.fixtures.Tier;
  * a kill may lose the open one, which fills for an interval, and the one that is being written. That an interval is as
  * long as it says is left to {@link IntervalCommitsTest}.
  */
-@FromTier(Tier.CI)
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@FromTier(Tier.SOAK)
 class KilledIntervalBankTest {
 
     private static final int KILLS = Integer.getInteger("test.kills", Tier.count(2, 10, 50));

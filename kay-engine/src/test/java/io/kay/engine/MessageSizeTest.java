@@ -23,6 +23,8 @@ import io.kay.engine.Parcel.PassOn;
 import io.kay.engine.Parcel.Received;
 import io.kay.engine.Parcel.Text;
 import io.kay.engine.Parcel.Texts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Messages at and beyond the limit of 64 MiB. */
 class MessageSizeTest {
@@ -48,6 +50,7 @@ class MessageSizeTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aMessageUpToTheLimitArrivesAndItsMemoryIsGivenBack() {
         system.send(parcel, new Bytes(new byte[100]));
         assertThat(received(parcel)).isEqualTo(100);
@@ -64,6 +67,7 @@ class MessageSizeTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aTextOfLatinLettersNeedsOneByteForEach() {
         system.send(parcel, new Text("x".repeat(40 << 20)));
 
@@ -125,6 +129,7 @@ class MessageSizeTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aTextInStateThatIsTooLongIsRefusedByItsSetter() {
         system.send(parcel, new Keep(20_000)); // 400 million chars
 

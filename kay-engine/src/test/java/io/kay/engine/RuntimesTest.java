@@ -91,6 +91,7 @@ class RuntimesTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void compileCommandsHoldBesideTheDirective() throws Exception {
         Path file = Files.writeString(directory.resolve("commands"),
                 "# inline nothing\n\ndontinline " + PROGRAM.replace('.', '/') + " third ()I\n");
@@ -115,6 +116,7 @@ class RuntimesTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aDirectiveThatTheJvmRefusesIsReported() throws Exception {
         assertThat(run("-XX:CompilerDirectivesLimit=1")).contains(SLOW, "Could not add").doesNotContain(ADDED);
     }
@@ -128,6 +130,7 @@ class RuntimesTest {
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @ValueSource(strings = {"with a space", "missing"})
+    @FromTier(Tier.SOAK)
     void anUnusualTemporaryDirectoryCostsNoSpeed(String name) throws Exception {
         Files.createDirectory(directory.resolve("with a space"));
 

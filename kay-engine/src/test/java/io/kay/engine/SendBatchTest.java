@@ -34,6 +34,8 @@ import io.kay.Spawning;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Many messages that are sent by one call of {@code sendAll}. */
 class SendBatchTest {
@@ -91,6 +93,7 @@ class SendBatchTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void threadsKeepTheOrderOfSingleMessagesAndBatches() {
         try (Engine system = builder().start()) {
             IntStream.range(0, 12) // more threads than outboxes on a small machine

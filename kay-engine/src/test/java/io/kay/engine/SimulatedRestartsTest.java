@@ -30,6 +30,8 @@ import io.kay.engine.Chatter.Report;
 import io.kay.engine.Chatter.Tell;
 import io.kay.engine.Chatter.Word;
 import io.kay.file.Disk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.Simulation;
 
@@ -127,6 +129,7 @@ class SimulatedRestartsTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aQuestionToAllEndsWheneverADomainMoves() throws IOException {
         Set<Class<?>> ends = new HashSet<>();
         for (int steps = 0; steps < 40; steps++) {

@@ -46,6 +46,7 @@ import io.kay.lifecycle.LifeCycle.Phase;
 
 /** Whoever stops a system, from which thread, in which state: the last snapshot is taken, and everything ends. */
 @Timeout(120)
+@FromTier(Tier.CI)
 class StopTest {
 
     /** A drain that waits for what never comes lasts longer than the test. */
@@ -108,7 +109,6 @@ class StopTest {
     /** A drain timeout of any length stops the system, and the directory is free afterwards. */
     @ParameterizedTest
     @MethodSource("durations")
-    @FromTier(Tier.CI)
     void everyDurationStopsTheSystem(Duration drainTimeout) {
         Engine system = Clerk.in(directory, office).start();
         Id<Clerk> clerk = Clerk.hundred(system);

@@ -6,12 +6,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.file.FastDisk;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** Runs seeds of {@link ForwardingRun}. */
+@FromTier(Tier.CI)
 class ForwardingRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(ForwardingRunsTest.class, 20, 100, 3_000);
+    private static final Seeds SEEDS = Seeds.of(ForwardingRunsTest.class, 20, 30, 3_000);
 
     @TempDir private Path directory;
 

@@ -27,6 +27,8 @@ import io.kay.engine.Engine;
 import io.kay.file.Copies;
 import io.kay.file.Disk;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.forwarding.Ledger.Content;
 import io.kay.forwarding.Ledger.Enter;
 import io.kay.forwarding.Ledger.Invite;
@@ -71,6 +73,7 @@ class ForwardingTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void afterACrashNothingOvertakesWhatTheSnapshotHadUnread() {
         long unread = 0;
         for (long seed = 0; seed < 20; seed++) {

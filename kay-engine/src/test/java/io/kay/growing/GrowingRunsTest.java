@@ -8,9 +8,10 @@ import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
 /** Runs seeds, a third each with 1, 2 and 4 workers: {@link GrowingRun} says what is done with each. */
+@FromTier(Tier.CI)
 class GrowingRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(GrowingRunsTest.class, 200, 600, 10_000);
+    private static final Seeds SEEDS = Seeds.of(GrowingRunsTest.class, 200, 200, 10_000);
     private static final int NUMBERS_OF_WORKERS = 3;
     /** More than a broadcast visits in one go. */
     private static final int CROWD = 5_000;
@@ -28,7 +29,6 @@ class GrowingRunsTest {
     /** With enough instances for a broadcast to take several turns although chunks are large. */
     @ParameterizedTest(name = "{0} workers")
     @ValueSource(ints = {1, 2, 4})
-    @FromTier(Tier.CI)
     void aCrowdHoldsWhatPlainJavaHolds(int workers) {
         try (GrowingRun run = GrowingRun.ofCrowd(Seeds.first() + workers, workers, CROWD)) {
             run.play();

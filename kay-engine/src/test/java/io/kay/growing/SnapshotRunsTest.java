@@ -29,7 +29,9 @@ import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
 import io.kay.file.FastDisk;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.simulation.Simulation;
 
 /**
@@ -38,6 +40,7 @@ import io.kay.simulation.Simulation;
  * hold what plain Java held when that was taken. Systems run in threads, or are simulated: then steps are done
  * between the copies of chunks. Chunks are small, so that there are many. A third of the seeds each have 1, 2 and 4 workers.
  */
+@FromTier(Tier.SOAK)
 class SnapshotRunsTest {
 
     private static final Seeds SEEDS = Seeds.of(SnapshotRunsTest.class, 15, 30, 60);

@@ -41,13 +41,16 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 
 /** Lists and maps with texts or plain values hold what those of the JDK hold, and all can be iterated. */
+@FromTier(Tier.CI)
 class TextCollectionsTest {
 
-    private static final Seeds SEEDS = Seeds.of(TextCollectionsTest.class, 20, 60, 2_000);
+    private static final Seeds SEEDS = Seeds.of(TextCollectionsTest.class, 20, 20, 2_000);
 
     record Line(int pieces, @MaxLength(4) String unit) {}
 

@@ -38,6 +38,8 @@ import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.Order;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.reactive.ReactiveInspector;
@@ -48,6 +50,7 @@ import io.kay.test.ActorTestKit;
  * value and what to use. A new parameter must be added here.
  */
 @Timeout(60)
+@FromTier(Tier.CI)
 class DurationParametersTest {
 
     private static final List<Duration> EDGES = List.of(Duration.ofSeconds(Long.MIN_VALUE), Duration.ofSeconds(-1),

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import io.kay.MergingQuestion;
 import io.kay.PanicListener;
 import io.kay.dispatch.Dependencies;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
@@ -31,6 +33,7 @@ import io.kay.test.ActorTestKit;
  * says whose code that is; a new one fails the test until somebody has thought about what happens if it misbehaves, and
  * added it here and to docs/reference/failures.md.
  */
+@FromTier(Tier.CI)
 class UserCodeCallsTest {
 
     private static final String LIST = "/user-code-calls.txt";

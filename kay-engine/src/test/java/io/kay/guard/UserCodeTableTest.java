@@ -475,7 +475,7 @@ class UserCodeTableTest {
     }
 
     private void checkExit(String name) throws Exception {
-        Seeds.assumePicked(Tier.choose(5, 3, 1), name);
+        Seeds.assumePicked(Tier.choose(5, 5, 1), name);
         Path output = folder.resolve("output.txt");
         Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx128m",
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),

@@ -23,6 +23,8 @@ import io.kay.InspectionException;
 import io.kay.Instance;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.FieldStatistics.Bucket;
 import io.kay.inspect.Sensor.Alive;
 import io.kay.inspect.Sensor.BreakDown;
@@ -157,6 +159,7 @@ class FieldScanTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theTopInstancesComeInOrderWithTheirState() {
         double[] levels = new Random(7).doubles(30_000).toArray();
         List<Id<Sensor>> sensors = install(levels);
@@ -211,6 +214,7 @@ class FieldScanTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void whoIsAliveThroughoutIsSeenExactlyOnceWhileOthersComeAndGo() {
         int staying = 20_000;
         install(IntStream.range(0, 2 * staying).mapToDouble(i -> i % 2 == 0 ? 1 : 0).toArray());
@@ -230,6 +234,7 @@ class FieldScanTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void instancesThatChangeBetweenTheTwoPassesStayInTheHistogram() {
         install(IntStream.range(0, 20_000).mapToDouble(i -> i).toArray());
         CompletableFuture<FieldStatistics> found = inspector.statistics("Sensor", "level", 5, LONG);

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import io.kay.JournalException;
 import io.kay.JournalSync;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
@@ -30,7 +31,7 @@ import io.kay.fixtures.Tier;
 class DamagedJournalTest {
 
     private static final int RECORDS = 60;
-    private static final int RANDOM_FLIPS = Tier.count(200, 1_000, 1_000);
+    private static final int RANDOM_FLIPS = Tier.count(200, 200, 1_000);
     private static final int TRUNCATIONS = 100;
     private static final long SEED = Seeds.first();
 
@@ -91,6 +92,7 @@ class DamagedJournalTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.CI)
     void aFlippedByteInAClosedJournalIsRefusedOrHarmless(JournalSync sync) throws IOException {
         writeAndClose(sync);
 
@@ -101,6 +103,7 @@ class DamagedJournalTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.CI)
     void aFlippedByteInTheJournalOfAKilledProcessCostsAtMostTheLastRecord(JournalSync sync) throws IOException {
         writeAndKill(sync);
 

@@ -26,6 +26,8 @@ import io.kay.JournalException;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 class JournalTest {
 
@@ -36,6 +38,7 @@ class JournalTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.CI)
     void recordsOfManyThreadsComeBackInTheOrderOfEach(JournalSync sync) throws Exception {
         try (Journal journal = Journals.begin(directory, sync);
                 ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {

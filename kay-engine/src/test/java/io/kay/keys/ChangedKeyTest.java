@@ -29,6 +29,8 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.keys.Seats.Equivalent;
 import io.kay.keys.Seats.First;
 import io.kay.keys.Seats.Hall;
@@ -46,6 +48,7 @@ import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 
 /** A version in which the bytes of a key mean something else rebuilds the index or refuses, like its dry run. */
+@FromTier(Tier.CI)
 class ChangedKeyTest {
 
     private static final int SEATS = 40;

@@ -17,6 +17,8 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.keys.Versions.Named;
 import io.kay.keys.Versions.Nameless;
 import io.kay.keys.Versions.Renamed;
@@ -36,6 +38,7 @@ class KeyMigrationTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void instancesAreFoundAfterTheirKeyWasRenamed() {
         Map<String, Id<Named>> before = new HashMap<>();
         try (Engine system = start(Named.class, 2)) {

@@ -24,7 +24,7 @@ import io.kay.link.MovingModel.Step;
  * Visits every state that {@link MovingModel} can reach, those after fewer steps first. States cannot be copied, so each is
  * reached again by its steps.
  */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class MovingModelTest {
 
     /**

@@ -26,6 +26,8 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
 
 class PanicTest {
@@ -353,6 +355,7 @@ class PanicTest {
 
     @ParameterizedTest
     @EnumSource(PanicScope.class)
+    @FromTier(Tier.SOAK)
     void aMillionQueuedMessagesAreAllHandledAfterwards(PanicScope scope) {
         start(scope);
         Id<Diary> unlucky = diary(5);

@@ -24,6 +24,8 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** A resume says when it is over, refuses nobody any more from its call on, and may be about many panics. */
 class ResumeTest {
@@ -55,6 +57,7 @@ class ResumeTest {
 
     @ParameterizedTest
     @EnumSource(PanicScope.class)
+    @FromTier(Tier.CI)
     void aQuestionRightAfterTheResumeIsAnswered(PanicScope scope) {
         system = builder(scope).start();
         Id<Vault> vault = system.spawn(new Vault.Open(1));

@@ -24,7 +24,9 @@ import io.kay.PanickedException;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.panic.Centipede.Step;
 import io.kay.panic.Chameleon.Answer;
 import io.kay.panic.Chameleon.Change;
@@ -71,6 +73,7 @@ class StateBeforePanicTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aMessageToOneInstance() {
         long seed = new Random(Seeds.first()).nextLong();
         Id<Chameleon> one = system.spawn(new Hatch(seed, false));

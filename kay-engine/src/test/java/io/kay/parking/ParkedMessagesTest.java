@@ -29,6 +29,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** What becomes of a one-way message whose handler throws under the policy undo. */
+@FromTier(Tier.CI)
 class ParkedMessagesTest {
 
     private static final KeyAddress<Purse> ANN = new KeyAddress<>(Purse.class, "ann");
@@ -109,7 +110,7 @@ class ParkedMessagesTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void aListThatWouldFillTheHeapFailsAndAShorterOneDoesNot() {
         try (ActorTestKit kay = test.inOrder().allowFailures()) {
             kay.findOrSpawn(new Open("ann"));
@@ -131,6 +132,7 @@ class ParkedMessagesTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void noCrashLosesOrRepeatsAMessage() {
         test.commits().seeds(Tier.count(2, 6, 200), kay -> {
             broken.set(true);

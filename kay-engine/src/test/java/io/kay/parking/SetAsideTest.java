@@ -22,6 +22,8 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.parking.Purse.Balance;
 import io.kay.parking.Purse.Credit;
 import io.kay.parking.Purse.Open;
@@ -29,6 +31,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** {@code kay.failures.park}, without the policy undo. */
+@FromTier(Tier.CI)
 class SetAsideTest {
 
     private static final KeyAddress<Purse> ANN = new KeyAddress<>(Purse.class, "ann");

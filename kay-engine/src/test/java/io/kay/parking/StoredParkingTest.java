@@ -49,6 +49,7 @@ import io.kay.route.ContextPropagator;
 
 /** Parked messages of real systems: in files, over upgrades, and in great numbers. */
 @Timeout(300)
+@FromTier(Tier.CI)
 class StoredParkingTest {
 
     @TempDir Path directory;
@@ -325,7 +326,7 @@ class StoredParkingTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void aTypeWithTooManyPanicsAndOthersAreServed() {
         Duration behindAll = Duration.ofMinutes(4); // a busy machine takes over a minute to park them
         try (Engine kay = builder(First.class, false).askTimeout(behindAll).park(Set.of("Stamp")).start()) {

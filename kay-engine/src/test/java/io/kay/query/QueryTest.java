@@ -136,7 +136,7 @@ class QueryTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void moreRowsThanOnePassHoldsComeInOrderButTooManyGroupsFail() {
         try (Engine system = new ActorSystemBuilder().actorType(Crate.class).start()) {
             List<Id<Crate>> ids = pack(system, 100_010);
@@ -218,6 +218,7 @@ class QueryTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void noCrashContradictsAResult() {
         ActorTestKit.of(Crate.class).commits().seeds(15, kit -> {
             var _ = kit.system().ask(kit.spawn(new Pack(1)), new Add(1));

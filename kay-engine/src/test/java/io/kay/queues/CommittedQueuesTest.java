@@ -22,6 +22,8 @@ import io.kay.Fate;
 import io.kay.Id;
 import io.kay.PanicScope;
 import io.kay.World;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.queues.Courier.Carry;
 import io.kay.queues.Courier.Confirm;
 import io.kay.queues.Courier.Hire;
@@ -102,6 +104,7 @@ class CommittedQueuesTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.CI)
     void messagesBehindAPanicAreWrittenOnce(PanicScope scope) {
         station.settings = builder -> builder.panicScope(scope);
         station.crash();

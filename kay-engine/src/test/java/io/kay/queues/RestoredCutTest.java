@@ -23,7 +23,9 @@ import io.kay.ResumeAction;
 import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.file.Disk;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.queues.Courier.Carry;
 import io.kay.queues.Courier.Confirm;
 import io.kay.queues.Courier.Hire;
@@ -32,6 +34,7 @@ import io.kay.queues.Courier.Rush;
 import io.kay.state.KeyFormat;
 
 /** Random handlers spawn, ask, broadcast, die and panic, between commits, snapshots and crashes. */
+@FromTier(Tier.CI)
 class RestoredCutTest {
 
     @TempDir private Path directory;

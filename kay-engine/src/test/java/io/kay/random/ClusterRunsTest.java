@@ -9,16 +9,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.file.FastDisk;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.random.ClusterRun.Connector;
 
 /**
  * Runs seeds of three machines each, with a network that a seed disturbs. In a quarter of them, domains stop and
  * resume on any machine. A seed always takes the same steps.
  */
+@FromTier(Tier.CI)
 class ClusterRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(ClusterRunsTest.class, 200, 500, 10_000);
+    private static final Seeds SEEDS = Seeds.of(ClusterRunsTest.class, 200, 200, 10_000);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");

@@ -9,14 +9,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.file.FastDisk;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /**
  * Runs seeds of up to three machines each, whose keys must be unique in all of them. A seed always takes the same steps.
  */
+@FromTier(Tier.CI)
 class KeyedClusterRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(KeyedClusterRunsTest.class, 200, 300, 3_000);
+    private static final Seeds SEEDS = Seeds.of(KeyedClusterRunsTest.class, 100, 100, 3_000);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");

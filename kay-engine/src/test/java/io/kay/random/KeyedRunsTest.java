@@ -22,13 +22,16 @@ import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
 import io.kay.file.Copies;
 import io.kay.file.FastDisk;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** Compares random runs with a plain map, also over restarts and over a crash. */
+@FromTier(Tier.CI)
 class KeyedRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(KeyedRunsTest.class, 200, 600, 10_000);
-    private static final Seeds RESTARTS = Seeds.of(KeyedRunsTest.class, 20, 50, 100);
+    private static final Seeds SEEDS = Seeds.of(KeyedRunsTest.class, 200, 200, 10_000);
+    private static final Seeds RESTARTS = Seeds.of(KeyedRunsTest.class, 20, 20, 100);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();

@@ -53,6 +53,7 @@ class PlantedFaultsTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.SOAK)
     void aFaultIsFound(PlantedFault fault) {
         assertIsFound(fault, () -> new Faulty(new FaultyNetwork(fault)), 0);
     }

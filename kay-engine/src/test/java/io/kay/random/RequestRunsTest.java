@@ -18,9 +18,10 @@ import io.kay.fixtures.Tier;
 import io.kay.random.RequestOracle.Invariant;
 
 /** Runs seeds of answer handles and request ids against a {@link RequestOracle}. A seed always takes the same steps. */
+@FromTier(Tier.CI)
 class RequestRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(RequestRunsTest.class, 10, 30, 2_000);
+    private static final Seeds SEEDS = Seeds.of(RequestRunsTest.class, 10, 10, 2_000);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");
@@ -36,7 +37,6 @@ class RequestRunsTest {
                 seed -> assertThat(RequestRun.violations(seed, directory.resolve("seed-" + seed))).isEmpty());
     }
 
-    @FromTier(Tier.CI)
     @ParameterizedTest(name = "{0}")
     @CsvSource({"a refusal is not kept, turn.Requests, rememberRefusal, ONE_OUTCOME",
             "a kept refusal undoes nothing, turn.Requests, undo, ONE_EFFECT",

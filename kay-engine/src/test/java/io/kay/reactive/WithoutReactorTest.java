@@ -17,8 +17,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Actor;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Reactor is an optional dependency: here is a class path without it. */
+@FromTier(Tier.SOAK)
 class WithoutReactorTest {
 
     private final URLClassLoader classes = new URLClassLoader(

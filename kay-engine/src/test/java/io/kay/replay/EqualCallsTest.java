@@ -23,6 +23,8 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.replay.Till.Bank;
 import io.kay.replay.Till.Deposit;
 import io.kay.simulation.Simulation;
@@ -31,6 +33,7 @@ import io.kay.simulation.Simulation;
  * A recorded resolution belongs to one call, and not to an equal one that the run has handled. The simulation's clock
  * stands still, so what is sent without a step in between arrives in one moment. A stop takes no snapshot.
  */
+@FromTier(Tier.CI)
 class EqualCallsTest {
 
     private static final KeyAddress<Till> TILL = new KeyAddress<>(Till.class, 1);

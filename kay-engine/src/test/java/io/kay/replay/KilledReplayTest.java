@@ -26,7 +26,7 @@ import io.kay.fixtures.Tier;
  * A process is killed under load: concurrent senders, timers, alarms and snapshots. Each log that it has shown must be
  * the beginning of the log after the restart, with the same times.
  */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class KilledReplayTest {
 
     private static final int DESKS = 3;

@@ -44,8 +44,11 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.QuietProbe;
 import io.kay.file.Copies;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** A replay ends where the run did. Without a last snapshot, a stop leaves the directory as a crash does. */
+@FromTier(Tier.SOAK)
 class ReplayTest {
 
     private static final int DESKS = Desk.FRAGILE;

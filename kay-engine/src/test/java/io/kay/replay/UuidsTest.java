@@ -37,6 +37,8 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** {@code World.newUuid()} across restarts. Without a last snapshot, a stop leaves the directory as a crash does. */
 class UuidsTest {
@@ -159,6 +161,7 @@ class UuidsTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aReplayRepeatsThoseOfBirthsMessagesQuestionsBroadcastsAlarmsAndChains() {
         Engine system = restart("journal");
         system.snapshot().join();
@@ -182,6 +185,7 @@ class UuidsTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void messagesThatSwapPlacesInAReplayKeepTheirOwn() {
         List<Ticket> before = pass(restart("journal"));
         SWITCHES.put("swap", true);
@@ -191,6 +195,7 @@ class UuidsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"journal", "commits", "snapshots"})
+    @FromTier(Tier.CI)
     void noneComesAgainAfterARestart(String durability) {
         List<UUID> all = new ArrayList<>();
         for (int start = 0; start < 3; start++) {

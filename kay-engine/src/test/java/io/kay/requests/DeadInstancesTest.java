@@ -28,6 +28,8 @@ import io.kay.RequestConflictException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.file.Copies;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.requests.Sales.Ledger;
 import io.kay.requests.Sales.Order;
 import io.kay.requests.Sales.Voucher;
@@ -238,6 +240,7 @@ class DeadInstancesTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void retriesTakeEffectOnceAcrossCrashes() {
         sales().commits().seeds(10, kay -> payWithRetries(kay, 0.03));
     }

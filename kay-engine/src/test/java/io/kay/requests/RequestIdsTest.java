@@ -223,7 +223,7 @@ class RequestIdsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void aFullInstanceWarnsEarlyAndDropsNothingThatWasSent() {
         kay.allowPanics();
         try (CapturedLog log = new CapturedLog()) {

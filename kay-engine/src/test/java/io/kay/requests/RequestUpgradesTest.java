@@ -31,8 +31,11 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** A start says so whenever its build would not recognise the retry of a stored request. */
+@FromTier(Tier.CI)
 class RequestUpgradesTest {
 
     private static final String BEFORE = "io.kay.requests.RequestUpgradesTest.Before.";

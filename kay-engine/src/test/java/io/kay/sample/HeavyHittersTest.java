@@ -10,7 +10,9 @@ import java.util.SplittableRandom;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** The sketch and the sampling of recipients, beside exact counts. */
 class HeavyHittersTest {
@@ -18,6 +20,7 @@ class HeavyHittersTest {
     private static final int ALL = Integer.MAX_VALUE;
 
     @Test
+    @FromTier(Tier.CI)
     void eachCountIsWithinItsErrorAndNoFrequentInstanceIsMissed() {
         Seeds.of(HeavyHittersTest.class, 30, 100, 3000).forEach(seed -> {
             SplittableRandom random = new SplittableRandom(seed);

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.PanicScope;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.index.Explanation;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
@@ -34,6 +36,7 @@ import io.kay.scan.Member.Level;
 import io.kay.test.ActorTestKit;
 
 /** Which queries use an index, and that they find what a scan finds. */
+@FromTier(Tier.CI)
 class IndexedQueryTest {
 
     private static final int MEMBERS = 1200;

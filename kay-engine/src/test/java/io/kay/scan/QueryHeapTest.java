@@ -28,6 +28,8 @@ import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.FieldStatistics;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.InstancePage;
@@ -44,6 +46,7 @@ import io.kay.scan.HeapBudget.Lease;
 import io.kay.test.ActorTestKit;
 
 /** Each machine has a budget of one MiB. */
+@FromTier(Tier.SOAK)
 class QueryHeapTest {
 
     @BeforeEach

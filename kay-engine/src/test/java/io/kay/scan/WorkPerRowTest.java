@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.query.Condition;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.Query;
@@ -40,6 +42,7 @@ class WorkPerRowTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aLongTermIsSearchedInALongTextInOneReading() {
         kit.send(kit.spawn(new Article.Write(0, "", 2_000_000)), new Article.Annotate(2, 1_000_000));
         String term = "x".repeat(500_000);

@@ -5,13 +5,16 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** Seeded programs in which any call may fail under the policy undo; see {@link FailureRun}. */
+@FromTier(Tier.CI)
 class FailureRunsTest {
 
     @Test
     void aProgramEqualsAModelThatSkipsItsFailedCalls(@TempDir Path directory) {
-        Seeds.of(FailureRunsTest.class, 5, 25, 2000).forEach(seed -> FailureRun.run(seed, directory));
+        Seeds.of(FailureRunsTest.class, 5, 10, 2000).forEach(seed -> FailureRun.run(seed, directory));
     }
 }

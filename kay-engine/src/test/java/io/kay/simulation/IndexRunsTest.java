@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.simulation.IndexOracle.Tally;
 
 /** Seeded programs whose queries use indexes; see {@link IndexRun}. */
+@FromTier(Tier.CI)
 class IndexRunsTest {
 
     @Test

@@ -18,7 +18,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The checks of {@link RoundRun} find mistakes. Each is planted in the bytecode of the engine. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class PlantedRoundFaultsTest {
 
     private static final int SEEDS = 20;

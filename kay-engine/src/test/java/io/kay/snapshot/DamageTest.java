@@ -25,6 +25,7 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.snapshot.Account.Close;
@@ -137,6 +138,7 @@ class DamageTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aFlippedByteOfTheManifestIsFound() throws IOException {
         Path manifest = snapshot().resolve(SnapshotWriter.MANIFEST);
         long length = Files.size(manifest);
@@ -151,6 +153,7 @@ class DamageTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aFlippedByteElsewhereIsFoundOrHarmless() throws IOException {
         List<Path> files = new ArrayList<>(files());
         files.removeIf(file -> file.endsWith(SnapshotWriter.MANIFEST));
@@ -184,6 +187,7 @@ class DamageTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aFileThatIsCutOffIsFound() throws IOException {
         for (Path file : files()) {
             byte[] content = Files.readAllBytes(file);

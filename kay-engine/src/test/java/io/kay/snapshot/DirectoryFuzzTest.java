@@ -34,6 +34,7 @@ import io.kay.file.Copies;
 import io.kay.file.Disk;
 import io.kay.file.FastDisk;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.journal.JournalRecords;
@@ -45,9 +46,10 @@ import io.kay.snapshot.Account.Pay;
  * swapped, copied, gone or new. A start finds exactly what was acknowledged, or it is refused with an exception that says
  * where. At the end of a journal, damage may look as if the last message had been torn.
  */
+@FromTier(Tier.CI)
 class DirectoryFuzzTest {
 
-    private static final int TRIES = Tier.count(100, 300, 500);
+    private static final int TRIES = Tier.count(100, 100, 500);
     private static final long SEED = Seeds.first();
     private static final int ACCOUNTS = 150;
     private static final int LONGEST_RANGE = 6000;

@@ -94,6 +94,7 @@ class ForeignNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"download.part", "before-release-7.part", "journal-old.part", "2026-01-01-7.part",
             "journal-007", "journal-1.bak", "2026-01-01T00-00-00-007", "2026-01-01T00-00-00-0", "locks"})
+    @FromTier(Tier.SOAK)
     void whatIsNotKaysIsNeitherReadNorRemoved(String name) throws IOException {
         Path foreign = Files.createDirectory(directory.resolve(name)).resolve("notes.txt");
         Files.writeString(foreign, "of somebody else");

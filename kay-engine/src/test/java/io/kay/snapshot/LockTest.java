@@ -104,6 +104,7 @@ class LockTest {
 
     /** Two systems wrote into one directory, and the state of one of them was lost. */
     @Test
+    @FromTier(Tier.CI)
     void whenAnotherSystemCameInThroughARemovedLockTheFirstWritesNoMore() throws IOException {
         Id<Account> ann;
         Silent disk = new Silent();
@@ -203,8 +204,8 @@ class LockTest {
     }
 
     @ParameterizedTest
-    @FromTier(Tier.CI)
     @EnumSource(names = {"ALWAYS", "OFF"})
+    @FromTier(Tier.SOAK)
     void afterATakeoverTheFirstSystemAcknowledgesNothingAndDamagesNothing(JournalSync sync) throws Exception {
         Id<Account> ann;
         try (Engine first = journaling().journal(JournalSettings.of(sync)).start()) {
@@ -232,6 +233,7 @@ class LockTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aSystemDoesNotWriteOverTheJournalOfItsSuccessorBeforeItKnowsOfIt() throws IOException {
         Silent disk = new Silent();
         ActorSystemBuilder builder = journaling();
@@ -276,6 +278,7 @@ class LockTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aThreadThatWasInterruptedCanStartASystem() throws IOException {
         Thread.currentThread().interrupt();
         try (Engine system = journaling().start()) {

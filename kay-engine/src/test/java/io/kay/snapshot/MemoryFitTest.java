@@ -25,6 +25,8 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.FastDisk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** A snapshot of 16 MB is restored under several memory limits. */
 class MemoryFitTest {
@@ -103,6 +105,7 @@ class MemoryFitTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 8, 17})
+    @FromTier(Tier.CI)
     void startAndDryRunRefuseWithBothFiguresAndALimitThatWorks(long megabytes) {
         ActorSystemBuilder small = builder(megabytes).actorType(Photo.class);
 

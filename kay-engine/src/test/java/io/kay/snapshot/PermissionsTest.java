@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.snapshot.Account.Open;
 
 /** State is nobody else's business. */
@@ -28,6 +30,7 @@ class PermissionsTest {
     @TempDir private Path root;
 
     @Test
+    @FromTier(Tier.CI)
     void nobodyButTheOwnerCanReadState() throws Exception {
         assumeTrue(root.getFileSystem().supportedFileAttributeViews().contains("posix"),
                 "The file system has no permissions");

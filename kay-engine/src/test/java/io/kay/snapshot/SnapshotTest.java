@@ -30,6 +30,8 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.snapshot.Account.Close;
 import io.kay.snapshot.Account.DepositAndWait;
 import io.kay.snapshot.Account.IsLit;
@@ -43,6 +45,7 @@ import io.kay.snapshot.Account.PayIfGood;
 import io.kay.snapshot.Account.Teller;
 import io.kay.snapshot.Account.Wait;
 
+@FromTier(Tier.CI)
 class SnapshotTest {
 
     @TempDir private Path directory;

@@ -20,6 +20,8 @@ import io.kay.engine.Engine;
 import io.kay.file.Disk;
 import io.kay.file.FaultyDisk;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.image.AtCut;
 import io.kay.persistence.Snapshots;
 import io.kay.snapshot.Account.Open;
@@ -81,6 +83,7 @@ class SpareFilesTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theLastSnapshotOverwritesThem() throws IOException {
         prepareLastWhileAllChange();
         Path file = Disk.REAL.list(spare).getFirst();
@@ -95,6 +98,7 @@ class SpareFilesTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theLastSnapshotDoesWithoutThem() throws IOException {
         prepareLastWhileAllChange();
         Disk.REAL.deleteTree(spare);

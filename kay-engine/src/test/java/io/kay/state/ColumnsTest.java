@@ -35,9 +35,12 @@ import io.kay.annotation.Spawn;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.InstancePage;
 
 /** Instances in columns do what the same instances do in rows. */
+@FromTier(Tier.CI)
 class ColumnsTest {
 
     /** More than two groups, and not a whole number of them. */
@@ -159,6 +162,7 @@ class ColumnsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4 << 10, 4 << 20})
+    @FromTier(Tier.SOAK)
     void snapshotsKeepTheStateAlsoWhenTheLayoutChanges(int chunkBytes) {
         List<String> reports = new ArrayList<>();
         try (Engine uninterrupted = ROWS.builder().start()) {

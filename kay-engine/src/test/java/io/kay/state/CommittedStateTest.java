@@ -25,6 +25,8 @@ import io.kay.Timer;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.FastDisk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.simulation.Simulation;
 
 /** Instances and timers come back from commits. No system here takes a snapshot when it stops. */
@@ -63,6 +65,7 @@ class CommittedStateTest {
 
     @ParameterizedTest(name = "columns before: {0}, after: {1}")
     @CsvSource({"false, false", "true, true", "false, true", "true, false"})
+    @FromTier(Tier.CI)
     void commitsAreAppliedBeforeAConversionAndAreInTheNextSnapshot(boolean columnsBefore, boolean columnsAfter) {
         Version<?> before = columnsBefore ? COLUMNS : ROWS;
         Version<?> after = columnsAfter ? COLUMNS : ROWS;

@@ -13,7 +13,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /**
  * Processes that spawn and end instances, take snapshots or fail to, die at any moment and go on from the newest
@@ -201,6 +203,7 @@ class GivenIdsTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void noIdIsGivenToTwoInstancesWhateverBecomesOfTheProcess() {
         SEEDS.forEach(seed -> new World(new Random(seed)).live());
     }

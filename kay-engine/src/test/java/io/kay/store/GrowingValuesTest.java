@@ -28,9 +28,10 @@ import io.kay.state.StateLayout;
 import io.kay.state.StateReader;
 import io.kay.state.Tails;
 
+@FromTier(Tier.CI)
 class GrowingValuesTest {
 
-    private static final Seeds SEEDS = Seeds.of(GrowingValuesTest.class, 20, 100, 300);
+    private static final Seeds SEEDS = Seeds.of(GrowingValuesTest.class, 20, 30, 300);
     private static final int INTS = 8;
     private static final int LONGS = 16;
     private static final int TEXT = 24;

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class IndexTableTest {
@@ -20,6 +22,7 @@ class IndexTableTest {
     private final IndexTable table = new IndexTable(storage);
 
     @Test
+    @FromTier(Tier.CI)
     void itFindsWhatAListOfHashesHas() {
         Seeds.of(IndexTableTest.class, 3, 10, 100).forEach(seed -> {
             Random random = new Random(seed);

@@ -16,11 +16,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 
+@FromTier(Tier.CI)
 class InstanceStoreTest {
 
     private static final StateLayout LAYOUT = new StateLayout(

@@ -12,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.commit.CommitOutput;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.RowLongList;
@@ -80,6 +82,7 @@ class StoreChangesTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aReplicaFollowsAnyBytesWhileChunksComeAndGo() {
         SEEDS.forEach(seed -> {
             Random random = new Random(seed);

@@ -26,12 +26,15 @@ import io.kay.Id;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.stored.Keyed.Day;
 import io.kay.stored.Keyed.Kind;
 import io.kay.stored.Keyed.Sensor;
 import io.kay.stored.Notebook.Content;
 
 /** What a released commit stored before {@code kill -9} opens whole, and the system goes on from it. */
+@FromTier(Tier.CI)
 class StoredDirectoriesTest {
 
     /** More than have died, so that their slots are used again. */

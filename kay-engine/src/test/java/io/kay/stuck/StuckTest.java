@@ -34,6 +34,7 @@ import io.kay.test.ActorTestKit;
 
 /** Handlers that never return, or that end the process. */
 @Timeout(300)
+@FromTier(Tier.SOAK)
 class StuckTest {
 
     private static final Path STORED = Path.of("src", "test", "resources", "stored", "notes", "format-1");
@@ -86,7 +87,6 @@ class StuckTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void anEndlessLoopHaltsOneProcessAndTheNextParksTheMessagesOfThatInstanceUntilARetry() throws Exception {
         store(new Render(true));
 
@@ -102,7 +102,6 @@ class StuckTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aStuckAlarmIsPostponedAndAnEarlierNoteIsKept() throws Exception {
         store(new Report.Schedule());
         note(RENDER + "@" + good);
@@ -118,7 +117,6 @@ class StuckTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     @EnabledOnOs({OS.LINUX, OS.MAC})
     void aProcessThatWasFrozenInAHandlerGoesOn() throws Exception {
         store(new Render(true));
@@ -127,14 +125,12 @@ class StuckTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aProcessWithADebuggersAgentSaysThatItIsNotHalted() throws Exception {
         assertThat(run(Fault.NONE, 1, 0, "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0"))
                 .contains("kay.failures.stuck does not halt");
     }
 
     @Test
-    @FromTier(Tier.CI)
     void theFourthStartNamesTheHandlerThatEndedThreeAndSetsNothingAside() throws Exception {
         store(new Render(true));
         String entry = RENDER + "@" + bad;
@@ -151,7 +147,6 @@ class StuckTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void killsBlameNoHandlerAndTheCountBeginsAgain() throws Exception {
         store(new Render(true));
         try (SnapshotDirectory opened = SnapshotDirectory.open(directory)) {

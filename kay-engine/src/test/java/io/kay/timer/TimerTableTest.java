@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.store.ChunkStorage;
 
 class TimerTableTest {
@@ -35,6 +37,7 @@ class TimerTableTest {
     /** It grows and shrinks by turns, and most steps meet a compaction that is half done. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @FromTier(Tier.CI)
     void itAgreesWithASortedSet(boolean named) {
         Random random = new Random(1);
         TreeSet<Expected> byTime =

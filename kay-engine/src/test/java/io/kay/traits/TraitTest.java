@@ -15,7 +15,10 @@ import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.CI)
 class TraitTest {
 
     /** What a performance adds to those that have the one trait, to those of the other, and to the harp. */

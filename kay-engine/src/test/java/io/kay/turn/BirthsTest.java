@@ -26,6 +26,8 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.journal.JournalRecords;
 import io.kay.turn.Account.Limit;
 import io.kay.turn.Account.Open;
@@ -95,6 +97,7 @@ class BirthsTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aBirthInTheJournalIsRefusedAgain() throws IOException {
         Path before = directory.resolve("before");
         system = persistent(before).start();

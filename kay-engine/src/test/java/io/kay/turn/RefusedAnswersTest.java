@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.RefusedException;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 import io.kay.turn.Till.Fetch;
 import io.kay.turn.Till.Note;
@@ -96,6 +98,7 @@ class RefusedAnswersTest {
 
     /** In any order, the same number of questions is answered, and no refused one leaves a trace. */
     @Test
+    @FromTier(Tier.CI)
     void refusedAndAnsweredQuestionsMix() {
         ActorTestKit.of(Till.class).machines(2).seeds(200, kay -> {
             Id<Till> asked = kay.spawn(new Open(5));

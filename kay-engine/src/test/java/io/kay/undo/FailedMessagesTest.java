@@ -32,6 +32,7 @@ import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 
 /** What becomes of each kind of message whose handler fails, in virtual time. */
+@FromTier(Tier.CI)
 class FailedMessagesTest {
 
     private static final KeyAddress<Doer.Account> ACCOUNT = new KeyAddress<>(Doer.Account.class, "a");
@@ -178,7 +179,7 @@ class FailedMessagesTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void aMessageThatMeetsAFullRequestTableIsParkedWithoutRetries() {
         stage.answers(1, (_, _) -> List.of("x".repeat(2 << 20)));
         for (int request = 0; request < 113; request++) {

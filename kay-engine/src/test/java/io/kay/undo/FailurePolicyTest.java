@@ -28,6 +28,8 @@ import io.kay.engine.UnknownActorTypeException;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.file.FastDisk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** How a type gets its policy, and what the policy cannot be combined with. */
 class FailurePolicyTest {
@@ -99,6 +101,7 @@ class FailurePolicyTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void anOldJournalMustBeReplayedWithoutThePolicy() throws IOException {
         Path running = directory.resolve("running");
         Path crashed = directory.resolve("crashed");

@@ -39,6 +39,7 @@ import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator;
 
 /** With real workers, where generated loops handle whole batches and cuts fall within turns. */
+@FromTier(Tier.CI)
 class UndoOnThreadsTest {
 
     private final Stage stage = new Stage();
@@ -199,7 +200,7 @@ class UndoOnThreadsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void aTypeWithTooManyParkedMessagesPanicsAndLosesNone() {
         try (Engine system = builder.start()) {
             Id<Witness> witness = witness(system);

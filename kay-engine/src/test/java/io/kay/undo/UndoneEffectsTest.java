@@ -27,6 +27,8 @@ import io.kay.Timer;
 import io.kay.World;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 
 /** Each effect of a {@link World} is seen if its call succeeds, and leaves no trace however the call fails. */
@@ -213,6 +215,7 @@ class UndoneEffectsTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.CI)
     void theEffectOfACallThatSucceedsIsAsWithoutThePolicy(Effect effect) {
         assertThat(observe(FailurePolicy.UNDO, effect, Call.QUESTION, Ending.RETURNS)).isNotEqualTo(nothing())
                 .isEqualTo(observe(FailurePolicy.PANIC, effect, Call.QUESTION, Ending.RETURNS));
@@ -220,6 +223,7 @@ class UndoneEffectsTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.SOAK)
     void anEffectLeavesNoTraceHoweverItsCallEnds(Effect effect) {
         for (Ending ending : Ending.values()) {
             if (ending != Ending.RETURNS) {
@@ -231,6 +235,7 @@ class UndoneEffectsTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.CI)
     void eachKindOfCallIsUndone(Call call) {
         for (Effect effect : List.of(Effect.SEND_FULL_BLOCKS, Effect.ANSWER, Effect.REPLACE_A_NAMED_TIMER)) {
             for (Ending ending : List.of(Ending.THROWS, Ending.REFUSES)) {

@@ -23,6 +23,8 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.upgrade.Wallets.Annotated;
 import io.kay.upgrade.Wallets.Backfilled;
 import io.kay.upgrade.Wallets.Emptied;
@@ -189,6 +191,7 @@ class DroppedValuesTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void allElementsOfALargeListAreCounted() {
         Engine system = depot.start(committing(Ledger.class));
         system.send(new Ledger.Open(0), new Ledger.Fill(100_000));

@@ -161,6 +161,7 @@ class StoredMessagesTest {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.CI)
     void aMessageIsConverted(Place place) {
         store(place);
 

@@ -41,6 +41,8 @@ import io.kay.events.lane.Lanes;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.events.runtime.SetupException;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
@@ -116,6 +118,7 @@ class BacklogTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aboveTheLimitChangesAreRefusedButNotReadsRepairsOrTheListenersOwnCalls(CapturedOutput log) {
         with(First.class).withPropertyValues("kay.events.limit=10").run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);
@@ -139,6 +142,7 @@ class BacklogTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void waitingEventsFollowFormerly() {
         leaveABacklog();
         assertThat(dryRun(with(Careful.class)).getClass().getSimpleName()).isEqualTo("DryRunException");
@@ -180,6 +184,7 @@ class BacklogTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aDeliveredEventLeavesTheFiles() throws IOException {
         leaveABacklog();
         assertThat(filesWithMarker()).isNotEmpty();

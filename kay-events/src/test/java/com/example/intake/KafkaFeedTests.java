@@ -73,8 +73,8 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The feed with a real broker. Each test has a topic and a group of its own. */
-@FromTier(Tier.CI)
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.SOAK)
 class KafkaFeedTests {
 
     private static final AtomicInteger TOPICS = new AtomicInteger();

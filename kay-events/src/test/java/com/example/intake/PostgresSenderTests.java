@@ -25,7 +25,7 @@ import io.kay.events.runtime.Operated.Repair;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class PostgresSenderTests extends SenderContract {
 
     private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

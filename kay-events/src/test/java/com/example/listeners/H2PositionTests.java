@@ -2,6 +2,10 @@ package com.example.listeners;
 
 import java.util.UUID;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
 class H2PositionTests extends PositionContract {
 
     @Override

@@ -39,8 +39,11 @@ import io.kay.ActorSystem;
 import io.kay.events.EventId;
 import io.kay.events.KayListener;
 import io.kay.events.runtime.SetupException;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What refuses a start, and what does not. */
+@FromTier(Tier.CI)
 class ListenerSetupTests {
 
     static class Twins {

@@ -50,6 +50,8 @@ import io.kay.events.autoconfigure.KayListenerAutoConfiguration;
 import io.kay.events.observe.KayEventsObservationAutoConfiguration;
 import io.kay.events.runtime.Operated;
 import io.kay.events.task.KayTasksAutoConfiguration;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayTracingAutoConfiguration;
 
@@ -207,6 +209,7 @@ class EventTracingTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aTraceContinuesAfterARestart() {
         gate.complete(null);
         failing = true;

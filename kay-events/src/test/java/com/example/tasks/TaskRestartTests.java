@@ -128,6 +128,7 @@ class TaskRestartTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void waitingTasksShareThreadsUseNoAttemptAndDoNotHoldUpAStop() {
         CountDownLatch closing = new CountDownLatch(1);
         AtomicInteger running = new AtomicInteger();

@@ -24,6 +24,8 @@ import io.kay.ActorSystem;
 import io.kay.events.KaySchedule;
 import io.kay.events.KayTask;
 import io.kay.events.runtime.SetupException;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** The starts that tasks and schedules refuse. */
 class TaskSetupTests {
@@ -126,6 +128,7 @@ class TaskSetupTests {
 
     @ParameterizedTest
     @MethodSource("wrongBeans")
+    @FromTier(Tier.CI)
     void aWrongBeanIsRefused(Class<?> bean, String problem) {
         refuses(app().withBean(bean), problem);
     }

@@ -103,6 +103,7 @@ class SendQueueTest {
 
     /** What is left out was replaced, and nothing overtakes another message to the same recipient. */
     @Test
+    @FromTier(Tier.CI)
     void inAnyMixtureNoMessageOvertakesAnother() {
         Seeds.of(SendQueueTest.class, 300, 2_000, 2_000).forEach(seed -> {
             Random random = new Random(seed);

@@ -48,6 +48,8 @@ import io.kay.commits.CommitSync;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.imports.Import;
 import io.kay.imports.ImportException;
 import io.kay.imports.ImportException.Reason;
@@ -60,6 +62,7 @@ import io.kay.imports.ImportResult.Outcome;
 import io.kay.imports.Imports;
 
 /** Imports into a running system, without Spring. */
+@FromTier(Tier.CI)
 class ImportTests {
 
     private static final int ROWS = 2500;

@@ -8,15 +8,19 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.imports.ImportException;
 import io.kay.imports.ImportResult;
 import io.kay.imports.Imports;
 import io.kay.test.ActorTestKit;
 
+@FromTier(Tier.CI)
 class SeededImportTests {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.SOAK)
     void crashesAtAnyStepSpawnNobodyTwiceAndHideNoRefusal(Kind kind) {
         int rows = 100;
         int[] stops = {0};

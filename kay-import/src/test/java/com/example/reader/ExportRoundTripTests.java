@@ -43,9 +43,9 @@ import io.kay.fixtures.Tier;
 import io.kay.imports.read.ReadOptions;
 
 /** What the endpoint exports, in each of its formats, reads as the births that made the instances. */
-@FromTier(Tier.CI)
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@FromTier(Tier.SOAK)
 class ExportRoundTripTests {
 
     private static final List<String> TEXTS = List.of("", "=1+1", "'=1+1", "''", "'", "'t Hart", "-1", "+49 30", "@a",

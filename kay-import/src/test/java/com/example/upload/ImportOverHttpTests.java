@@ -28,9 +28,9 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.imports.KayImportEndpointAutoConfiguration;
 
-@FromTier(Tier.CI)
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.SOAK)
 class ImportOverHttpTests {
 
     private static final String ENABLED = "management.endpoint.kay.import.enabled=true";
@@ -61,7 +61,6 @@ class ImportOverHttpTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void soItIsWithWebFluxOnTomcat(CapturedOutput log) throws Exception {
         aFileIsImportedWholeOrRefusedWithItsCause(Server.Kind.WEBFLUX_ON_TOMCAT, log);
     }
@@ -169,7 +168,6 @@ class ImportOverHttpTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aRefusalNamesWhatIsMissing() throws Exception {
         assertRefused(List.of(), UNRESTRICTED, "403", ENABLED);
         assertRefused(List.of(), ENABLED, "403", UNRESTRICTED);

@@ -22,10 +22,13 @@ import io.kay.directory.StateLocation;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.file.Disk;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.StateCopies;
 
 /** The tables keep the state from before a start that drops values, for its time. */
+@FromTier(Tier.SOAK)
 class BeforeUpgradeTest extends StoreFixture {
 
     private static final String COPIES = "kay_file where name like 'before-upgrade/%'";

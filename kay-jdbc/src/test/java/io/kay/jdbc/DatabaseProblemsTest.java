@@ -161,6 +161,7 @@ class DatabaseProblemsTest extends StoreFixture {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aMissingStandbyIsNamedToCallsAndToAStart() {
         JdbcStore store = store(database, settings().timeout(AT_ONCE));
         ClaimedDomain claim = store.claim(0, 0);

@@ -19,8 +19,11 @@ import org.junit.jupiter.api.Test;
 import io.kay.KeyAddress;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What was erased leaves all tables and the cache. Values begin with a mark, which is searched for. */
+@FromTier(Tier.CI)
 class ErasedRowsTest extends StoreFixture {
 
     private static final Pattern MARK = Pattern.compile("<([a-z]{3,})>");

@@ -43,8 +43,8 @@ import io.kay.fixtures.Tier;
  * the steps, so no list has to follow the statements. CI takes a few cases by its seed, the soak tier all of a
  * login, a claim, a commit and a snapshot, and more of the others.
  */
-@FromTier(Tier.CI)
 @Testcontainers(disabledWithoutDocker = true)
+@FromTier(Tier.SOAK)
 class FaultAtEachStepTest {
 
     /** Each case needs up to five of the server's hundred connections. */

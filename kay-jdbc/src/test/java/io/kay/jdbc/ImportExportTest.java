@@ -55,6 +55,7 @@ class ImportExportTest extends StoreFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"snapshot", "journal", "snapshot and journal", "commits"})
+    @FromTier(Tier.SOAK)
     void aDirectoryGoesIntoTheDatabaseAndBack(String kind) {
         Id<Tally> id;
         long expected;
@@ -92,6 +93,7 @@ class ImportExportTest extends StoreFixture {
     /** The engine's tests open these very bytes. */
     @ParameterizedTest
     @MethodSource("stored")
+    @FromTier(Tier.SOAK)
     void whatEarlierVersionsStoredComesBackByteForByte(Path stored) throws IOException {
         copyToSource(stored);
 

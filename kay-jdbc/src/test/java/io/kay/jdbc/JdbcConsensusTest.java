@@ -27,7 +27,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.remote.ClaimedDomain;
 
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class JdbcConsensusTest extends StoreFixture {
 
     private static final String ACCEPT = "delete from kay_entry where token = 2";

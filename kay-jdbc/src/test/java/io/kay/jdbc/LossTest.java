@@ -104,6 +104,7 @@ class LossTest extends StoreFixture {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aPodThatHasLostNothingWritesNoEffectOfWhatAnotherHasLost() throws IOException, SQLException {
         Pod sender = new Pod(0);
         Pod receiver = new Pod(1);

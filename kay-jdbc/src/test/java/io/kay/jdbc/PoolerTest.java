@@ -96,6 +96,7 @@ class PoolerTest extends RoleFixture {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aPodHandsItsDomainsToTheNext() throws IOException {
         PGSimpleDataSource pooled = pooled(Postgres.port());
         BankPod first = closing(new BankPod("first", true, temp, pooled, schema));

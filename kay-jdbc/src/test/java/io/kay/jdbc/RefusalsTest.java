@@ -53,6 +53,7 @@ class RefusalsTest extends StoreFixture {
                     delete from kay_snapshot                                 | continues a snapshot that is missing
                     update kay_file set body = ''                            | in kay_file is damaged
                     """)
+    @FromTier(Tier.SOAK)
     void tablesThatAreForeignOrDamagedAreRefused(String change, String refusal) {
         try (JdbcStore store = store()) {
             Engine system = start(store);

@@ -18,7 +18,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** What an administrator may do to kay's role and tables. Where a refusal names statements, they are enough. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class RightsTest extends RoleFixture {
 
     private static final String FUNCTION =

@@ -15,7 +15,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Without a schema in its settings, kay finds its state along the search path, and never begins empty beside it. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class SearchPathTest extends RoleFixture {
 
     private static final String NEW = "create schema @_new authorization @; ";

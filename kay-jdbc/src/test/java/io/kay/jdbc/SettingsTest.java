@@ -208,6 +208,7 @@ class SettingsTest extends RoleFixture {
             "preferQueryMode=simple", "prepareThreshold=-1",
             "preferQueryMode=extendedForPrepared&prepareThreshold=0&binaryTransfer=false&stringtype=unspecified",
             "preferQueryMode=extendedCacheEverything&preparedStatementCacheQueries=0&currentSchema=nowhere"})
+    @FromTier(Tier.SOAK)
     void kayWorksWithTheDriversOptions(String options) throws SQLException {
         configure(options);
 

@@ -15,6 +15,8 @@ import io.kay.SnapshotException;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
 import io.kay.file.SnapshotDirectory;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.stuck.StuckNote;
 
 /** The note of {@code kay.failures.stuck} reaches a pod that shares no disk with the one that halted. */
@@ -37,6 +39,7 @@ class StuckNoteTest extends StoreFixture {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theNextPodSetsTheCallAsideAndTheOneAfterItDoesNot() {
         Engine next = nextPod();
         assertThatThrownBy(() -> add(next, ids.getFirst(), 10)).hasCauseInstanceOf(HandlerFailedException.class);
@@ -48,6 +51,7 @@ class StuckNoteTest extends StoreFixture {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void aDamagedRowIsIgnored() {
         sql("update kay_file set body = set_byte(body, 20, 0) where name = 'stuck'");
 

@@ -2,6 +2,10 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.SOAK)
 class AccessorClashesTest extends RefusalTest {
 
     private static final String ID = ".id: id() is the Id that kay gives each instance, so state cannot have this name;"

@@ -2,7 +2,11 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** Annotations for pages in browsers that cannot be meant. */
+@FromTier(Tier.CI)
 class BrowserReaderTest extends RefusalTest {
 
     private static final String TILE = """

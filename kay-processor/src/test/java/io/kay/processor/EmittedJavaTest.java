@@ -20,10 +20,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /**
  * Above each method that emits Java stands a comment with the Java it emits, as it comes out for one of the samples. In
  * such a comment, {@code …} stands for code that is left out, and an empty line separates alternatives.
  */
+@FromTier(Tier.CI)
 class EmittedJavaTest {
 
     private static final Path SOURCES = Path.of("src", "main", "java", "io", "kay", "processor");

@@ -5,7 +5,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** An actor object, its lists and its World belong to one handler call: who keeps them is told at the line. */
+@FromTier(Tier.CI)
 class EscapeScannerTest extends RefusalTest {
 
     private static final String ACTOR = """
@@ -72,6 +76,7 @@ class EscapeScannerTest extends RefusalTest {
             "Thread.startVirtualThread(() -> speed(1)); // here | speed() | Thread.startVirtualThread",
             "Thread.ofVirtual().start(() -> speed(1)); // here | speed() | Builder.start",
     })
+    @FromTier(Tier.SOAK)
     void whatAFunctionUsesThatRunsLater(String body, String what, String taker) {
         assertRefused(handler(body), refusal(what, taker));
     }

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /**
  * What the processor writes for one sample of each kind of actor, checked in to be read and compared. After a change that
  * is meant, {@code ./mvnw test -pl kay-processor -Dtest=GoldenFilesTest -Dkay.golden=write} writes the files again; look
@@ -29,6 +32,7 @@ class GoldenFilesTest {
     @TempDir private Path temp;
 
     @Test
+    @FromTier(Tier.CI)
     void generatedCodeIsWhatWasCheckedIn() throws IOException {
         Compiler.Outcome outcome = new Compiler(temp).compile(files(GOLDEN.resolve("sources")));
         assertThat(outcome.all()).isEmpty();

@@ -2,7 +2,11 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** Keys that cannot be meant, and births that do not give one. */
+@FromTier(Tier.CI)
 class KeyReaderTest extends RefusalTest {
 
     /** An actor type with these members. */

@@ -2,6 +2,10 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
 class MessageReaderTest extends RefusalTest {
 
     private static final String ALLOWED = "; use a primitive, an enum, Id, String, BigDecimal, Instant, Duration,"

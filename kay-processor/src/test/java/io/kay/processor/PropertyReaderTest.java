@@ -2,6 +2,10 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
 class PropertyReaderTest extends RefusalTest {
 
     private void assertStateRefused(String members, String... errors) {

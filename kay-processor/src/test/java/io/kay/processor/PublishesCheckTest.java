@@ -6,6 +6,10 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
 class PublishesCheckTest extends RefusalTest {
 
     private static final String IMPORT = "import io.kay.events.Publishes;\n";

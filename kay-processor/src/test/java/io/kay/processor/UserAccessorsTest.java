@@ -10,7 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** A codec says whether writing a message runs code of users: then the engine holds no lock meanwhile. */
+@FromTier(Tier.CI)
 class UserAccessorsTest {
 
     @TempDir private Path temp;

@@ -39,9 +39,9 @@ import io.kay.parking.ParkedMessages;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
 
 /** Panics and parked messages by cause, over HTTP. */
-@FromTier(Tier.CI)
 @Timeout(600)
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.SOAK)
 class RepairTests {
 
     private static final String KAY = "/actuator/kay/";
@@ -228,7 +228,6 @@ class RepairTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void panicsKeepTheirCausesThroughARestartAndAReadOnlyEndpointOnlyListsThem(@TempDir Path directory)
             throws Exception {
         String[] settings = {TILLS, "kay.panic.scope=instance", "kay.snapshot.directory=" + directory,
@@ -249,7 +248,6 @@ class RepairTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aHundredThousandParkedMessagesAreOneShortAnswerAndOneAction() throws Exception {
         Till.REFUSING.set(true);
         try (RunningCity city = new RunningCity(TILLS, WRITABLE, "kay.failures.policy=undo")) {
@@ -268,7 +266,6 @@ class RepairTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void oneMachineRepairsAllDomainsNamesThoseThatDoNotAndLogsItOnce(@TempDir Path directory, CapturedOutput log)
             throws Exception {
         try (RunningCluster cluster = new RunningCluster(directory, TILLS, "kay.panic.scope=instance",

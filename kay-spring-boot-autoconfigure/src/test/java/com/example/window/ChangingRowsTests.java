@@ -24,7 +24,7 @@ import io.kay.repository.KayRepositories;
 import io.kay.test.ActorTestKit;
 
 /** Pages through 15,000 tickets in three domains, while others are born, die and change their rank. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ChangingRowsTests {
 
     private static final int ROWS = 15_000;

@@ -3,7 +3,7 @@ package io.kay.badges;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ClientInputWebFluxTests extends ClientInputTests {
 
     @Override

@@ -20,7 +20,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Bodies of 100 MB, to a process with default settings that ends if its 256 MB of heap run out. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class HugeBodyTests {
 
     private static final int PART = 1 << 16;

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import io.kay.Id;
 import io.kay.city.Car;
 import io.kay.city.Road;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.CI)
 class IdAttributeConverterTests {
 
     private final Id<Car> car = new Id<>(Id.bits(0, 1, 17, 1));

@@ -113,6 +113,7 @@ class PodsTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void threePodsShareTheDomainsAndLeaveThemToTheNext(@TempDir Path export, @TempDir Path raft) {
         String noWeb = "spring.main.web-application-type=none";
         ActorSystem first = start("kay.memory-limit=256MB");

@@ -33,8 +33,8 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** A process that never serves leaves the owner of the state alone, with all the beans that kay can make. */
-@FromTier(Tier.CI)
 @Testcontainers(disabledWithoutDocker = true)
+@FromTier(Tier.SOAK)
 class FailedStartTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

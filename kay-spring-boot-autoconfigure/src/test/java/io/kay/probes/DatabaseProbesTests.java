@@ -43,9 +43,9 @@ import io.kay.query.Query;
 import io.kay.reactive.ReactiveActorSystem;
 
 /** Readiness, liveness and errors of applications that lose their PostgreSQL, or their claim in it. */
-@FromTier(Tier.CI)
 @Testcontainers(disabledWithoutDocker = true)
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.SOAK)
 class DatabaseProbesTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
@@ -228,7 +228,6 @@ class DatabaseProbesTests {
 
     /** The name that comes first dials, so the newcomer has no link to try. */
     @Test
-    @FromTier(Tier.SOAK)
     void aPodThatWasAloneLearnsThatAnotherHasTakenOver() throws SQLException {
         Cable cable = new Cable();
         Application lonely = pod("a", cable, "4s");

@@ -146,6 +146,7 @@ class SilentDatabaseTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void oneLoginWithoutAnAnswerStopsNoLaterOneAlsoIfThePoolIsWrapped() throws IOException {
         try (Relay relay = relay(); HikariDataSource pool = pool(url(relay))) {
             AtomicBoolean struck = new AtomicBoolean();

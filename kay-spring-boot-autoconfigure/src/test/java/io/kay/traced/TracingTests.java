@@ -73,7 +73,7 @@ class TracingTests {
     private record Line(String text, String user, String traceId) {}
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void oneTraceShowsRequestHandlersOnTwoMachinesAndTheAnswer(@TempDir Path directory) throws Exception {
         try (RunningCluster cluster = new RunningCluster(directory, "kay.packages=io.kay.traced",
                 "spring.main.sources=" + Shop.class.getName(), "kay.cluster.detection=1m", "kay.commits.enabled=true",
@@ -126,6 +126,7 @@ class TracingTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"kay.journal.enabled=false", "kay.journal.enabled=true", "kay.commits.enabled=true"})
+    @FromTier(Tier.CI)
     void contextsStayApartAndTheStateOpensWithoutTracing(String mode, @TempDir Path directory) {
         String[] stored = {mode, "kay.snapshot.directory=" + directory};
         tracing.withPropertyValues(stored).run(context -> {

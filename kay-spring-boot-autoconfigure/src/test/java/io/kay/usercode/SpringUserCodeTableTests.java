@@ -44,6 +44,8 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
 import io.kay.observation.KayObservationContext;
 import io.kay.observation.KayObservationConvention;
@@ -61,6 +63,7 @@ import io.kay.usercode.Patient.Sum;
 
 /** Makes happen what the second table in docs/reference/failures.md says, cell by cell. */
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.CI)
 class SpringUserCodeTableTests {
 
     private static final Path DOCUMENT = Stream.of("..", ".")

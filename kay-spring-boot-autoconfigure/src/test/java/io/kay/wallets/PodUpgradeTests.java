@@ -35,8 +35,8 @@ import io.kay.jdbc.JdbcStoreSettings;
 import io.kay.wallets.first.Wallet;
 
 /** Pods on PostgreSQL refuse a renamed field, and keep each domain's state from before it is dropped. */
-@FromTier(Tier.CI)
 @Testcontainers(disabledWithoutDocker = true)
+@FromTier(Tier.SOAK)
 class PodUpgradeTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

@@ -20,6 +20,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import io.kay.ActorSystem;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.wallets.first.Wallet;
 
@@ -70,6 +72,7 @@ class RenamedFieldTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theNamedFieldIsDroppedWithAWarningAndAnIdleSystemDeletesTheCopyInItsTime(CapturedOutput output) {
         Path copies = directory.resolve("before-upgrade");
         try (var _ = start("second", DISCARD, "kay.snapshot.keep-before-upgrade=1s")) {

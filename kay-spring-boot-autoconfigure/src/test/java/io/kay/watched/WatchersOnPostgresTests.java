@@ -59,8 +59,8 @@ import io.kay.watched.Scoreboard.Read;
 import io.kay.watched.Scoreboard.Score;
 
 /** What watchers cost the database, and that they see only what it has. */
-@FromTier(Tier.CI)
 @Testcontainers(disabledWithoutDocker = true)
+@FromTier(Tier.SOAK)
 class WatchersOnPostgresTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

@@ -38,9 +38,12 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What clients of an application get that does nothing about kay's exceptions. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@FromTier(Tier.CI)
 class ProblemDetailsTests {
 
     private RunningCity city;

@@ -30,7 +30,10 @@ import io.kay.RefusedException;
 import io.kay.city.Enter;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.CI)
 class WebMvcFutureJoinerTests {
 
     private static RunningCity city;

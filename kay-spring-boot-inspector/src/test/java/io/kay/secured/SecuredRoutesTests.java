@@ -37,8 +37,8 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The endpoint's queries, streams and exports behind Spring Security, which only this module's tests have. */
-@FromTier(Tier.CI)
 @Timeout(300)
+@FromTier(Tier.SOAK)
 class SecuredRoutesTests {
 
     @SpringBootConfiguration(proxyBeanMethods = false)

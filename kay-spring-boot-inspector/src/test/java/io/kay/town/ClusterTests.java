@@ -15,7 +15,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** One page for two machines. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ClusterTests extends InBrowser {
 
     private final int seed = FreePorts.two();

@@ -24,7 +24,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The two views in which a user writes: a condition, and a file to import. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class CompletionAndImportTests extends InBrowser {
 
     private static final String CRATES = "kay.packages=com.example.conditions";
@@ -103,7 +103,6 @@ class CompletionAndImportTests extends InBrowser {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void soItIsOnWebFluxWithTheTokenOfThePage(@TempDir Path folder) throws IOException {
         importAsAnn(folder, ServersTests.DefaultSecurity.class, "reactive");
     }

@@ -27,8 +27,8 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The diagnosis in one process, and its panel. */
-@FromTier(Tier.CI)
 @Timeout(300)
+@FromTier(Tier.SOAK)
 class DiagnosisTests extends DiagnosisCases {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)>";
@@ -107,7 +107,6 @@ class DiagnosisTests extends DiagnosisCases {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void afterAStartTheCauseIsTheSameAndAgesBeginAnewAndMaskedValuesAppearNowhere(@TempDir Path data) {
         Id<Customer> ada;
         Id<Wallet> wallet;

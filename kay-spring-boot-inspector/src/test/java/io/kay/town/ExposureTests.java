@@ -14,6 +14,10 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
 class ExposureTests {
 
     private static ResponseEntity<String> get(String url) {
@@ -33,6 +37,7 @@ class ExposureTests {
     @ExtendWith(OutputCaptureExtension.class)
     @CsvSource({"management.endpoints.web.exposure.include=kay, 1", "management.endpoint.kayui.access=none, 0",
             "management.endpoint.kayui.access=read-only, 0"})
+    @FromTier(Tier.SOAK)
     void anInspectorThatIsNotExposedSaysSoOnce(String property, int times, CapturedOutput output) {
         Town.start(property, "logging.level.io.kay=info").close();
 

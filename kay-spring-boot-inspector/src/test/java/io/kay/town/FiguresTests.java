@@ -22,7 +22,7 @@ import io.kay.orders.Order;
 import io.kay.query.Query;
 
 /** 1,500 customers with one order each, from 22.42 to 37.41, and one more whose two orders are extreme. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class FiguresTests extends InBrowser {
 
     private static final BigDecimal OUTLIER = new BigDecimal("12345678901234567.89");

@@ -20,7 +20,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** A million cars, and the ways to one of them. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class PopulationTests extends InBrowser {
 
     private static Town town;

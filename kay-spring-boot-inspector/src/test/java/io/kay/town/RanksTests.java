@@ -17,7 +17,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Hot, backlogged and large instances are found without knowing their type, and among a million in the picture. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class RanksTests extends InBrowser {
 
     private static final String HOSTILE = "<img id=injected src=x onerror=alert(1)> \"'\u202e";

@@ -25,8 +25,8 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The view of all that has failed, behind Spring Security with CSRF protection. */
-@FromTier(Tier.CI)
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.SOAK)
 class RepairViewTests extends InBrowser {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)>";
@@ -134,7 +134,6 @@ class RepairViewTests extends InBrowser {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void eachEndpointKeepsItsOwnRights() {
         try (Town town = signIn("management.endpoint.kay.access=read-only",
                 "management.endpoints.web.exposure.include=kay,kayui,kayevents",

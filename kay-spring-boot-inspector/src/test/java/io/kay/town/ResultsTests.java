@@ -29,7 +29,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** An operator looks through a shop on two machines, from a browser in New York. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ResultsTests extends InBrowser {
 
     private static final String HOSTILE = "<img id=injected src=x onerror=alert(1)>\"'\u202e";

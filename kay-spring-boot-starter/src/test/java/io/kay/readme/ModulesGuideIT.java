@@ -10,7 +10,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** The advice on modules, taken from the guide. It needs the packaged jars, whose manifests name their modules. */
+@FromTier(Tier.SOAK)
 class ModulesGuideIT {
 
     private static final String OPENS = "opens com.example to io.kay.engine;";

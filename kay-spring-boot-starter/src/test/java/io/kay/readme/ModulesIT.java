@@ -31,6 +31,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The packaged jars work on the class path, on the module path, and spread over both. */
+@FromTier(Tier.SOAK)
 class ModulesIT {
 
     /** Compiled by the processor of that release. */
@@ -85,7 +86,6 @@ class ModulesIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void allRunsOnTheClassPath() throws Exception {
         String path = join(ENGINE, LOGGING, others());
         compileTour("-sourcepath", "", "-cp", path);
@@ -94,7 +94,6 @@ class ModulesIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void allRunsOnTheModulePath() throws Exception {
         String path = join(ENGINE, LOGGING, others());
         Path descriptor = Files.writeString(folder.resolve("module-info.java"), """
@@ -114,7 +113,6 @@ class ModulesIT {
     /** As Maven runs the tests of an application whose module requires the engine. */
     @ParameterizedTest
     @ValueSource(strings = {"kit", "cluster"})
-    @FromTier(Tier.CI)
     void aJarOnTheClassPathUsesTheEngineOnTheModulePath(String part) throws Exception {
         String others = others();
         compileTour("-sourcepath", "", "-p",
@@ -126,7 +124,6 @@ class ModulesIT {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void springOnTheClassPathUsesTheEngineOnTheModulePath() throws Exception {
         Documentation.compile(Documentation.blocks(Documentation.readme(), "java"), folder);
 

@@ -16,7 +16,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The page of the guide in a headless Chromium, taken from the guide. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class PageGuideTest {
 
     private static final Path GUIDE = Documentation.root().resolve("docs/browser.md");

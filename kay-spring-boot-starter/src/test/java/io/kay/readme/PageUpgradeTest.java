@@ -23,7 +23,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** A page stays open in a headless Chromium while its server is upgraded to a build with other messages. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class PageUpgradeTest {
 
     private static final String SHOP = """
@@ -116,7 +116,6 @@ class PageUpgradeTest {
 
     /** Such as behind a proxy that keeps files for long. */
     @Test
-    @FromTier(Tier.SOAK)
     void aPageThatStaysOldContinuesWithWhatBothKnowAlike() throws Exception {
         try (PageApplication application = startOlder()) {
             WebDriver page = application.open();

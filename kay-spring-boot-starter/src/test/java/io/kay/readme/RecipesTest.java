@@ -53,9 +53,12 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.Message;
 import io.kay.Spawning;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** An application made of the recipes of the guide, taken from the guide. */
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.SOAK)
 class RecipesTest {
 
     private static final String APPLICATION = """

@@ -27,11 +27,13 @@ class TestingGuideTest {
     @TempDir Path folder;
 
     @Test
+    @FromTier(Tier.SOAK)
     void theTestOfTheGuidePasses() throws Exception {
         run(guide(), "ShopTest", "aBuyerOrdersAndTheShopSends");
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void theTestOfSeveralMachinesPasses() throws Exception {
         run(guide(), "ShopClusterTest", "anOrderArrivesOnceTheMachinesReachEachOther");
     }

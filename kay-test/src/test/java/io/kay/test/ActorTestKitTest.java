@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.simulation.SimulationFaults;
 import io.kay.test.Buyer.Enter;
 import io.kay.test.Buyer.Later;
@@ -28,6 +30,7 @@ import io.kay.test.Shop.Open;
 import io.kay.test.Shop.Order;
 import io.kay.test.Shop.Parcel;
 
+@FromTier(Tier.SOAK)
 class ActorTestKitTest {
 
     private static final int SEEDS = 100;

@@ -20,8 +20,11 @@ import io.kay.Id;
 import io.kay.PanickedException;
 import io.kay.Timer;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Crashes as a user's test sees them. */
+@FromTier(Tier.CI)
 class CrashesTest {
 
     private static final Till.Sell SELL = new Till.Sell("");

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.test.Bank.Found;
 import io.kay.test.Customer.Buy;
 import io.kay.test.Customer.Enter;
@@ -63,6 +65,7 @@ class SeedSearchTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void manySeedsDoNotShowIt() {
         int refused = 0;
         for (long seed = 0; seed < 200; seed++) {

@@ -29,7 +29,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** A border between two districts, both in one system, whose clock only the tests move. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class BorderTest {
 
     private static final long WEST = 1;

@@ -16,7 +16,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 @CityTest
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ConservationTest {
 
     @Autowired private Census census;

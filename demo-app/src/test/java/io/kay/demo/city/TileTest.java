@@ -18,9 +18,12 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.domain.DomainListener;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.route.GuestType;
 
 /** One tile, and visitors whose pages are not there: what they would get becomes dead letters. */
+@FromTier(Tier.CI)
 class TileTest {
 
     private static final int PAGE = 8192;

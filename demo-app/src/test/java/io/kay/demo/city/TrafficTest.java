@@ -30,7 +30,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Cars, buses and roads without Spring, without a ticker: time passes when a test says so. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class TrafficTest {
 
     private final CityMap map = GeneratedCity.of(1);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class DistrictsTest {
 
     private final CityMap map = GeneratedCity.of(1);

@@ -26,6 +26,7 @@ class GeneratedCityTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 99, -7})
+    @FromTier(Tier.SOAK)
     void aCityHasThousandsOfRoadsOfAllClasses(long seed) {
         CityMap city = GeneratedCity.of(seed);
 
@@ -36,12 +37,14 @@ class GeneratedCityTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void oneSeedMakesOneCity() {
         assertThat(outline(GeneratedCity.of(5))).isEqualTo(outline(GeneratedCity.of(5)));
         assertThat(outline(GeneratedCity.of(5))).isNotEqualTo(outline(GeneratedCity.of(6)));
     }
 
     @Test
+    @FromTier(Tier.CI)
     void roadsBeginAndEndAtTheirJunctions() {
         CityMap city = GeneratedCity.of(3);
         Point[] places = new Point[city.junctions()];

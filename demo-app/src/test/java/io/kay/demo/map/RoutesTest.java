@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class RoutesTest {
 
     private final CityMap city = GeneratedCity.of(11);

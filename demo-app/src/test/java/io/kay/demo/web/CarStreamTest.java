@@ -53,6 +53,7 @@ class CarStreamTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void allCarsAreStreamedOnceEach() throws IOException {
         try (BufferedReader lines = lines()) {
             List<String> ids = lines.lines().map(line -> JsonPath.<String>read(line, "$.id")).toList();
@@ -66,6 +67,7 @@ class CarStreamTest {
      * words by none of its workers, and only as much of it as fits into the buffers on the way.
      */
     @Test
+    @FromTier(Tier.SOAK)
     void clientsThatDoNotReadTakeNothingFromTheCity() throws IOException {
         int readers = 25;
         long ticks = 25;

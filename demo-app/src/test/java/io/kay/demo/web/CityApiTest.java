@@ -22,8 +22,11 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import io.kay.demo.CityTest;
 import io.kay.demo.Client;
 import io.kay.demo.Client.Answer;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 @CityTest
+@FromTier(Tier.CI)
 class CityApiTest {
 
     private static final String EVERYWHERE = "west=-9999&south=-9999&east=9999&north=9999";

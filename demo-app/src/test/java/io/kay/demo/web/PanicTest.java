@@ -24,6 +24,7 @@ import io.kay.inspect.WatchedMessage;
 import io.kay.turn.Watch;
 
 /** A car crashes in a running city. The city, all cars or that car are paused; then the city resumes. */
+@FromTier(Tier.SOAK)
 class PanicTest {
 
     private static OwnCity city(PanicScope scope) {
@@ -60,7 +61,6 @@ class PanicTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SYSTEM", "TYPE"})
-    @FromTier(Tier.SOAK)
     void messagesWaitWhileTheCityOrAllCarsStandStillAndNoneIsLost(PanicScope scope) {
         try (OwnCity city = city(scope)) {
             String car = city.spawn(3);
@@ -167,7 +167,6 @@ class PanicTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"retry-message", "kill-instance"})
-    @FromTier(Tier.SOAK)
     void aPanicIsResolvedInOtherWaysToo(String action) {
         for (PanicScope scope : PanicScope.values()) {
             try (OwnCity city = city(scope)) {
@@ -188,7 +187,6 @@ class PanicTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aMillionMessagesWaitAndNoneIsLost() {
         try (OwnCity city = new OwnCity("city.cars=1000", "city.max-users=2000000")) {
             String car = city.spawn(1);

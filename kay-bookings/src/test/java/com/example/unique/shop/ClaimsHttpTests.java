@@ -11,8 +11,12 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.web.context.WebApplicationContext;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 @SpringBootTest(properties = {"kay.failures.policy=undo", "kay.ask.timeout=1m"})
 @DirtiesContext
+@FromTier(Tier.CI)
 class ClaimsHttpTests {
 
     private final MockMvcTester http;

@@ -24,6 +24,8 @@ import io.kay.PanickedException;
 import io.kay.RefusedException;
 import io.kay.ResumeAction;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 import io.kay.unique.Claim;
@@ -36,6 +38,7 @@ import io.kay.unique.Unique;
 /** The cases of the guide, under both policies. */
 @ParameterizedClass
 @EnumSource(FailurePolicy.class)
+@FromTier(Tier.CI)
 class ClaimsTests {
 
     private static final Taken TAKEN = new Taken("email");

@@ -7,10 +7,13 @@ import java.util.function.BiFunction;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 
 /** A page does what a server does. {@link WebAssemblyIT} compares a real page. */
+@FromTier(Tier.SOAK)
 class ConformanceTest {
 
     private static final int PROGRAMS = 2_000;

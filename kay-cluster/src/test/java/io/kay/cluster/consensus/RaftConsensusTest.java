@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.cluster.Consensus;
 import io.kay.cluster.consensus.Message.Forward;
 import io.kay.cluster.transport.Network.Node;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Replication and elections. All times are virtual. */
 class RaftConsensusTest {
@@ -181,6 +183,7 @@ class RaftConsensusTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void thirtyElectionsWithSlowFlushesEachFindALeader() {
         group.kill("wxyz");
         group.flushMillis = 200;

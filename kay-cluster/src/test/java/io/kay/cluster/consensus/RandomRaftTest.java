@@ -14,9 +14,12 @@ import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** Crashes, failed writes, partitions, bad networks and changes of the voters, in any order. */
+@FromTier(Tier.CI)
 class RandomRaftTest {
 
     private static final String ALL = "abcdef";

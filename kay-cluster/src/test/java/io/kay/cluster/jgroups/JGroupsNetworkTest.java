@@ -74,6 +74,7 @@ class JGroupsNetworkTest {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void messagesOfAnySizeArriveAndNameTheirSender() {
         JGroupsNetwork a = first();
         JGroupsNetwork b = networks.connect(another("b"), -2);
@@ -165,7 +166,7 @@ class JGroupsNetworkTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void machinesMeetByADatabaseThatHasStaleRowsAndDoNotWaitForItAfterwards() throws SQLException {
         DataSource database = Databases.at(Databases.inMemory(), false);
         Row killed = new Row("uuid://" + UUID.randomUUID(), "c", "127.0.0.1:" + FreePorts.two());

@@ -28,11 +28,14 @@ import io.kay.cluster.transport.Chatter.Report;
 import io.kay.cluster.transport.Chatter.Tell;
 import io.kay.cluster.transport.Chatter.Word;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.image.AtCut;
 import io.kay.link.Channel;
 import io.kay.link.StreamsImage.Receiving;
 
 /** What domains have sent to each other survives their restarts: streams, inboxes and state in a snapshot fit each other. */
+@FromTier(Tier.CI)
 class DomainRestartTest {
 
     private static final int PAIRS = 4;

@@ -15,7 +15,9 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.inbox.BlockPool;
 import io.kay.link.Channel;
 import io.kay.link.Frame;
@@ -29,6 +31,7 @@ import io.kay.link.StreamId;
 import io.kay.message.Block;
 import io.kay.store.ChunkStorage;
 
+@FromTier(Tier.CI)
 class FrameTest {
 
     private static final StreamId STREAM = new StreamId(7, 16_383, Channel.USER);

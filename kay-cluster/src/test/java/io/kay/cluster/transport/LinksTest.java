@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.link.Channel;
 import io.kay.link.DomainStreams;
 import io.kay.link.LinkView;
@@ -26,6 +28,7 @@ import io.kay.link.Topology;
 
 /** Links with real sockets. */
 @Timeout(300)
+@FromTier(Tier.CI)
 class LinksTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -132,6 +132,7 @@ class TlsWireTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void allBytesArriveInBothDirectionsWhileKeysChange() throws Exception {
         SSLEngine one = engine(context, true);
         SSLEngine other = engine(context, false);

@@ -17,6 +17,8 @@ import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
@@ -77,6 +79,7 @@ class PublishedTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void afterCrashesExactlyTheEventsOfTheRestoredChangesAreListed() {
         AtomicInteger lost = new AtomicInteger();
         AtomicInteger keptWithoutAnswer = new AtomicInteger();

@@ -8,9 +8,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.events.lane.LaneRun.Seen;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** Lanes keep their promises in seeded runs with crashes. {@link Ledger} has the oracle. */
+@FromTier(Tier.CI)
 class LaneRunsTests {
 
     @Test

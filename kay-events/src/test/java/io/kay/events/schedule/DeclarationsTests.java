@@ -16,7 +16,10 @@ import org.springframework.mock.env.MockEnvironment;
 
 import io.kay.ActorSystem;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.CI)
 class DeclarationsTests {
 
     @Test

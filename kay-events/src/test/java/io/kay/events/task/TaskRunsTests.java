@@ -8,9 +8,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.events.task.TaskRun.Seen;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 
 /** Tasks keep their promises in seeded runs with crashes. */
+@FromTier(Tier.CI)
 class TaskRunsTests {
 
     @Test

@@ -37,7 +37,9 @@ import io.kay.Id;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.annotation.ActorType;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.query.Field;
 import io.kay.query.FieldPath;
 import io.kay.query.Ordering;
@@ -53,6 +55,7 @@ import io.kay.repository.random.Thing.InRows;
 import io.kay.test.ActorTestKit;
 import io.kay.text.QueryText;
 
+@FromTier(Tier.SOAK)
 class RandomQueriesTests {
 
     private static final AtomicInteger REPOSITORIES = new AtomicInteger();

@@ -17,7 +17,9 @@ import org.springframework.data.repository.NoRepositoryBean;
 
 import io.kay.Id;
 import io.kay.annotation.ActorType;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
 import io.kay.query.FieldPath;
 import io.kay.query.Ordering;
 import io.kay.repository.KayRepositories;
@@ -30,6 +32,7 @@ import io.kay.scroll.WindowModel;
 import io.kay.test.ActorTestKit;
 
 /** Scrolls by each field that can order. Each position travels as a token, to a machine that is chosen at random. */
+@FromTier(Tier.CI)
 class RandomWindowsTests {
 
     @NoRepositoryBean

@@ -21,14 +21,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Kills the shop while customers buy, and compares its books with what it has told them. */
 @Timeout(1200)
+@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
 class CrashTests {
 
-    private static final boolean CI = "true".equals(System.getenv("CI"));
     private static final boolean SOAK = "soak".equals(System.getProperty("test.tier"));
     private static final int CENTS = 100;
     private static final Pattern MAIL = Pattern.compile("Mail (\\S+) to customer-");
@@ -54,7 +56,7 @@ class CrashTests {
 
     @Test
     void withCommitsKillsContradictNobody() throws IOException {
-        killUnderLoad(Integer.getInteger("shop.kills", SOAK ? 10 : CI ? 3 : 2), true);
+        killUnderLoad(Integer.getInteger("shop.kills", SOAK ? 10 : 2), true);
 
         assertBooksBalance();
         assertNotContradicted(buyers);
@@ -70,6 +72,7 @@ class CrashTests {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "test.tier", matches = "soak")
     void withTheJournalKillsLoseNoMoneyAndNoStock() throws IOException {
         shop.replace(withoutEvents("Wallet"), withoutEvents("Payments"), withoutEvents("Mailer"),
                 withoutEvents("Bookkeeping"));

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -18,6 +19,7 @@ import org.springframework.web.client.RestClient;
 
 /** A panel of Grafana whose meter does not exist only says that it has no data. */
 @Timeout(300)
+@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
 class DashboardTests {
 
     private static final Pattern METER = Pattern.compile("\\bkay_\\w+");

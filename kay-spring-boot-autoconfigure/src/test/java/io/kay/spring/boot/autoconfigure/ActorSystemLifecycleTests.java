@@ -62,6 +62,7 @@ import io.kay.inspect.SystemView.State;
 import io.kay.lifecycle.LifeCycle;
 
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.SOAK)
 class ActorSystemLifecycleTests {
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
@@ -291,7 +292,6 @@ class ActorSystemLifecycleTests {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    @FromTier(Tier.SOAK)
     void givesAllMemoryBackWithTheContext() throws Exception {
         runAndFill(10); // until the heap has its size
         long before = residentBytes();

@@ -16,6 +16,10 @@ import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
 class ClusterCertificatesTests {
 
     private static final String HOST = "127.0.0.1";
@@ -29,6 +33,7 @@ class ClusterCertificatesTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void newConnectionsUseAnUpdatedBundle() throws Exception {
         Keys.make(directory.resolve("first.p12"), "first");
         Keys.make(directory.resolve("second.p12"), "second");

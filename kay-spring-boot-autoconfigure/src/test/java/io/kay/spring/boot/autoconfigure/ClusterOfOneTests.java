@@ -62,6 +62,7 @@ class ClusterOfOneTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void anOperatorTakesASnapshotAndRollsBackToIt(@TempDir Path directory) throws Exception {
         String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
                 "kay.cluster.directory=" + directory, "kay.snapshot.directory=" + directory.resolve("state"),

@@ -31,8 +31,8 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** What an operator sees and does over HTTP while a cluster of three shrinks to one. Each step builds on the last. */
-@FromTier(Tier.CI)
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.SOAK)
 class ClusterOperatorTests {
 
     private static final String KAY = "/actuator/kay";

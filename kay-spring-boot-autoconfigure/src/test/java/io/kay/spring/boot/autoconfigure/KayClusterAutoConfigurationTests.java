@@ -27,7 +27,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Three applications are one cluster, connected by an SSL bundle. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class KayClusterAutoConfigurationTests {
 
     private static final Duration SLOW = Duration.ofMinutes(1);

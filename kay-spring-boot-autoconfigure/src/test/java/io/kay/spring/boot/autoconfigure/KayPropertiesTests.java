@@ -26,6 +26,8 @@ import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 class KayPropertiesTests {
 
@@ -108,6 +110,7 @@ class KayPropertiesTests {
             "snapshot.keep,1", "memory-limit,64MB", "snapshot.max-age,1ms", "journal.enabled,false",
             "journal.interval,1ms",
             "journal.interval,1h", "journal.file-size,64KB", "journal.file-size,1GB"})
+    @FromTier(Tier.CI)
     void takesTheWholeRange(String property, String value) {
         runner.withPropertyValues("kay." + property + "=" + value).run(context -> assertThat(context).hasNotFailed());
     }
@@ -135,6 +138,7 @@ class KayPropertiesTests {
     /** Far beyond what a long of nanoseconds holds, and as far below zero. */
     @ParameterizedTest
     @MethodSource("durations")
+    @FromTier(Tier.CI)
     void everyDurationHasARange(String property) {
         for (String value : List.of(Long.MAX_VALUE + "s", Long.MIN_VALUE + "s", "107000d")) {
             runner.withUserConfiguration(KayBrowserPropertiesTests.Bound.class)

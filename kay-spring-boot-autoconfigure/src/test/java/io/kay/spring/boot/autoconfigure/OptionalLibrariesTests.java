@@ -24,6 +24,7 @@ import io.kay.fixtures.Tier;
  * Runs the city on a class path that really lacks libraries: a filtered class loader still shows the annotations of
  * the classes it hides.
  */
+@FromTier(Tier.CI)
 class OptionalLibrariesTests {
 
     @ParameterizedTest
@@ -33,7 +34,7 @@ class OptionalLibrariesTests {
             "spring-boot-health.*|spring-boot-actuator-autoconfigure.*",
             "(spring-boot-)?micrometer-.*|spring-boot-starter-(actuator|micrometer).*|spring-boot-actuator-autoconf.*",
             "(spring-boot-)?(micrometer|actuator|health|starter-actuator|starter-micrometer)[-.0-9].*|reactor-.*"})
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void startsWithout(String missing) throws Exception {
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
         try (Loader loader = without(Pattern.compile(missing))) {

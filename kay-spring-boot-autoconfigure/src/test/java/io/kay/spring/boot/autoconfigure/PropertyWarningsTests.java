@@ -23,6 +23,9 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.mock.env.MockEnvironment;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 class PropertyWarningsTests {
 
     private final MockEnvironment environment = new MockEnvironment();
@@ -61,6 +64,7 @@ class PropertyWarningsTests {
             kay: {cluster.enabled: true, domain: 3}                     | kay.domain has no effect in a cluster
             kay.browser: {enabled: true, pages-per-address: 3}          | Set kay.browser.pages-per-principal
             """)
+    @FromTier(Tier.CI)
     void aSettingThatDoesNotDoWhatItSeemsToGetsOneWarning(String yaml, String warning) throws IOException {
         assertThat(warnings(yaml)).singleElement().asString().contains(warning);
     }

@@ -36,8 +36,8 @@ import io.kay.message.BlockCheck;
 import io.kay.state.KeyFormat;
 
 /** A page in Chromium accepts the values, ids and keys that its server accepts. One connection survives all of them. */
-@FromTier(Tier.CI)
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.SOAK)
 class BrowserAgreementTests {
 
     @AutoClose("quit") private static ChromeDriver browser;

@@ -13,10 +13,12 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.message.MessageTypes;
 
 /** Pages come and go while the server sends to them. */
+@FromTier(Tier.CI)
 class BrowserChurnTests {
 
     private static final int PAGES = Tier.count(400, 2_000, 2_000);

@@ -21,6 +21,7 @@ import io.kay.fixtures.Tier;
 class BrowserClusterTests {
 
     @Test
+    @FromTier(Tier.SOAK)
     void aMachineWithAJournalHasPagesUntilItRestarts(@TempDir Path directory) {
         String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
                 "kay.cluster.directory=" + directory, "kay.snapshot.directory=" + directory.resolve("state"),

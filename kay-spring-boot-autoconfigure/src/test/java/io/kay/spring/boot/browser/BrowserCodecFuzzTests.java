@@ -19,6 +19,7 @@ import io.kay.annotation.Caller;
 import io.kay.annotation.FromBrowser;
 import io.kay.annotation.Receive;
 import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.gateway.Refusal;
@@ -33,6 +34,7 @@ import io.kay.message.MessageCodec;
  * Messages with wrong bytes go through the code that checks them. {@link BrowserFuzzTests} sends some to a whole
  * server.
  */
+@FromTier(Tier.CI)
 class BrowserCodecFuzzTests {
 
     private static final int MESSAGES = Tier.count(50_000, 200_000, 1_000_000);

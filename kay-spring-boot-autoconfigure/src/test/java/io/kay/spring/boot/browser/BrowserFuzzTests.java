@@ -16,6 +16,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.gateway.CloseCode;
@@ -23,6 +24,7 @@ import io.kay.message.MessageTypes;
 
 /** Whatever bytes a page sends, they are handled or refused, or the page is closed. */
 @ExtendWith(OutputCaptureExtension.class)
+@FromTier(Tier.CI)
 class BrowserFuzzTests {
 
     private static final int TRIES = Tier.count(2_000, 10_000, 20_000);

@@ -13,10 +13,13 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What pages do that keep to the rules. */
 @ParameterizedClass
 @EnumSource(Server.class)
+@FromTier(Tier.CI)
 class BrowserGatewayTests {
 
     private static BoardApplication application;

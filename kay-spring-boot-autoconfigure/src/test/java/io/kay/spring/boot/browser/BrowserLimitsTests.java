@@ -21,7 +21,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** What the gateway allows no page to take. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class BrowserLimitsTests {
 
     private static void awaitClosed(TestPage page, int code) {

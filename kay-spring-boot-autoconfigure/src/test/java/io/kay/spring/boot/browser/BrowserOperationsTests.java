@@ -19,6 +19,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.Id;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.spring.boot.metrics.KayBrowserMetrics;
 
 /** What operators see of pages, and what they do with them. */
@@ -52,6 +54,7 @@ class BrowserOperationsTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theyHaveNoAccessByDefault() throws Exception {
         try (BoardApplication careful = new BoardApplication(EXPOSED)) {
             assertThat(request(careful, "GET", "").statusCode()).isEqualTo(404);
@@ -117,6 +120,7 @@ class BrowserOperationsTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void metersCountPagesAndWhatTheyExchange() {
         try (BoardApplication measured = new BoardApplication()) {
             assertThat(measured.context.getBeansOfType(KayBrowserMetrics.class)).hasSize(1);

@@ -24,7 +24,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** A page in a headless Chromium, with the files that the processor has written for it. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class BrowserPageTests {
 
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");

@@ -26,6 +26,7 @@ import io.kay.fixtures.Tier;
 /** Pages whose connections break. */
 @ParameterizedClass
 @EnumSource(Server.class)
+@FromTier(Tier.CI)
 class BrowserResumeTests {
 
     private static final int MESSAGES = Tier.count(500, 500, 500);
@@ -73,7 +74,7 @@ class BrowserResumeTests {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void allMessagesArriveOnceAndInOrderHoweverOftenTheConnectionBreaks(int seed) throws IOException {
         URI address = application.address();
         try (BreakingNetwork network = BreakingNetwork.random(address.getPort(), new Random(seed), 10, 20_000);

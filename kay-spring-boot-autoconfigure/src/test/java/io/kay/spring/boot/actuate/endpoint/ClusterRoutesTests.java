@@ -36,9 +36,9 @@ import io.kay.vault.Coin;
 import io.kay.vault.Safe;
 
 /** One machine answers for three. The second masks the pins of locks, and allows no changes. */
-@FromTier(Tier.CI)
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@FromTier(Tier.SOAK)
 class ClusterRoutesTests {
 
     private final List<Id<Safe>> safes = new ArrayList<>();

@@ -147,6 +147,7 @@ class DataRoutesTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aStreamSendsOnlyChangedChunksAndEndsWithItsClient() throws Exception {
         Id<Coin> coin = city.system().trySpawn(new Coin.Mint(0)).join();
         IntStream.range(0, 9_000).forEach(serial -> city.system().spawn(new Coin.Mint(serial)));
@@ -209,6 +210,7 @@ class DataRoutesTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void anExportWaitsForItsReaderAndBreaksIfTheSystemStops() throws Exception {
         try (RunningCity doomed = start()) {
             EndpointClient.mint(doomed.system(), 200_000); // more than the buffers of sockets hold

@@ -4,7 +4,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The same answers over WebFlux. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class DataRoutesWebFluxTests extends DataRoutesTests {
 
     @Override

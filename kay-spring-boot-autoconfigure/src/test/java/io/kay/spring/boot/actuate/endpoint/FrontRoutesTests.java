@@ -24,9 +24,9 @@ import io.kay.fixtures.Tier;
 import io.kay.vault.Safe;
 
 /** The endpoint of a pod, whose own system has no instances, beside a second pod. */
-@FromTier(Tier.CI)
 @Timeout(600)
 @Testcontainers(disabledWithoutDocker = true)
+@FromTier(Tier.SOAK)
 class FrontRoutesTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

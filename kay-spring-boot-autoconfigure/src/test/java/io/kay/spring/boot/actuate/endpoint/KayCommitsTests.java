@@ -35,6 +35,7 @@ import io.kay.reactive.ReactiveActorSystem;
 import io.kay.spring.boot.health.KayHealthIndicator;
 
 /** Applications with {@code kay.commits.enabled}, and what actuator shows of them. */
+@FromTier(Tier.CI)
 class KayCommitsTests {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -92,7 +93,6 @@ class KayCommitsTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void healthIsDownWhileCommitsFailAndRecoversByItself() throws Exception {
         try (RunningCity city = run()) {
             KayHealthIndicator indicator = city.context().getBean(KayHealthIndicator.class);
@@ -123,7 +123,6 @@ class KayCommitsTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void theDomainOfAClusterMakesCommits() throws Exception {
         try (RunningCity city = run("kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
                 "kay.cluster.directory=" + folder.resolve("cluster"))) {

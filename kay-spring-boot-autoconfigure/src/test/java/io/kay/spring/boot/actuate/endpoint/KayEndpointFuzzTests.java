@@ -24,6 +24,7 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
+import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
@@ -32,6 +33,7 @@ import io.kay.fixtures.Tier;
  * server, shows no value that is masked, and hurts no actor.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
+@FromTier(Tier.CI)
 class KayEndpointFuzzTests {
 
     private static final int TRIES = Tier.count(150, 500, 500);

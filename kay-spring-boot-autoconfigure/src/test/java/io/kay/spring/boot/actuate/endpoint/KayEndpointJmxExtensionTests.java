@@ -21,7 +21,10 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.CI)
 class KayEndpointJmxExtensionTests {
 
     private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();

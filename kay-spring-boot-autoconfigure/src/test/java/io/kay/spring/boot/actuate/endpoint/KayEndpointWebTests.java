@@ -45,8 +45,11 @@ import io.kay.city.Explode;
 import io.kay.city.Gate;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@FromTier(Tier.CI)
 class KayEndpointWebTests {
 
     private static final int CARS = 250;

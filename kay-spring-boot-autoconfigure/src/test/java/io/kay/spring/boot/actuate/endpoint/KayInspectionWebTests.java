@@ -31,9 +31,12 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Statistics, top instances, queues and watches over HTTP. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@FromTier(Tier.CI)
 class KayInspectionWebTests {
 
     private static final int CARS = 101;

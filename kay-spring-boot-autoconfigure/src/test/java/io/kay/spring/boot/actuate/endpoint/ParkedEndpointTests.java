@@ -74,6 +74,7 @@ class ParkedEndpointTests {
 
     /** The first machine parks nothing, as in a rolling update. The second shows no values, and allows no changes. */
     @Test
+    @FromTier(Tier.SOAK)
     void oneMachineReachesAllDomainsAndEachAppliesItsOwnRules(@TempDir Path directory) throws Exception {
         try (RunningCluster cluster = new RunningCluster(directory, "kay.packages=io.kay.vault",
                 "kay.cluster.detection=1m", "kay.failures.park=${park.${kay.cluster.machine}:Safe.Crack}",

@@ -144,6 +144,7 @@ class ClusterFailuresTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void thereIsNoMajority() {
         fails(runner.withPropertyValues("kay.cluster.voters=city-0,city-1,city-2", "kay.cluster.join-timeout=2s",
                 "kay.cluster.discovery.seeds=127.0.0.1:" + (port + 1)), "Missing voters: city-1, city-2",

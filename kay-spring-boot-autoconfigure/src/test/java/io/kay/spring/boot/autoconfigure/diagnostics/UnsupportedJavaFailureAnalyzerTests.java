@@ -23,6 +23,7 @@ class UnsupportedJavaFailureAnalyzerTests {
     @TempDir private Path classes;
 
     @Test
+    @FromTier(Tier.SOAK)
     void explainsAnApplicationThatOnlyHasKayOnItsClassPath() throws Exception {
         Compiled.compile(classes, 17, Map.of("old.Old", """
                 package old;

@@ -14,6 +14,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What the log says about the endpoint when handlers throw. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -27,6 +29,7 @@ class PanicHintTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void theRequestThatResolvesAPanicIsLoggedOnceUntilItIsSent(CapturedOutput output) throws Exception {
         try (RunningCity city = new RunningCity("kay.panic.scope=instance",
                 "management.endpoint.kay.access=unrestricted", "management.endpoints.web.base-path=/ops")) {
@@ -48,6 +51,7 @@ class PanicHintTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void underThePolicyUndoTheRequestKeepsTheMessage(CapturedOutput output) {
         try (RunningCity city = new RunningCity("kay.failures.policy=undo", "kay.failures.types.Car.keep-order=true",
                 "management.endpoint.kay.access=unrestricted")) {
@@ -60,6 +64,7 @@ class PanicHintTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
     void whoMayOnlyReadLearnsWhatItTakesToResolve(CapturedOutput output) throws Exception {
         try (RunningCity city = new RunningCity()) {
             panic(city, 1);

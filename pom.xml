@@ -63,6 +63,8 @@
         <!-- The packages whose Javadoc must be complete. The compiler checks it as a release does. -->
         <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.api,io.kay.bookings,io.kay.browser,io.kay.cluster,io.kay.commits,io.kay.convert,io.kay.data,io.kay.domain,io.kay.engine,io.kay.events,io.kay.failure,io.kay.hidden,io.kay.imports,io.kay.index,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.observation,io.kay.parking,io.kay.processor,io.kay.query,io.kay.reactive,io.kay.repository,io.kay.run,io.kay.scroll,io.kay.text,io.kay.spring.boot.actuate.autoconfigure,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.unique,io.kay.upgrade,io.kay.web</javadoc.checked.packages>
         <skipTests>false</skipTests>
+        <!-- That of the toolchain. -->
+        <java.executable>java</java.executable>
         <!-- The tiers of CONTRIBUTING.md: the profiles ci and soak change these. -->
         <test.tier>quick</test.tier>
         <!-- Only against a test that hangs. -->
@@ -331,8 +333,6 @@
                     <configuration>
                         <parameters>true</parameters>
                         <showWarnings>true</showWarnings>
-                        <!-- Only a forked javac takes options with -J. -->
-                        <fork>true</fork>
                         <compilerArgs>
                             <!--
                                 processing: complains about every annotation that no processor claims.
@@ -340,10 +340,6 @@
                             -->
                             <arg>-Xlint:all,-path,-processing</arg>
                             <arg>-Werror</arg>
-                            <!-- javac ends before the JIT's second tier has paid for itself. -->
-                            <arg>-J-XX:TieredStopAtLevel=1</arg>
-                            <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
-                            <arg>-J-XX:+UseParallelGC</arg>
                         </compilerArgs>
                     </configuration>
                 </plugin>
@@ -443,8 +439,8 @@
                         </goals>
                         <configuration>
                             <version>[25,26)</version>
-                            <!-- As a toolchain also if Maven runs on it: what is started as java must not be another. -->
-                            <useJdk>Never</useJdk>
+                            <!-- Without a toolchain, javac runs inside Maven, where it stays warm from module to module. -->
+                            <useJdk>IfMatch</useJdk>
                         </configuration>
                     </execution>
                 </executions>
@@ -499,7 +495,33 @@
             </activation>
             <properties>
                 <forkCount>2</forkCount>
+                <!-- There is no toolchain, and the path may lead to another JDK. -->
+                <java.executable>${java.home}/bin/java</java.executable>
             </properties>
+        </profile>
+        <profile>
+            <!-- The toolchain's javac is started for each module, and ends before the JIT's second tier has paid for itself. -->
+            <id>maven-on-an-older-jdk</id>
+            <activation>
+                <jdk>(,25)</jdk>
+            </activation>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-compiler-plugin</artifactId>
+                            <configuration>
+                                <compilerArgs combine.children="append">
+                                    <arg>-J-XX:TieredStopAtLevel=1</arg>
+                                    <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+                                    <arg>-J-XX:+UseParallelGC</arg>
+                                </compilerArgs>
+                            </configuration>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
         </profile>
         <profile>
             <id>ci</id>
@@ -540,7 +562,12 @@
                                 <execution>
                                     <id>default-compile</id>
                                     <configuration>
+                                        <!-- Only a forked javac takes options with -J. -->
+                                        <fork>true</fork>
                                         <compilerArgs combine.children="append">
+                                            <arg>-J-XX:TieredStopAtLevel=1</arg>
+                                            <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
+                                            <arg>-J-XX:+UseParallelGC</arg>
                                             <arg>-Xdoclint:all/protected</arg>
                                             <arg>-Xdoclint/package:${javadoc.checked.packages}</arg>
                                             <arg>-XDcompilePolicy=simple</arg>

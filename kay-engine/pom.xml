@@ -115,7 +115,7 @@
                         </goals>
                         <configuration>
                             <skip>${jcstress.skip}</skip>
-                            <executable>java</executable>
+                            <executable>${java.executable}</executable>
                             <classpathScope>test</classpathScope>
                             <workingDirectory>${project.build.directory}/jcstress</workingDirectory>
                             <arguments>

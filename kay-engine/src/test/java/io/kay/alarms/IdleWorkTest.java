@@ -57,6 +57,7 @@ import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /** Instances whose idle time is over while they wait for something, or owe an answer. */
+@FromTier(Tier.CI)
 class IdleWorkTest {
 
     /** Each takes five minutes, and the last two never end. */
@@ -353,7 +354,6 @@ class IdleWorkTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "REPEATING.*")
-    @FromTier(Tier.CI)
     void anInstanceStaysUntilItsWorkIsDoneAndNoOtherWithIt(Work work) {
         kay.spawn(new Booking.Open());
         begin(work);
@@ -387,7 +387,6 @@ class IdleWorkTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aTickBetweenAReplyAndItsMessageEndsNobody() {
         for (int seed = 0; seed < 160; seed++) {
             kay.close();

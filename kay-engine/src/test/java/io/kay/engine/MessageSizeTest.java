@@ -27,6 +27,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Messages at and beyond the limit of 64 MiB. */
+@FromTier(Tier.CI)
 class MessageSizeTest {
 
     private static final int LIMIT = 64 << 20;
@@ -50,7 +51,6 @@ class MessageSizeTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aMessageUpToTheLimitArrivesAndItsMemoryIsGivenBack() {
         system.send(parcel, new Bytes(new byte[100]));
         assertThat(received(parcel)).isEqualTo(100);
@@ -67,7 +67,6 @@ class MessageSizeTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aTextOfLatinLettersNeedsOneByteForEach() {
         system.send(parcel, new Text("x".repeat(40 << 20)));
 
@@ -129,7 +128,6 @@ class MessageSizeTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aTextInStateThatIsTooLongIsRefusedByItsSetter() {
         system.send(parcel, new Keep(20_000)); // 400 million chars
 

@@ -389,6 +389,8 @@ class UserCodeTableTest {
     @TempDir private Path folder;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private final PrintStream err = System.err;
+    /** Another class may have left a system running in this process. */
+    private final List<Thread> earlierWorkers = workers();
 
     /** There are hundreds of cells, and what they wait for takes moments. */
     @BeforeAll
@@ -610,7 +612,7 @@ class UserCodeTableTest {
         return scene.system().ask(id, new Sum()).join();
     }
 
-    private static void assertNobodyElseIsAffected(Scene scene) {
+    private void assertNobodyElseIsAffected(Scene scene) {
         Engine system = scene.system();
         system.panics().forEach(panic -> {
             assertThat(panic.id()).isEqualTo(scene.culprit);
@@ -625,7 +627,8 @@ class UserCodeTableTest {
         assertThat(sum(scene, scene.bystander)).isNotNegative();
         assertThat(system.isPanicked()).isFalse();
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(workers()).hasSize(2)
+                .untilAsserted(() -> assertThat(workers()).filteredOn(worker -> !earlierWorkers.contains(worker))
+                        .hasSize(2)
                         .allMatch(worker -> worker.getState() == Thread.State.WAITING,
                                 "sleeps when there is nothing to do"));
     }

@@ -33,6 +33,7 @@ import io.kay.inspect.Sensor.Measure;
 import io.kay.inspect.Sensor.Remove;
 import io.kay.test.ActorTestKit;
 
+@FromTier(Tier.CI)
 class FieldScanTest {
 
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -159,7 +160,6 @@ class FieldScanTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void theTopInstancesComeInOrderWithTheirState() {
         double[] levels = new Random(7).doubles(30_000).toArray();
         List<Id<Sensor>> sensors = install(levels);
@@ -214,7 +214,6 @@ class FieldScanTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void whoIsAliveThroughoutIsSeenExactlyOnceWhileOthersComeAndGo() {
         int staying = 20_000;
         install(IntStream.range(0, 2 * staying).mapToDouble(i -> i % 2 == 0 ? 1 : 0).toArray());
@@ -234,7 +233,6 @@ class FieldScanTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void instancesThatChangeBetweenTheTwoPassesStayInTheHistogram() {
         install(IntStream.range(0, 20_000).mapToDouble(i -> i).toArray());
         CompletableFuture<FieldStatistics> found = inspector.statistics("Sensor", "level", 5, LONG);

@@ -30,6 +30,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
 
+@FromTier(Tier.CI)
 class PanicTest {
 
     private final Diary.Mood mood = new Diary.Mood();
@@ -355,7 +356,6 @@ class PanicTest {
 
     @ParameterizedTest
     @EnumSource(PanicScope.class)
-    @FromTier(Tier.SOAK)
     void aMillionQueuedMessagesAreAllHandledAfterwards(PanicScope scope) {
         start(scope);
         Id<Diary> unlucky = diary(5);

@@ -28,6 +28,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** A resume says when it is over, refuses nobody any more from its call on, and may be about many panics. */
+@FromTier(Tier.CI)
 class ResumeTest {
 
     private static final int TIMES = 200;
@@ -57,7 +58,6 @@ class ResumeTest {
 
     @ParameterizedTest
     @EnumSource(PanicScope.class)
-    @FromTier(Tier.CI)
     void aQuestionRightAfterTheResumeIsAnswered(PanicScope scope) {
         system = builder(scope).start();
         Id<Vault> vault = system.spawn(new Vault.Open(1));

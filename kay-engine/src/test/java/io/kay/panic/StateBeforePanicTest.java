@@ -33,6 +33,7 @@ import io.kay.panic.Chameleon.Change;
 import io.kay.panic.Chameleon.Hatch;
 
 /** The state before a handler is known after it threw, whatever it wrote. */
+@FromTier(Tier.CI)
 class StateBeforePanicTest {
 
     private static final int ROUNDS = 200;
@@ -73,7 +74,6 @@ class StateBeforePanicTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aMessageToOneInstance() {
         long seed = new Random(Seeds.first()).nextLong();
         Id<Chameleon> one = system.spawn(new Hatch(seed, false));

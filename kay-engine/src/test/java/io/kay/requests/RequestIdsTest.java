@@ -31,6 +31,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 
+@FromTier(Tier.CI)
 class RequestIdsTest {
 
     private static final UUID ID = new UUID(1, 2);
@@ -223,7 +224,6 @@ class RequestIdsTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aFullInstanceWarnsEarlyAndDropsNothingThatWasSent() {
         kay.allowPanics();
         try (CapturedLog log = new CapturedLog()) {
@@ -254,7 +254,6 @@ class RequestIdsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aFullInstanceRefusesOnlyNewRequestsUntilOldOnesExpire() {
         assertThat(kay.ask(purse, note("old"))).isOne();
         IntStream.range(0, 96).forEach(i -> kay.send(purse, new Purse.Export(i, Purse.of("bob"), 2 << 20)));

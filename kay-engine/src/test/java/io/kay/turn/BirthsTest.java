@@ -33,6 +33,7 @@ import io.kay.turn.Account.Limit;
 import io.kay.turn.Account.Open;
 
 /** Births that are refused while many threads spawn, and after a restart. */
+@FromTier(Tier.CI)
 class BirthsTest {
 
     private static final int THREADS = 4;
@@ -97,7 +98,6 @@ class BirthsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aBirthInTheJournalIsRefusedAgain() throws IOException {
         Path before = directory.resolve("before");
         system = persistent(before).start();

@@ -21,6 +21,7 @@ import io.kay.turn.Till.Note;
 import io.kay.turn.Till.Open;
 import io.kay.turn.Till.PayOut;
 
+@FromTier(Tier.CI)
 class RefusedAnswersTest {
 
     private static final String REASON = "Only 5 cents are left";
@@ -98,7 +99,6 @@ class RefusedAnswersTest {
 
     /** In any order, the same number of questions is answered, and no refused one leaves a trace. */
     @Test
-    @FromTier(Tier.CI)
     void refusedAndAnsweredQuestionsMix() {
         ActorTestKit.of(Till.class).machines(2).seeds(200, kay -> {
             Id<Till> asked = kay.spawn(new Open(5));

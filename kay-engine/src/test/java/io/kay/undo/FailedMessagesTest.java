@@ -179,7 +179,6 @@ class FailedMessagesTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aMessageThatMeetsAFullRequestTableIsParkedWithoutRetries() {
         stage.answers(1, (_, _) -> List.of("x".repeat(2 << 20)));
         for (int request = 0; request < 113; request++) {

@@ -56,6 +56,7 @@ import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayTracingAutoConfiguration;
 
 @Timeout(120)
+@FromTier(Tier.CI)
 class EventTracingTests {
 
     private static final BaggageField TENANT = BaggageField.create("tenant");
@@ -209,7 +210,6 @@ class EventTracingTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aTraceContinuesAfterARestart() {
         gate.complete(null);
         failing = true;

@@ -46,6 +46,7 @@ import io.kay.fixtures.Tier;
 
 /** On a busy computer a starting machine may miss the others, so a start that must be refused is repeated. */
 @Timeout(300)
+@FromTier(Tier.CI)
 class JGroupsNetworkTest {
 
     private final Networks networks = new Networks();
@@ -74,7 +75,6 @@ class JGroupsNetworkTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void messagesOfAnySizeArriveAndNameTheirSender() {
         JGroupsNetwork a = first();
         JGroupsNetwork b = networks.connect(another("b"), -2);
@@ -107,7 +107,6 @@ class JGroupsNetworkTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void anyOneMachineIsEnoughAsASeed() {
         JGroupsNetwork a = first();
         ClusterSettings seed = another("b");
@@ -133,7 +132,6 @@ class JGroupsNetworkTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aTakenNameIsWaitedFor() throws Exception {
         JGroupsNetwork a = first();
         JGroupsNetwork before = networks.connect(another("b"), 2);
@@ -150,7 +148,6 @@ class JGroupsNetworkTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void twoMachinesOfOneNameThatMeetInAMergeBothGetItsMessages() {
         int other = FreePorts.two();
         JGroupsNetwork one = first();
@@ -166,7 +163,6 @@ class JGroupsNetworkTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void machinesMeetByADatabaseThatHasStaleRowsAndDoNotWaitForItAfterwards() throws SQLException {
         DataSource database = Databases.at(Databases.inMemory(), false);
         Row killed = new Row("uuid://" + UUID.randomUUID(), "c", "127.0.0.1:" + FreePorts.two());
@@ -194,7 +190,6 @@ class JGroupsNetworkTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
     void aMachineDoesNotStartBesideOneOfAnOlderVersion() throws Exception {
         try (JChannel old = olderVersion(port)) {
             old.connect("kay");
@@ -220,7 +215,6 @@ class JGroupsNetworkTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void versionsAlsoNoticeEachOtherByADatabase() throws Exception {
         discovery = new Discovery.Jdbc(Databases.at(Databases.inMemory(), true));
 

@@ -112,7 +112,8 @@ final class Intake implements Parking {
         if (obstacle != null) {
             UserCode.log(() -> LOG.error("{} cannot park {}, as {}. So the type is paused. Deploy a fix, resume its"
                     + " panic with RETRY_MESSAGE, and retry the parked messages. Or drop some of them first, by"
-                    + " ParkedMessages or at /actuator/kay/parked", turn.type().name(), letter.messageClass(),
+                    + " ParkedMessages or at /actuator/kay/parked, which needs"
+                    + " management.endpoint.kay.access=unrestricted", turn.type().name(), letter.messageClass(),
                     obstacle));
             return null;
         }

@@ -129,7 +129,9 @@ final class ShopProcess implements Shop, AutoCloseable {
 
     @Override
     public void close() {
-        kill();
+        if (process != null) { // JUnit also closes the fields of a test that it skips
+            kill();
+        }
         client.shutdownNow();
     }
 }

@@ -141,4 +141,13 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>soak</id>
+            <properties>
+                <argLine>-Dtest.tier=soak</argLine>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -14,7 +14,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The checks of {@link MembershipRunsTest} find mistakes. Each is planted in the bytecode of a class of the product. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class PlantedMembershipFaultsTest {
 
     private static final String PACKAGE = "io.kay.cluster.";

@@ -35,6 +35,7 @@ class AlarmRunsTest {
     }
 
     /** Without these calls, the index misses a moved row or a resumed instance, or a snapshot sees a later firing. */
+    @FromTier(Tier.SOAK)
     @ParameterizedTest
     @CsvSource({"io.kay.store.InstanceStore, include", "io.kay.turn.PanicResolution, include",
             "io.kay.turn.AlarmPass, touch"})

@@ -26,7 +26,7 @@ class RandomRaftTest {
 
     @Test
     void allApplyTheSameEntriesOnceAndNoAnsweredOneIsLost() {
-        Seeds.of(RandomRaftTest.class, 3, 15, 500).forEach(RandomRaftTest::run);
+        Seeds.of(RandomRaftTest.class, 3, 5, 500).forEach(RandomRaftTest::run);
     }
 
     private static void run(long seed) {

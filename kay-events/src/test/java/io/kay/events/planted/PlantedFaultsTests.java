@@ -17,7 +17,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The oracles of {@link LaneRun} and {@link TaskRun} find each fault, by the harm that it does. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class PlantedFaultsTests {
 
     /** As many as the CI tier runs of each family. */

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.amqp.core.MessageBuilder;
 import org.springframework.amqp.core.Queue;
@@ -29,7 +29,7 @@ import org.testcontainers.rabbitmq.RabbitMQContainer;
 
 /** The application as a process of its own, which is killed while it works. */
 @Timeout(600)
-@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
+@EnabledIfSystemProperty(named = "test.tier", matches = "soak")
 @Testcontainers(disabledWithoutDocker = true)
 class CrashTests {
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
+import io.kay.DomainLostException;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -33,6 +34,7 @@ class TakeoverTest {
 
     private static final int ACCOUNTS = 20;
     private static final String PAID = ".*credits=\\[\\d+]]";
+    private static final String LOST = BankMain.IN_DOUBT + DomainLostException.class.getName();
     private static final ConditionFactory EVENTUALLY =
             await().atMost(Duration.ofMinutes(2)).pollInSameThread().dontCatchUncaughtExceptions();
 
@@ -68,7 +70,10 @@ class TakeoverTest {
         first.close();
 
         EVENTUALLY.until(() -> second.call("machines").equals("[second]"));
-        assertThat(statements(second)).isEqualTo(before);
+        // The table changes before the domains hear of it, and they then fail the questions that were asked in between.
+        assertThat(
+                EVENTUALLY.until(() -> statements(second), all -> all.stream().noneMatch(one -> one.startsWith(LOST))))
+                .isEqualTo(before);
 
         BankPod third = start("third", FreePorts.two());
         assertThat(statements(third)).isEqualTo(before);

@@ -15,7 +15,7 @@ jobs:
   verify:
     runs-on: ubuntu-latest
     container: debian:trixie # its Chromium is a package, not a snap
-    timeout-minutes: 180
+    timeout-minutes: 360 # for the soak tier
     steps:
       - run: apt-get update && apt-get install -y ca-certificates curl git
       - uses: actions/checkout@v4

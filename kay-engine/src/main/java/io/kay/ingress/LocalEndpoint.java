@@ -281,6 +281,11 @@ public final class LocalEndpoint implements DomainEndpoint {
         registry.others().interrupted(domain);
     }
 
+    /** {@return why new calls are refused; empty unless commits cannot be written} */
+    public Optional<Throwable> refusal() {
+        return Optional.ofNullable(ingress.gate().refusal());
+    }
+
     /**
      * What disconnects the system from other domains when it stops, after its inboxes are drained.
      *

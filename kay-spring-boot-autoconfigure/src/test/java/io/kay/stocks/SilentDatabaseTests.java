@@ -2,12 +2,16 @@ package io.kay.stocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.mock;
 
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,13 +41,20 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
+import io.kay.SnapshotException;
+import io.kay.cluster.ClusteredSystem;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Front;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Relay;
 import io.kay.fixtures.Relay.Fault;
 import io.kay.fixtures.Tier;
+import io.kay.link.DomainIdentity;
+import io.kay.route.Fronts;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
+import io.kay.spring.boot.health.KayClusterHealthIndicator;
 
 /** A pod with a Hikari pool, behind a network that falls silent. */
 @FromTier(Tier.CI)
@@ -142,6 +153,28 @@ class SilentDatabaseTests {
                 awaitServing(pod);
                 assertThat(system.ask(stock, new Stock.Deliver()).join()).isEqualTo(3);
             }
+        }
+    }
+
+    /** The pod's own front would admit calls again within a moment, so the indicator is shown another one. */
+    @Test
+    @FromTier(Tier.SOAK)
+    void aPodIsDownUntilItAdmitsCallsAgain() {
+        try (var pod = startPod("a", DATABASE.getJdbcUrl());
+                Front front = new ActorSystemBuilder().domain(new DomainIdentity(Fronts.FIRST, 0, 0, Map.of()))
+                        .buildFront()) {
+            awaitServing(pod);
+            ClusteredSystem clustered = mock(ClusteredSystem.class, delegatesTo(pod.getBean(ClusteredSystem.class)));
+            doReturn(front).when(clustered).system();
+            KayClusterHealthIndicator indicator = new KayClusterHealthIndicator(clustered);
+
+            front.refuse(new SnapshotException("PostgreSQL takes no commits"));
+            assertThat(indicator.health().getStatus()).isEqualTo(Status.DOWN);
+            assertThat(indicator.health().getDetails()).containsEntry("reason",
+                    "This machine refuses calls. PostgreSQL takes no commits");
+
+            front.admitAgain();
+            assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
         }
     }
 

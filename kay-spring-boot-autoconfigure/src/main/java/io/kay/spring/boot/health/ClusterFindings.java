@@ -75,6 +75,13 @@ final class ClusterFindings {
         domain(domain, "runs", health);
     }
 
+    /** A front admits calls a moment after the database and the domains have recovered. Until then, they tell why. */
+    void refusedCalls(Throwable cause) {
+        if (down.isEmpty()) {
+            down.add("This machine refuses calls. " + cause.getMessage());
+        }
+    }
+
     private void domain(int domain, String relation, Health health) {
         if (!health.getStatus().equals(Status.DOWN)) {
             return;

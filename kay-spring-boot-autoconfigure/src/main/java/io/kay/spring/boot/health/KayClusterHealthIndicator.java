@@ -29,6 +29,7 @@ import io.kay.guard.Durations;
  * wait for another version, or this machine's Raft log cannot be written.</li>
  * </ul>
  * With PostgreSQL, the database takes the place of the voters, and all domains that the pod runs are judged here.
+ * A pod is also down while it refuses calls after an outage of the database.
  */
 public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
 
@@ -105,6 +106,9 @@ public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
                 findings.takenOver(system.domain(),
                         new KayHealthIndicator(system.inspector(), oldestSnapshot, PanicScope.INSTANCE).health());
             }
+        }
+        if (table.hasFronts()) {
+            clustered.system().endpoint().refusal().ifPresent(findings::refusedCalls);
         }
         if (state.isPresent()) { // a removed machine's table is out of date
             findings.domains(table, pauses);

@@ -117,14 +117,23 @@ public final class AskExpiry {
         for (PendingReplies partition : replies) {
             if (!partition.isEmpty()) {
                 left = true;
-                if (!partition.mailbox().isPaused()) {
-                    partition.mailbox().execute(() -> partition.expire(time.nanoTime()), _ -> {
+                if (!partition.mailbox().isPaused() && partition.searchPace.tryBegin(start)) {
+                    partition.mailbox().execute(() -> search(partition), _ -> {
                     });
                 }
             }
         }
         if (left && checkDue.compareAndSet(false, true)) {
             timers.after(CHECK_SHARE.pauseAfter(time.nanoTime() - start), this::check);
+        }
+    }
+
+    private void search(PendingReplies partition) {
+        long start = time.nanoTime();
+        try {
+            partition.expire(start);
+        } finally {
+            partition.searchPace.ended(start, time.nanoTime());
         }
     }
 }

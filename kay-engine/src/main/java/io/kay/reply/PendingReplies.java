@@ -34,6 +34,8 @@ public final class PendingReplies {
     /** The lower bits of a reply's number are its slot. The others distinguish it from earlier replies in that slot. */
     private static final int SLOT_BITS = 28;
 
+    final SearchPace searchPace = new SearchPace();
+
     private final Asker partition;
     private final Mailbox mailbox;
     private final Diagnosis.Source diagnoses;

@@ -75,7 +75,7 @@ final class ClusterFindings {
         domain(domain, "runs", health);
     }
 
-    /** A front admits calls a moment after the database and the domains have recovered. Until then, they tell why. */
+    /** A pod still refuses calls for a moment after an outage. During the outage, other findings name the cause. */
     void refusedCalls(Throwable cause) {
         if (down.isEmpty()) {
             down.add("This machine refuses calls. " + cause.getMessage());

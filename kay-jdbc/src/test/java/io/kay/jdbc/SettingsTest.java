@@ -245,7 +245,8 @@ class SettingsTest extends RoleFixture {
             sql("alter system set default_transaction_isolation = serializable");
             sql("alter system set xmlbinary = hex");
             sql("select pg_reload_conf()");
-            await().until(() -> inKay(session, "xmlbinary").equals("hex"));
+            // One read for each try, as the reload could fall between the two that inKay compares.
+            await().until(() -> session.call("No setting", sql -> sql.text("show xmlbinary")), "hex"::equals);
 
             assertThat(inKay(session, "synchronous_commit")).isEqualTo("on");
             assertThat(inKay(session, "transaction_isolation")).isEqualTo("read committed");

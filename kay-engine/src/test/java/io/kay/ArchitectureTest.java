@@ -20,10 +20,14 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /**
  * What the division into packages is for. The table in {@code docs/design.md} names them all, each below those that it
  * uses, so there is no cycle. The other rules say what a package must not know, and why.
  */
+@FromTier(Tier.CI)
 class ArchitectureTest {
 
     private static final Path DESIGN = Path.of("../docs/design.md");

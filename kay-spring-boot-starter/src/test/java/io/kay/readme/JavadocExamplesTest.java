@@ -14,7 +14,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
 /** The examples in the Javadoc are fragments. A frame gives each its surroundings, and so lists the main types. */
+@FromTier(Tier.CI)
 class JavadocExamplesTest {
 
     private static final Path FRAME = Path.of("src/test/resources/javadoc-examples.txt");

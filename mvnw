@@ -32,6 +32,10 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Added for kay: Maven runs on a JDK 25, whichever JDK is the default.
+JAVA_HOME="$(sh "$(dirname "$0")/.mvn/find-jdk")"
+export JAVA_HOME
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

@@ -78,7 +78,9 @@
         <archunit.version>1.5.0</archunit.version>
         <checker-qual.version>3.55.1</checker-qual.version>
         <commons-compress.version>1.28.0</commons-compress.version>
+        <ecj.version>3.46.100</ecj.version>
         <error-prone.version>2.52.0</error-prone.version>
+        <guava-testlib.version>33.8.0-jre</guava-testlib.version>
         <fastcsv.version>4.4.0</fastcsv.version>
         <japicmp.version>0.27.0</japicmp.version>
         <javapoet.version>0.22.0</javapoet.version>
@@ -96,6 +98,7 @@
         <build-helper-maven-plugin.version>3.8.0</build-helper-maven-plugin.version>
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
         <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
+        <git-commit-id-maven-plugin.version>9.2.0</git-commit-id-maven-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
         <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
         <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
@@ -243,6 +246,16 @@
                 <groupId>com.palantir.javapoet</groupId>
                 <artifactId>javapoet</artifactId>
                 <version>${javapoet.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.google.guava</groupId>
+                <artifactId>guava-testlib</artifactId>
+                <version>${guava-testlib.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.eclipse.jdt</groupId>
+                <artifactId>ecj</artifactId>
+                <version>${ecj.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>

@@ -23,8 +23,6 @@
         <maven.source.skip>true</maven.source.skip>
         <!-- With all of the JIT: these tests compute for minutes. -->
         <argLine/>
-        <!-- The profile soak runs them. -->
-        <skipTests>true</skipTests>
 
         <artemis-odb.version>2.3.0</artemis-odb.version>
         <commons-math3.version>3.6.1</commons-math3.version>
@@ -251,13 +249,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <id>soak</id>
-            <properties>
-                <skipTests>false</skipTests>
-            </properties>
-        </profile>
-    </profiles>
 </project>

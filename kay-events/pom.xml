@@ -149,6 +149,11 @@
             <dependencies>
                 <dependency>
                     <groupId>io.kay</groupId>
+                    <artifactId>kay-bookings</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
                     <artifactId>kay-cluster</artifactId>
                     <scope>test</scope>
                 </dependency>

@@ -95,6 +95,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>org.junit.platform</groupId>
+                    <artifactId>junit-platform-testkit</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>io.kay</groupId>
                     <artifactId>kay-processor</artifactId>
                     <type>pom</type>

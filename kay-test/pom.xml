@@ -69,7 +69,16 @@
                 <dependency>
                     <groupId>io.kay</groupId>
                     <artifactId>kay-processor</artifactId>
-                    <type>pom</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>com.google.guava</groupId>
+                    <artifactId>guava-testlib</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.eclipse.jdt</groupId>
+                    <artifactId>ecj</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

@@ -12,12 +12,27 @@ permissions:
   contents: read
 
 jobs:
+  commands:
+    runs-on: ubuntu-latest
+    outputs:
+      list: ${{ steps.soak.outputs.list || '[".ci/run"]' }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: soak
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: echo "list=$(.ci/soak parts | jq -cRn '[".ci/soak " + inputs]')" >> "$GITHUB_OUTPUT"
+
   verify:
     runs-on: ubuntu-latest
     container: debian:trixie # its Chromium is a package, not a snap
-    timeout-minutes: 360 # for the soak tier
+    needs: commands
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(needs.commands.outputs.list) }}
     steps:
-      - run: apt-get update && apt-get install -y ca-certificates curl git
+      - run: apt-get update && apt-get install -y ca-certificates curl git unzip
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # the list of exempt JavaScript is compared with an older commit
@@ -27,7 +42,7 @@ jobs:
           java-version: 25
           cache: maven
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" # seeds follow from the commit
-      - if: github.event_name == 'push' || github.event_name == 'pull_request'
-        run: .ci/run
-      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: .ci/run -Psoak,release
+      - uses: gradle/actions/setup-gradle@v4
+        with:
+          gradle-version: 9.3.1
+      - run: ${{ matrix.command }}

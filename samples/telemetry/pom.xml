@@ -146,7 +146,7 @@
         <profile>
             <id>soak</id>
             <properties>
-                <argLine>-Dtest.tier=soak</argLine>
+                <argLine>-Dtest.tier=soak -Dtest.share=all</argLine>
             </properties>
         </profile>
     </profiles>

@@ -6,57 +6,47 @@ import io.kay.failure.Refusal;
 
 /** Each piece of a product is available, held by a cart, or sold. */
 @ActorType
-public abstract class Product implements Actor<Product> {
+public class Product {
 
-    public record Offer(@Key String sku, int cents, int stock) implements KeyedSpawning<Product> {}
-    public record Hold(String customer, int count, Answer<Cart.Content> answer) implements Message<Product> {}
-    public record Release(int count) implements Message<Product> {}
-    public record Sell(int count) implements Message<Product> {}
-    public record Restock(int count) implements Message<Product> {}
-    public record Read() implements Question<Product, Stock> {}
     public record Stock(long available, long held, long sold) {}
-    public record Tip(int cents) implements Message<Product> {}
-    public record Revenue() implements Question<Product, Long> {}
 
     @Refusal(status = 409) public record OutOfStock(String sku, long available) {
         @Override public String toString() { return "Only " + available + " of " + sku + " are available"; }
     }
 
-    protected abstract @Key @MaxLength(20) String sku();
-    protected abstract int cents();
-    protected abstract void cents(int value);
-    protected abstract Stock stock();
-    protected abstract void stock(Stock value);
-    protected abstract long revenue();
-    protected abstract void revenue(long value);
+    private World world;
+    @Key @MaxLength(20) private String sku;
+    private int cents;
+    private Stock stock;
+    private long revenue;
 
-    @Spawn void offer(Offer offer) {
-        if (offer.cents() < 1 || offer.cents() > 100_000_000 || offer.stock() < 0) {
-            throw new RefusedException("cents must be 1 to 100,000,000, and stock 0 or more: " + offer);
+    @Spawn public void offer(int cents, int stock) {
+        if (cents < 1 || cents > 100_000_000 || stock < 0) {
+            throw new RefusedException("cents must be 1 to 100,000,000, and stock 0 or more: " + cents + ", " + stock);
         }
-        cents(offer.cents());
-        change(offer.stock(), 0, 0);
+        this.cents = cents;
+        this.stock = new Stock(stock, 0, 0);
     }
 
-    @Receive void hold(Hold hold, World world) {
-        if (hold.count() > stock().available()) {
-            world.refuse(hold.answer(), new OutOfStock(sku(), stock().available()));
+    public void hold(String customer, int count, Answer<Cart.Content> answer) {
+        if (count > stock.available()) {
+            world.refuse(answer, new OutOfStock(sku, stock.available()));
             return;
         }
-        change(-hold.count(), hold.count(), 0);
-        Cart.Line line = new Cart.Line(sku(), hold.count(), cents());
-        world.send(new Cart.Open(hold.customer()), new Cart.Put(line, hold.answer()));
+        change(-count, count, 0);
+        Cart.Line line = new Cart.Line(sku, count, cents);
+        world.send(Cart.class, customer, cart -> cart.put(line, answer));
     }
 
-    @Receive void release(Release release) { change(release.count(), -release.count(), 0); }
-    @Receive void sell(Sell sell)          { change(0, -sell.count(), sell.count()); }
-    @Receive void restock(Restock restock) { change(restock.count(), 0, 0); }
-    @Receive Stock read(Read question)     { return stock(); }
-    @Receive void tip(Tip tip)             { revenue(revenue() + tip.cents()); }
-    @Receive long tell(Revenue question)   { return revenue(); }
+    public void release(int count) { change(count, -count, 0); }
+    public void sell(int count)    { change(0, -count, count); }
+    public void restock(int count) { change(count, 0, 0); }
+    public Stock read()            { return stock; }
+    public void tip(int cents)     { revenue += cents; }
+    public long revenue()          { return revenue; }
 
     private void change(long available, long held, long sold) {
-        stock(new Stock(stock().available() + available, stock().held() + held, stock().sold() + sold));
-        revenue(revenue() + sold * cents());
+        stock = new Stock(stock.available() + available, stock.held() + held, stock.sold() + sold);
+        revenue += sold * cents;
     }
 }

@@ -1,25 +1,23 @@
 package com.example.shop;
 
-import java.util.concurrent.CompletableFuture;
-
 import org.springframework.web.bind.annotation.*;
 
 import io.kay.*;
 
 /** During the update, both routes answer 503 for a product whose domain still runs on the first version. */
 @RestController
-record RevenueController(ActorSystem system) {
+record RevenueController(Actors<Product> products) {
 
-    @PostMapping("/products/{product}/tips")
-    void tip(@PathVariable KeyAddress<Product> product, @RequestParam int cents) {
+    @PostMapping("/products/{sku}/tips")
+    void tip(@PathVariable String sku, @RequestParam int cents) {
         if (cents < 1) {
             throw new RefusedException("cents must be 1 or more, and is " + cents);
         }
-        system.send(product, new Product.Tip(cents));
+        products.send(sku, product -> product.tip(cents));
     }
 
-    @GetMapping("/products/{product}/revenue")
-    CompletableFuture<Long> revenue(@PathVariable KeyAddress<Product> product) {
-        return system.ask(product, new Product.Revenue());
+    @GetMapping("/products/{sku}/revenue")
+    long revenue(@PathVariable String sku) {
+        return products.of(sku).revenue();
     }
 }

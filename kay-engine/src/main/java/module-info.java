@@ -2,6 +2,7 @@
 @SuppressWarnings({"module", "requires-automatic"}) // kay's other modules are built later; Reactor declares none
 module io.kay.engine {
     requires jdk.management;
+    requires jdk.unsupported;
     requires org.jctools.core.jdk11;
     requires org.slf4j;
     requires static org.jspecify;
@@ -28,6 +29,7 @@ module io.kay.engine {
     // For generated code
     exports io.kay.dispatch;
     exports io.kay.message;
+    exports io.kay.plain;
     exports io.kay.state;
 
     // Internal but for the types that their @Internal excepts, which the API hands to users
@@ -40,28 +42,29 @@ module io.kay.engine {
 
     // For kay's other modules
     exports io.kay.commit to io.kay.cluster, io.kay.test;
-    exports io.kay.commit.log to io.kay.jdbc;
-    exports io.kay.commit.run to io.kay.cluster, io.kay.test;
-    exports io.kay.diagnosis to io.kay.bookings, io.kay.events, io.kay.spring.boot.autoconfigure;
-    exports io.kay.directory to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.door to io.kay.test;
-    exports io.kay.file to io.kay.cluster, io.kay.jdbc, io.kay.test;
-    exports io.kay.guard to io.kay.cluster, io.kay.events, io.kay.gateway, io.kay.imports, io.kay.jdbc,
+    exports io.kay.door.outside to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.extension to io.kay.bookings, io.kay.events, io.kay.spring.boot.autoconfigure,
+            io.kay.spring.boot.starter.test, io.kay.test;
+    exports io.kay.guard to io.kay.bookings, io.kay.cluster, io.kay.events, io.kay.gateway, io.kay.imports, io.kay.jdbc,
             io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.guest to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure;
-    exports io.kay.image to io.kay.cluster;
     exports io.kay.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;
-    exports io.kay.ingress to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.inspect.diagnosis to io.kay.spring.boot.autoconfigure;
     exports io.kay.journal to io.kay.jdbc;
-    exports io.kay.migration to io.kay.spring.boot.autoconfigure;
     exports io.kay.parking.run to io.kay.spring.boot.autoconfigure, io.kay.test;
-    exports io.kay.pool to io.kay.cluster;
-    exports io.kay.publish to io.kay.events, io.kay.spring.boot.starter.test, io.kay.test;
     exports io.kay.redact to io.kay.bookings, io.kay.events, io.kay.imports, io.kay.spring.boot.autoconfigure,
             io.kay.test;
     exports io.kay.reply to io.kay.bookings, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.sample to io.kay.spring.boot.autoconfigure;
+    exports io.kay.storage.commit to io.kay.cluster, io.kay.test;
+    exports io.kay.storage.file to io.kay.cluster, io.kay.jdbc, io.kay.test;
+    exports io.kay.storage.image to io.kay.cluster;
+    exports io.kay.storage.log to io.kay.jdbc;
+    exports io.kay.storage.migration to io.kay.events, io.kay.spring.boot.autoconfigure;
+    exports io.kay.storage.start to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.store to io.kay.cluster, io.kay.test;
     exports io.kay.timer to io.kay.test;
-    exports io.kay.worker to io.kay.test;
+    exports io.kay.turn.run to io.kay.test;
+    exports io.kay.worker to io.kay.cluster, io.kay.test;
 }

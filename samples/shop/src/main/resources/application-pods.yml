@@ -5,8 +5,8 @@ spring:
   sql.init.continue-on-error: true # of two pods that create a table at the same moment, one gets an error
 
 kay:
+  storage: jdbc
   store:
-    type: jdbc
     cache: ${java.io.tmpdir}/shop
   cluster:
     enabled: true

@@ -1,9 +1,4 @@
-kay:
-  commits:
-    enabled: true
-  failures:
-    policy: undo # a handler that throws fails one request, and leaves no trace
-
+spring.threads.virtual.enabled: true # a call of an actor waits for its answer
 spring.sql.init.mode: always # runs schema.sql
 
 management:
@@ -21,4 +16,4 @@ spring:
   # By default H2 writes a commit up to half a second later, and a kill would lose it.
   datasource.url: jdbc:h2:file:${kay.snapshot.directory}/tables;WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE
 
-kay.snapshot.directory: ./data
+kay.storage: file:./data

@@ -2,6 +2,8 @@ package io.kay;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 import io.kay.annotation.CheckReturnValue;
 
@@ -126,5 +128,104 @@ public interface Actors<A> {
         return find(key.key()).thenCompose(
                 found -> found.isPresent() ? inspect(found.get())
                         : CompletableFuture.completedFuture(Optional.empty()));
+    }
+
+    /**
+     * {@return a reference to an instance of a plain actor class} A call of its method waits for the answer, and throws the refusal or failure itself.
+     * If the class has a key and no {@code @Spawn} method, the first call to a key creates the instance. Any thread may keep and use a reference, but no handler or event loop may wait.
+     *
+     * @param to a key, a {@link KeyAddress} or an {@link Id}
+     */
+    default A of(Object to) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return a reference as from {@link #of}, whose calls throw a {@link NoSuchInstanceException} if nobody has the key}
+     *
+     * @param key that of the instance
+     */
+    default A existing(Object key) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return the id of a new instance of a plain class that has neither a key nor a {@code @Spawn} method}
+     *
+     */
+    default Id<A> create() {
+        throw noCalls();
+    }
+
+    /**
+     * {@return the id of a new instance of a plain class without a key}
+     *
+     * @param call calls a {@code @Spawn} method of its parameter
+     */
+    default Id<A> create(Consumer<? super A> call) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return the answer to a call as by {@link #of}, without waiting for it}
+     *
+     * @param <R> the answer
+     * @param to a key, a {@link KeyAddress} or an {@link Id}
+     * @param call makes one call on its parameter, and returns its result
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default <R> CompletableFuture<R> ask(Object to, Function<? super A, R> call) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return the end of a call as by {@link #of}, for a method that returns nothing}
+     *
+     * @param to a key, a {@link KeyAddress} or an {@link Id}
+     * @param call makes one call on its parameter
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default CompletableFuture<Void> run(Object to, Consumer<? super A> call) {
+        throw noCalls();
+    }
+
+    /**
+     * Sends a call one-way, as {@link ActorSystem#send(Id, Message)} does.
+     *
+     * @param to a key, a {@link KeyAddress} or an {@link Id}, such as {@link #all}
+     * @param call makes one call on its parameter
+     */
+    default void send(Object to, Consumer<? super A> call) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return a call as a message, for timers, tasks and senders}
+     *
+     * @param call makes one call on its parameter
+     */
+    default Message<A> message(Consumer<? super A> call) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return a call as a question, for {@code collect} and {@code Mono}}
+     *
+     * @param <R> the answer
+     * @param call makes one call on its parameter, and returns its result
+     */
+    default <R> Question<A, R> question(Function<? super A, R> call) {
+        throw noCalls();
+    }
+
+    /**
+    * {@return a call as the birth of an instance without a key, for {@link #spawn}, which does not wait}
+    *
+    * @param call makes one call of a {@code @Spawn} method
+    */
+    default Spawning<A> birth(Consumer<? super A> call) { throw noCalls(); }
+
+    private static UnsupportedOperationException noCalls() {
+        return new UnsupportedOperationException("This Actors cannot call plain classes; send a record");
     }
 }

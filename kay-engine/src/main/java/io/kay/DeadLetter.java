@@ -2,6 +2,8 @@ package io.kay;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.StoredName;
+
 /**
  * A message that found no instance.
  *
@@ -31,6 +33,6 @@ public record DeadLetter(String type, Id<?> recipient, Object message, @Nullable
     @Override
     public String toString() {
         return "DeadLetter[type=" + type + (key == null ? ", recipient=" + recipient : ", by key") + ", message="
-                + (message instanceof String unreadable ? unreadable : message.getClass().getName()) + "]";
+                + (message instanceof String unreadable ? unreadable : StoredName.of(message.getClass())) + "]";
     }
 }

@@ -1,6 +1,9 @@
 package io.kay;
 
-/** An inbox stayed full for as long as an external sender may wait. The message was not sent. */
+/**
+ * An inbox stayed full for as long as an external sender may wait, or the message would add to a full memory or to a
+ * listener's full backlog. It has had no effect.
+ */
 public final class InboxFullException extends KayException {
 
     private static final long serialVersionUID = 1L;

@@ -3,6 +3,8 @@ package io.kay;
 import java.time.Instant;
 import java.util.SequencedMap;
 
+import io.kay.guard.StoredName;
+
 /**
  * A failed handler, and the evidence.
  *
@@ -30,7 +32,7 @@ public record Panic(long number, Instant time, PanicScope scope, String type, Id
      * no message}
      */
     public String subject() {
-        return message instanceof String text ? text : message.getClass().getName();
+        return message instanceof String text ? text : StoredName.of(message.getClass());
     }
 
     /**

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collector;
 
 import io.kay.annotation.CheckReturnValue;
@@ -442,5 +444,57 @@ public interface World {
      */
     default UUID newUuid() {
         throw new UnsupportedOperationException("This implementation makes no UUIDs; override newUuid");
+    }
+
+    /**
+     * Sends a call to an instance of a plain actor class, one-way. A key creates its instance as with {@code Actors.of}.
+     *
+     * @param <A> the actor type
+     * @param type a plain actor class
+     * @param to a key, a {@link KeyAddress} or an {@link Id}
+     * @param call makes one call on its parameter
+     */
+    default <A> void send(Class<A> type, Object to, Consumer<? super A> call) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return the reply to a call of an instance of a plain actor class}
+     *
+     * @param <A> the actor type
+     * @param <R> the answer
+     * @param type a plain actor class
+     * @param to a key, a {@link KeyAddress} or an {@link Id}
+     * @param call makes one call on its parameter, and returns its result
+     */
+    @CheckReturnValue("use send if you need no answer")
+    default <A, R> Reply<R> ask(Class<A> type, Object to, Function<? super A, R> call) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return the id of a new instance of a plain class without a key, as from {@link #spawn}}
+     *
+     * @param <A> the actor type
+     * @param type a plain actor class
+     * @param call calls a {@code @Spawn} method of its parameter
+     */
+    default <A> Id<A> create(Class<A> type, Consumer<? super A> call) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return a call as a message, for timers and replies}
+     *
+     * @param <A> the actor type
+     * @param type a plain actor class
+     * @param call makes one call on its parameter
+     */
+    default <A> Message<A> message(Class<A> type, Consumer<? super A> call) {
+        throw noCalls();
+    }
+
+    private static UnsupportedOperationException noCalls() {
+        return new UnsupportedOperationException("This World cannot call plain classes; send a record");
     }
 }

@@ -33,8 +33,9 @@ class ArchitectureTest {
     private static final Path DESIGN = Path.of("../docs/design.md");
     private static final Pattern LINE = Pattern.compile("^\\| `(io\\.kay[\\w.]*)` \\|", Pattern.MULTILINE);
     private static final String ROOT = "io.kay";
-    private static final String MESSAGE_PATH = "route door panic timer reply turn world worker ingress guest";
-    private static final String FILES = "file journal commit.log snapshot";
+    private static final String MESSAGE_PATH =
+            "route door panic timer reply turn turn.request turn.failure turn.run world worker door.outside guest";
+    private static final String FILES = "storage.file journal storage.log storage.snapshot";
 
     private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
@@ -95,7 +96,7 @@ class ArchitectureTest {
 
     @Test
     void thePathOfAMessageKnowsNoFiles() {
-        mustNotKnow(MESSAGE_PATH, FILES + " directory image replay commit.run persistence",
+        mustNotKnow(MESSAGE_PATH, FILES + " storage.start storage.image journal.replay storage.commit persistence",
                 "it is the same whatever is stored, and tells a Durability what has happened");
     }
 
@@ -106,8 +107,8 @@ class ArchitectureTest {
 
     @Test
     void theJournalAndTheCommitLogDoNotKnowEachOther() {
-        mustNotKnow("journal", "commit commit.log", "the journal is finished, and commits go on changing");
-        mustNotKnow("commit commit.log", "journal replay", "all that they share is LogFile");
+        mustNotKnow("journal", "commit storage.log", "the journal is finished, and commits go on changing");
+        mustNotKnow("commit storage.log", "journal journal.replay", "all that they share is LogFile");
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.kay.benchmarks.compile.CompileTable;
 import io.kay.benchmarks.events.EventTable;
 import io.kay.benchmarks.failures.UndoTable;
 import io.kay.benchmarks.handlers.HandlerTable;
+import io.kay.benchmarks.handlers.StyleTable;
 import io.kay.benchmarks.harness.Forks;
 import io.kay.benchmarks.harness.Report;
 import io.kay.benchmarks.harness.Table;
@@ -70,7 +71,7 @@ public final class Benchmarks {
 
     /** All tables. */
     public static List<Table> tables() {
-        return List.of(BroadcastTable.table(), BroadcastTable.columns(), HandlerTable.table(),
+        return List.of(BroadcastTable.table(), BroadcastTable.columns(), HandlerTable.table(), StyleTable.table(),
                 PointToPointTable.table(),
                 OutsideTable.table(), SpawnTable.table(), AlarmTable.resets(), AlarmTable.scale(), MvcTable.table(),
                 MemoryTable.table(), KeyTable.table(), KeyTable.sends(), StoreTable.table(), BacklogTable.table(),

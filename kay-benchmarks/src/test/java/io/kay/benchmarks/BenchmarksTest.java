@@ -32,9 +32,12 @@ import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.seats.SeatTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.stores.PodTable;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** Cases wait for other processes, and no interrupt ends the reading of a pipe. So each runs on a thread that can be left behind. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
+@FromTier(Tier.SOAK)
 class BenchmarksTest {
 
     static Stream<Arguments> cases() {

@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -17,6 +16,7 @@ import io.kay.bookings.protocol.Participant;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.extension.KeyText;
 
 /**
  * Key addresses of any type as texts, such as {@code Section A}: a stored {@code KeyAddress} can name only one type. The
@@ -57,16 +57,13 @@ final class Addresses {
                     + value.getClass().getSimpleName() + "; give it a " + key.type().getSimpleName());
         }
         if (!(value instanceof Record)) {
-            return type.name() + " " + text(value);
+            return type.name() + " " + KeyText.of(value);
         }
         return Arrays.stream(key.parts(value))
-                .map(part -> text(Objects.requireNonNull(part, "The key of a hold has a null in it; keys have none")))
+                .map(part -> KeyText
+                        .of(Objects.requireNonNull(part, "The key of a hold has a null in it; keys have none")))
                 .map(part -> part.replace("%", "%25").replace(",", "%2C"))
                 .collect(Collectors.joining(",", type.name() + " ", ""));
-    }
-
-    private static String text(Object value) {
-        return value instanceof Enum<?> constant ? constant.name() : value.toString();
     }
 
     private static KeyDefinition keyOf(ActorTypeDefinition<?> type) {
@@ -90,7 +87,7 @@ final class Addresses {
         String key = address.substring(space + 1);
         return new KeyAddress<>((Class<Participant>) type.type(),
                 keyType.isRecord() ? record(keyType, Arrays.asList(key.split(",", -1)).iterator())
-                        : value(keyType, key));
+                        : KeyText.parse(keyType, key));
     }
 
     private static Object record(Class<?> type, Iterator<String> parts) {
@@ -99,7 +96,7 @@ final class Addresses {
         Object[] values = new Object[types.length];
         for (int i = 0; i < types.length; i++) {
             values[i] = types[i].isRecord() ? record(types[i], parts)
-                    : value(types[i], parts.next().replace("%2C", ",").replace("%25", "%"));
+                    : KeyText.parse(types[i], parts.next().replace("%2C", ",").replace("%25", "%"));
         }
         try {
             Constructor<?> constructor = type.getDeclaredConstructor(types);
@@ -110,17 +107,4 @@ final class Addresses {
         }
     }
 
-    private static Object value(Class<?> type, String text) {
-        if (type == Long.class || type == long.class) {
-            return Long.valueOf(text);
-        } else if (type == Integer.class || type == int.class) {
-            return Integer.valueOf(text);
-        } else if (type.isEnum()) {
-            return Arrays.stream(type.getEnumConstants())
-                    .filter(constant -> text(constant).equals(text))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no constant " + text));
-        }
-        return type == UUID.class ? UUID.fromString(text) : text;
-    }
 }

@@ -31,7 +31,7 @@ public record Booking(String request, State state, Instant deadline, Optional<De
         RELEASED,
         /** All holds are released, as the deadline has passed. */
         EXPIRED,
-        /** An instance has ended with its hold open. All other holds are confirmed. */
+        /** An instance was lost with its hold open, or an operator has given it up. All other holds are confirmed. */
         INCOMPLETE
     }
 }

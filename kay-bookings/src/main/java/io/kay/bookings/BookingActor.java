@@ -27,6 +27,7 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.api.UsesReserve;
 import io.kay.bookings.Booking.State;
 import io.kay.bookings.Declined.Kind;
 import io.kay.bookings.protocol.Coordinator;
@@ -38,18 +39,12 @@ import io.kay.bookings.protocol.Participant.Wanted;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.failure.OnFailure;
+import io.kay.guard.Invariants;
 import io.kay.hidden.Hidden;
+import io.kay.lifecycle.Pauses;
 
 /**
  * One booking. It collects a vote for each part, decides once, and collects an acknowledgement for each part.
- *
- * <pre>
- *              state     decision   the alarm
- * voting       PENDING   PENDING    asks again, and at last declines
- * held         HELD      HELD       is the deadline
- * settling     PENDING   final      asks again
- * over         final     final      ends the instance
- * </pre>
  *
  * <p>Votes and acknowledgements are messages, which commits deliver once and in order. A failed reply only says why none
  * will come. It may be lost, so the alarm repeats each question until there is one or the other.
@@ -62,14 +57,15 @@ import io.kay.hidden.Hidden;
  * booking about a hold that is long overdue, and releases it if the booking is over or gone.
  */
 @ActorType(name = BookingActor.NAME)
+@UsesReserve
 @OnFailure(FailurePolicy.UNDO)
 abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     static final String NAME = "KayBooking";
 
-    private static final long FIRST_PAUSE_MILLIS = 1_000;
     /** The period of the alarm. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), LONGEST_PAUSE);
     private static final Duration GRACE = Duration.ofMinutes(1);
     /** While a booking is stuck, its callers time out and try again. The oldest are dropped. */
     private static final int MAX_CALLERS = 1_000;
@@ -81,7 +77,11 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     /** A booker sends it, and hears by messages. Other callers ask, with no booker. */
     record Book(Plan plan, Id<Booker> booker) implements Question<BookingActor, Outcome> {}
 
+    @UsesReserve
     record Decide(boolean confirm, Id<Booker> booker) implements Question<BookingActor, Outcome> {}
+
+    @UsesReserve
+    record GiveUp() implements Question<BookingActor, Outcome> {}
 
     record Find() implements Question<BookingActor, Optional<Booking>> {}
 
@@ -103,6 +103,23 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
             return new Hint(part, preparing, kind,
                     new Thrown("", 0, true, Texts.shortened(failure.toString()), StoredRefusal.NONE));
         }
+    }
+
+    /** The release of a part that was given up has failed too. */
+    record Unreleased(int part) implements Message<BookingActor> {}
+
+    /** What a booking waits for. It follows from the stored state and decision. */
+    enum Phase {
+        /** The message that says what to book. Its alarm ends it. */
+        BLANK,
+        /** The votes. Its alarm asks again, and at last declines. */
+        VOTING,
+        /** A caller who confirms or releases. Its alarm is the deadline. */
+        HELD,
+        /** The acknowledgements of its decision. Its alarm asks again. */
+        SETTLING,
+        /** Only its alarm, which ends it. Until then it tells callers the outcome. */
+        OVER
     }
 
     enum Step {
@@ -196,6 +213,9 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     abstract Alarm alarm();
 
+    /** Set while it is held, as kay does not pull the deadline back after a clock that was ahead. */
+    abstract Alarm clockCheck();
+
     // Callers
 
     @Spawn
@@ -203,14 +223,17 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         pause();
     }
 
-    /** Whether it has been born, but has not been told what to book. */
-    private boolean isBlank() {
-        return decision() == State.PENDING && parts().isEmpty();
+    private Phase phase() {
+        return switch (decision()) {
+            case PENDING -> parts().isEmpty() ? Phase.BLANK : Phase.VOTING;
+            case HELD -> Phase.HELD;
+            default -> state() == State.PENDING ? Phase.SETTLING : Phase.OVER;
+        };
     }
 
     @Receive
     void book(Book book, Answer<Outcome> answer, World world) {
-        if (isBlank()) {
+        if (phase() == Phase.BLANK) {
             enlist(book.booker(), answer, world);
             begin(book.plan(), world);
         } else if (digest().equals(book.plan().digest())) {
@@ -224,16 +247,16 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     @Receive
     Fate decide(Decide decide, Answer<Outcome> answer, World world) {
-        if (isBlank()) {
+        if (phase() == Phase.BLANK) {
             turnAway(Kind.MISSING, new UnknownBooking(request()).toString(), decide.booker(), answer, world);
             return Fate.DIE;
         }
         expireIfDue(world);
-        if (decision() == State.HELD) {
+        if (phase() == Phase.HELD) {
             settle(decide.confirm() ? State.CONFIRMED : State.RELEASED, world);
-        } else if (decision() == State.PENDING && decide.confirm()) {
+        } else if (phase() == Phase.VOTING && decide.confirm()) {
             holdMillis(0);
-        } else if (decision() == State.PENDING && holdMillis() > 0) {
+        } else if (phase() == Phase.VOTING && holdMillis() > 0) {
             settle(State.RELEASED, world);
         }
         enlist(decide.booker(), answer, world);
@@ -242,7 +265,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     @Receive
     Optional<Booking> find(Find find) {
-        return isBlank() ? Optional.empty() : Optional.of(booking());
+        return phase() == Phase.BLANK ? Optional.empty() : Optional.of(booking());
     }
 
     /** Tells a caller the outcome, now or when there is one. A booker that is known has been told, or will be. */
@@ -316,7 +339,11 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
             Reply<Boolean> reply =
                     instance.isNone() ? world.ask(keys.read(addresses().get(part)), question, LONGEST_PAUSE)
                             : world.ask(instance, question, LONGEST_PAUSE);
-            reply.orElseSend(id(), failure -> Hint.of(part, preparing, failure));
+            boolean givenUp = question instanceof Settle settle && settle.attempt() == Settle.RELEASE;
+            reply.orElseSend(id(), failure -> {
+                Hint hint = Hint.of(part, preparing, failure);
+                return givenUp && hint.kind() == Kind.FAILED ? new Unreleased(part) : hint;
+            });
         } catch (IllegalArgumentException impossibleAddress) {
             world.send(id(), Hint.of(part, preparing, impossibleAddress));
         }
@@ -325,13 +352,13 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     @Receive
     void granted(Granted granted, World world) {
         int index = granted.part();
-        if (isOver() || parts().get(index).step() != Step.ASKED) {
+        if (phase() == Phase.OVER || parts().get(index).step() != Step.ASKED) {
             releaseStray(granted, world);
             return;
         }
         Part part = parts().get(index);
         parts().set(index, new Part(granted.by(), Step.GRANTED, granted.attempt(), part.from(), part.to()));
-        if (decision() == State.PENDING) {
+        if (phase() == Phase.VOTING) {
             awaited(awaited() - 1);
             if (isUnanimous()) {
                 allGranted(world);
@@ -349,11 +376,16 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
                 .orElseSend(id(), failure -> Hint.of(part, true, failure));
     }
 
+    private boolean allPartsAre(Step step) {
+        return parts().toList().stream().allMatch(part -> part.step() == step);
+    }
+
     private boolean isUnanimous() {
         return awaited() == 0;
     }
 
     private void allGranted(World world) {
+        assert allPartsAre(Step.GRANTED) : Invariants.broken("a booking holds or confirms only with all votes");
         waitedMillis(0);
         if (holdMillis() == 0) {
             settle(State.CONFIRMED, world);
@@ -362,17 +394,18 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         conclude(State.HELD);
         deadline(world.now().plusMillis(holdMillis()));
         alarm().at(deadline());
+        clockCheck().after(Duration.ofMinutes(10));
         announce(State.HELD, world);
     }
 
     @Receive
     void hinted(Hint hint, World world) {
-        if (isOver()) {
+        if (phase() == Phase.OVER) {
             return;
         }
         Part part = parts().get(hint.part());
         if (hint.preparing()) {
-            if (decision() == State.PENDING && part.step() == Step.ASKED && isFinal(hint)) {
+            if (phase() == Phase.VOTING && part.step() == Step.ASKED && isFinal(hint)) {
                 if (waitedMillis() == 0) { // it was asked once, so it holds nothing
                     parts().set(hint.part(), part.at(Step.DONE));
                 }
@@ -413,13 +446,15 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     // Settling
 
     private void expireIfDue(World world) {
-        if (decision() == State.HELD && !world.now().isBefore(deadline())) {
+        if (phase() == Phase.HELD && !world.now().isBefore(deadline())) {
             settle(State.EXPIRED, world);
         }
     }
 
     private void conclude(State decided) {
+        assert phase() == Phase.VOTING || phase() == Phase.HELD : Invariants.broken("a booking decides once");
         decision(decided);
+        clockCheck().cancel();
         holds(StoredHolds.NONE);
     }
 
@@ -451,6 +486,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     }
 
     void sendDecision(int part, World world) {
+        assert phase() == Phase.SETTLING : Invariants.broken("no part is settled before the decision");
         ask(part, new Settle(Id.of(id()), part, parts().get(part).attempt(), isConfirming(), true), world);
     }
 
@@ -461,18 +497,53 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     @Receive
     void settled(Settled settled, World world) {
         int index = settled.part();
-        if (isOver() || parts().get(index).step() == Step.DONE) {
+        if (phase() == Phase.OVER || parts().get(index).step() == Step.DONE) {
             return;
         }
         parts().set(index, parts().get(index).at(Step.DONE));
         if (isConfirming() && !settled.found()) {
             decision(State.INCOMPLETE);
-            declined(new Declined(name(index, ""), 0, MISSING, Kind.MISSING));
+            declined(switch (parts().get(index).attempt()) {
+                case Settle.RELEASE ->
+                    new Declined(name(index, ""), 0, "was given up, and has released its holds", Kind.FAILED);
+                case Settle.DROP ->
+                    new Declined(name(index, ""), 0, "was given up, and could not release its holds", Kind.FAILED);
+                default -> new Declined(name(index, ""), 0, MISSING, Kind.MISSING);
+            });
         }
         awaited(awaited() - 1);
         if (awaited() == 0) {
             finish(world);
         }
+    }
+
+    /** A confirmation that is under way still counts, as its acknowledgement comes first. */
+    @Receive
+    void giveUp(GiveUp giveUp, Answer<Outcome> answer, World world) {
+        if (phase() != Phase.OVER && problem().isEmpty()) {
+            throw new RefusedException(title() + " is not stuck, so it cannot be given up; confirm or release it");
+        }
+        enlist(Id.none(), answer, world);
+        for (int i = 0; i < parts().size(); i++) {
+            if (parts().get(i).step() != Step.DONE && parts().get(i).attempt() >= 0) {
+                settleAs(Settle.RELEASE, i, world);
+            }
+        }
+    }
+
+    @Receive
+    void unreleased(Unreleased unreleased, World world) {
+        if (phase() != Phase.OVER && parts().get(unreleased.part()).step() != Step.DONE) {
+            BookingLog.warn("dropped", title() + " drops its holds at " + name(unreleased.part(), "")
+                    + ", which keeps what it has set aside for them", null);
+            settleAs(Settle.DROP, unreleased.part(), world);
+        }
+    }
+
+    private void settleAs(int attempt, int index, World world) {
+        Part part = parts().get(index);
+        parts().set(index, new Part(part.instance(), part.step(), attempt, part.from(), part.to()));
+        sendDecision(index, world);
     }
 
     private void stuck(Hint hint) {
@@ -488,15 +559,19 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     }
 
     private void finish(World world) {
+        assert allPartsAre(Step.DONE) : Invariants.broken("a booking ends only when each part is settled");
         parts().clear();
         addresses().clear();
         failure("");
-        problem(decision() == State.INCOMPLETE ? declined().by() + " has ended before it could confirm" : "");
+        problem(decision() == State.INCOMPLETE
+                ? declined().by() + " "
+                        + (declined().kind() == Kind.FAILED ? declined().why() : "has ended before it could confirm")
+                : "");
         alarm().after(settings.keep());
         announce(decision(), world);
         if (state() == State.INCOMPLETE) {
             BookingLog.warn("incomplete", title() + " is incomplete: " + problem()
-                    + ". Let no instance die while it hasOpenHolds()", null);
+                    + ". What the other instances have confirmed stays", null);
         }
         settings.listener().accept(booking());
     }
@@ -505,13 +580,9 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         return "The booking " + Texts.quoted(request());
     }
 
-    private boolean isOver() {
-        return state() != State.PENDING && state() != State.HELD;
-    }
-
     @Receive
     boolean isOver(IsOver question) {
-        return isOver();
+        return phase() == Phase.OVER;
     }
 
     // Time
@@ -519,21 +590,33 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     /** It repeats, so that it is pulled back when a clock that was far ahead is corrected. */
     @OnAlarm(value = "alarm", every = "30s")
     Fate wake(World world) {
-        if (isOver() || isBlank()) {
-            return Fate.DIE;
-        }
-        if (decision() == State.HELD) {
-            alarm().at(deadline());
-            expireIfDue(world);
-            return Fate.LIVE;
-        }
-        waitedMillis((int) Math.min(Integer.MAX_VALUE, waitedMillis() + pauseMillis()));
-        if (decision() == State.PENDING) {
-            askForVotes(world);
-        } else {
-            askToSettle(world);
+        switch (phase()) {
+            case BLANK, OVER -> {
+                return Fate.DIE;
+            }
+            case HELD -> {
+                alarm().at(deadline());
+                expireIfDue(world);
+            }
+            case VOTING -> {
+                countPause();
+                askForVotes(world);
+            }
+            case SETTLING -> {
+                countPause();
+                askToSettle(world);
+            }
         }
         return Fate.LIVE;
+    }
+
+    @OnAlarm(value = "clockCheck", every = "10m")
+    void checkClock(World world) {
+        Instant latest = world.now().plusMillis(holdMillis());
+        if (deadline().isAfter(latest)) {
+            deadline(latest);
+            alarm().at(latest);
+        }
     }
 
     private void askForVotes(World world) {
@@ -556,13 +639,17 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         return waitedMillis() >= settings.voteTimeout().toMillis();
     }
 
+    private void countPause() {
+        waitedMillis((int) Math.min(Integer.MAX_VALUE, waitedMillis() + pauseMillis()));
+    }
+
     private void pause() {
         alarm().after(Duration.ofMillis(pauseMillis()));
     }
 
-    /** Each pause is as long as all before it, and one ends with the time for votes. */
+    /** Only the sum of the pauses is stored, and the last pause is half of it. One pause ends with the time for votes. */
     private long pauseMillis() {
-        long doubled = Math.clamp(waitedMillis(), FIRST_PAUSE_MILLIS, LONGEST_PAUSE.toMillis());
+        long doubled = PAUSES.next(waitedMillis() * 1_000_000L / 2) / 1_000_000;
         return isVotingOver() ? doubled : Math.min(doubled, settings.voteTimeout().toMillis() - waitedMillis());
     }
 }

@@ -36,8 +36,8 @@ import io.kay.engine.ActorSystemBuilder;
  * A duration out of range gives an {@link IllegalArgumentException}.
  *
  * <p>A booking takes two round trips to each instance, so prefer plain messages where only the first step can refuse. A
- * booking that has ended takes about 230 bytes with a UUID as its request id: 168 for its row, and the rest for its
- * key. It has forgotten its holds and owners; a declined one keeps its reason. A million a day thus take 230 MB with
+ * booking that has ended takes about 240 bytes with a UUID as its request id: 176 for its row, and the rest for its
+ * key. It has forgotten its holds and owners; a declined one keeps its reason. A million a day thus take 240 MB with
  * the default {@code kay.bookings.keep}.
  */
 public interface Bookings {
@@ -113,4 +113,17 @@ public interface Bookings {
      * @return the booking; empty if there is none, or if its outcome is not kept any more
      */
     CompletableFuture<Optional<Booking>> find(String request);
+
+    /**
+     * Ends a booking whose {@link Holdable#confirm} or {@link Holdable#release} keeps throwing. It is for operators. Each
+     * instance that has not confirmed releases instead, and if that throws, its holds are dropped without a call. What
+     * other instances have confirmed stays, so a booking that was being confirmed ends as {@link Booking.State#INCOMPLETE}.
+     *
+     * @param request the request id of the booking
+     * @return the booking, once it has ended. It fails with a {@link io.kay.RefusedException} if the booking is open and
+     *         has no {@link Booking#problem()}, or with one of {@link UnknownBooking}
+     */
+    default CompletableFuture<Booking> giveUp(String request) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot give up bookings; use Bookings.of");
+    }
 }

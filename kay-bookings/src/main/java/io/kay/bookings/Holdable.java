@@ -94,7 +94,7 @@ public interface Holdable extends Participant {
         return new OpenHolds(this).toList();
     }
 
-    /** {@return whether a hold is open} The instance must not die then. */
+    /** {@return whether a hold is open} A handler that returns {@code Fate.DIE} then is refused. */
     default boolean hasOpenHolds() {
         return kayOpenHolds() > 0;
     }

@@ -12,6 +12,7 @@ import io.kay.TextList;
 import io.kay.bookings.protocol.Coordinator;
 import io.kay.bookings.protocol.Participant;
 import io.kay.bookings.protocol.Participant.Entry;
+import io.kay.guard.Invariants;
 
 /**
  * The open holds in the state of one instance, for one handler call. The holds of a part lie next to each other.
@@ -120,6 +121,7 @@ final class OpenHolds {
 
     /** Closes a hold and returns it. Indexes stay valid until {@link #forget}. */
     Hold close(int index) {
+        assert isOpen(entries.get(index)) : Invariants.broken("a hold is confirmed or released once");
         Hold hold = hold(entries.get(index), texts.get(index));
         entries.set(index, CLOSED);
         instance.kayOpenHolds(instance.kayOpenHolds() - 1);

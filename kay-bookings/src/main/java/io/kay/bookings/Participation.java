@@ -16,6 +16,7 @@ import io.kay.bookings.protocol.Participant.Prepare;
 import io.kay.bookings.protocol.Participant.Settle;
 import io.kay.bookings.protocol.Participant.Thrown;
 import io.kay.bookings.protocol.Participant.Wanted;
+import io.kay.guard.Invariants;
 import io.kay.redact.HiddenValues;
 
 /**
@@ -43,6 +44,7 @@ final class Participation {
             return; // the vote is on its way
         }
         Instant overdue = world.now().plus(prepare.overdueAfter());
+        assert open.first(prepare.booking(), prepare.part()) < 0 : Invariants.broken("a part is granted once");
         for (Wanted wanted : prepare.holds()) {
             Hold hold = new Hold(open.id(), wanted.item(), wanted.amount(), wanted.owner(), prepare.request());
             grant(hold);
@@ -74,7 +76,10 @@ final class Participation {
         boolean found = first >= 0 && open.attempt(first) == settle.attempt();
         int next = first;
         while (next >= 0 && open.isOf(next, settle.booking(), settle.part())) {
-            end(open.close(next++), settle.confirm() && found);
+            Hold hold = open.close(next++);
+            if (settle.attempt() != Settle.DROP) {
+                end(hold, settle.confirm() && found);
+            }
         }
         open.forget(first, next);
         if (!instance.hasOpenHolds()) {

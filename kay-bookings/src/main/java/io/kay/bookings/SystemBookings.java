@@ -81,6 +81,13 @@ final class SystemBookings implements Bookings {
         return decide(request, false);
     }
 
+    @Override
+    public CompletableFuture<Booking> giveUp(String request) {
+        return ask(request, new BookingActor.GiveUp(), () -> {
+            throw new RefusedException(new UnknownBooking(request));
+        }).thenApply(Outcome::booking);
+    }
+
     private CompletableFuture<Booking> decide(String request, boolean confirm) {
         return ask(request, new BookingActor.Decide(confirm, Id.none()), () -> {
             throw new RefusedException(new UnknownBooking(request));
@@ -95,6 +102,9 @@ final class SystemBookings implements Bookings {
 
     @Override
     public CompletableFuture<Optional<Booking>> find(String request) {
+        if (Objects.requireNonNull(request, "The request id is null").isBlank() || request.length() > MAX_REQUEST) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         return ask(request, new BookingActor.Find(), Optional::empty);
     }
 

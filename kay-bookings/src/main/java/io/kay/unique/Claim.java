@@ -18,6 +18,7 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.api.Internal;
+import io.kay.api.UsesReserve;
 import io.kay.unique.Owner.Verdict;
 
 /**
@@ -29,6 +30,7 @@ import io.kay.unique.Owner.Verdict;
  */
 @Internal
 @ActorType(name = "KayClaim")
+@UsesReserve
 @SuppressWarnings("doclint:missing") // public only for generated code
 public abstract class Claim implements Actor<Claim> {
 

@@ -180,11 +180,13 @@ public final class Claims {
      */
     @CheckReturnValue("it changes nothing")
     public <A extends Claimant> CompletableFuture<Optional<Id<A>>> find(Unique<A> unique, @Nullable String value) {
-        return ifValid(unique, value,
-                () -> system.get()
-                        .ask(Claim.at(unique.key(value)), new Claim.Who())
-                        .thenCompose(this::<A>confirm)
-                        .exceptionally(Claims::emptyIfNobody));
+        if (unique.flaw(value).isPresent()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return system.get()
+                .ask(Claim.at(unique.key(value)), new Claim.Who())
+                .thenCompose(this::<A>confirm)
+                .exceptionally(Claims::emptyIfNobody);
     }
 
     private <A> CompletableFuture<Optional<Id<A>>> confirm(Claim.Holder holder) {

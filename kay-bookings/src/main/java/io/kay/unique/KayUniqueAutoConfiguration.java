@@ -12,8 +12,8 @@ import org.springframework.util.function.SingletonSupplier;
 import io.kay.ActorSystem;
 import io.kay.api.Internal;
 import io.kay.bookings.autoconfigure.ClusterCommits;
-import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.LateCustomizer;
 
 /** Provides {@link Claims}, and adds their actor types if the application has a {@link Claimant}. */
 @Internal
@@ -29,10 +29,9 @@ public final class KayUniqueAutoConfiguration {
         return new Claims(SingletonSupplier.of(system::getObject)::obtain);
     }
 
-    /** It comes last, as other customizers may add actor types. */
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE)
-    ActorSystemBuilderCustomizer kayClaimTypes(Environment environment) {
+    LateCustomizer kayClaimTypes(Environment environment) {
         return builder -> {
             if (builder.actorTypes().stream().anyMatch(type -> Claimant.class.isAssignableFrom(type.type()))) {
                 ClusterCommits.require(environment, "Unique values", "give a value two owners");

@@ -17,17 +17,20 @@ import io.kay.annotation.ExpireWhenIdle;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.api.Internal;
+import io.kay.api.UsesReserve;
 import io.kay.unique.Claim.Holder;
 
 /** Asks a claim and then its owner, for a handler, which cannot chain two replies. One that a crash interrupts expires. */
 @Internal
 @ActorType(name = "KayClaimSearch", partitions = 1)
+@UsesReserve
 @ExpireWhenIdle("1m")
 @SuppressWarnings("doclint:missing") // public only for generated code
 public abstract class Search implements Actor<Search> {
 
     record Open() implements Spawning<Search> {}
 
+    @UsesReserve
     record Find(UUID key, Optional<InvalidValue> flaw) implements Question<Search, Optional<Id<Owner>>> {}
 
     record Named(Holder holder) implements Message<Search> {}
@@ -46,7 +49,7 @@ public abstract class Search implements Actor<Search> {
     @Receive
     Fate find(Find find, Answer<Optional<Id<Owner>>> answer, World world) {
         if (find.flaw().isPresent()) {
-            world.refuse(answer, find.flaw().get());
+            world.answer(answer, Optional.empty());
             return Fate.DIE;
         }
         asker(answer);

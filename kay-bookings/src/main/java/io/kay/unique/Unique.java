@@ -132,7 +132,7 @@ public final class Unique<A extends Claimant> {
      *
      * @param value in any spelling
      * @param world of the handler
-     * @return the living owner, if there is one; fails with an {@link InvalidValue}, or if the owner does not answer
+     * @return the living owner, if there is one; fails if the owner does not answer
      */
     @CheckReturnValue("use thenSend to get the owner")
     @SuppressWarnings("unchecked") // only instances of the type can claim the value

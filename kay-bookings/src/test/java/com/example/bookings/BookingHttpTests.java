@@ -1,6 +1,7 @@
 package com.example.bookings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
@@ -23,7 +24,8 @@ import io.kay.fixtures.Tier;
 
 /** What clients and operators see. */
 @SpringBootTest(
-        properties = {"management.endpoints.web.exposure.include=kay", "management.endpoint.kay.show-values=always",
+        properties = {"management.endpoints.web.exposure.include=kay,kaybookings",
+                "management.endpoint.kaybookings.access=unrestricted", "management.endpoint.kay.show-values=always",
                 "kay.ask.timeout=1m"})
 @DirtiesContext
 @FromTier(Tier.CI)
@@ -75,7 +77,16 @@ class BookingHttpTests {
         assertThat(http.get().uri("/actuator/kay/types/Wallet/find").param("where", "kayOpenHolds > 0")).hasStatus(200)
                 .bodyText()
                 .contains(wallet.toString());
-        system.send(wallet, new Wallet.Break(""));
-        booked.join();
+        assertThat(giveUp("unknown")).hasStatus(404);
+        assertThat(giveUp("stuck")).hasStatus(200).bodyText().contains("INCOMPLETE", "was given up");
+        assertThatThrownBy(booked::join).hasMessageContaining("was given up");
+    }
+
+    private MvcTestResult giveUp(String request) {
+        return http.post()
+                .uri("/actuator/kaybookings")
+                .contentType("application/json")
+                .content("{\"action\":\"give-up\", \"request\":\"" + request + "\"}")
+                .exchange();
     }
 }

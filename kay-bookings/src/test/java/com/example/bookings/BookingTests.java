@@ -259,14 +259,18 @@ class BookingTests {
     }
 
     @Test
-    void anInstanceThatDiesWithAnOpenHoldMakesTheBookingIncomplete() {
+    void aBookingThatAnOperatorGivesUpIsIncomplete() {
         bookings.hold("r", twoSeats("ada"), TEN_MINUTES).join();
-        kay.send(wallet, new Wallet.Close());
+        assertThat(refusal(bookings.giveUp("r"))).hasMessageContaining("is not stuck");
+        breakWallet("confirm");
+        var _ = bookings.confirm("r");
         kay.run();
+        bookings.giveUp("r").join();
 
         RefusedException refusal = refusal(bookings.confirm("r"));
         assertThat(refusal.reason())
-                .isEqualTo(new PartlyConfirmed("r", "Instance " + wallet + " has ended before it could confirm"));
+                .isEqualTo(
+                        new PartlyConfirmed("r", "Instance " + wallet + " was given up, and has released its holds"));
         assertThat(refusal.mayTakeEffect()).isTrue();
         assertThat(find("r").state()).isEqualTo(State.INCOMPLETE);
         assertThat(seats("A")).isEqualTo(Map.of(1L, "ada"));

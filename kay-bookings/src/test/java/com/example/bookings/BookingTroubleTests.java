@@ -11,13 +11,16 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.RefusedException;
 import io.kay.bookings.Booking;
 import io.kay.bookings.BookingSettings;
 import io.kay.bookings.Bookings;
@@ -25,6 +28,7 @@ import io.kay.bookings.Declined;
 import io.kay.bookings.Hold;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.MachineClock;
@@ -94,12 +98,15 @@ class BookingTroubleTests {
             clock.wrongBy(Duration.ofDays(365));
             pass(simulation, Duration.ofSeconds(2));
             var _ = bookings.allOrNone("r", List.of(Hold.of(wallet)));
+            var _ = bookings.hold("held", List.of(Hold.of(wallet)), Duration.ofMinutes(15));
             pass(simulation, Duration.ofSeconds(70));
 
             clock.wrongBy(Duration.ZERO);
             system.send(wallet, new Wallet.Break(""));
             pass(simulation, Duration.ofMinutes(2));
             assertThat(bookings.find("r").join()).map(Booking::state).contains(Booking.State.CONFIRMED);
+            pass(simulation, Duration.ofMinutes(25));
+            assertThat(bookings.find("held").join()).map(Booking::state).contains(Booking.State.EXPIRED);
         }
     }
 
@@ -152,6 +159,7 @@ class BookingTroubleTests {
             assertThatNullPointerException().isThrownBy(() -> bookings.allOrNone("r", Collections.singletonList(null)))
                     .withMessageContaining("A hold");
             assertThat(bookings.find("r").join()).isEmpty();
+            assertThat(bookings.find(" ").join()).isEmpty();
         }
     }
 
@@ -164,6 +172,51 @@ class BookingTroubleTests {
         try (ActorTestKit kay = ActorTestKit.of(Section.class).inOrder()) {
             assertThatIllegalStateException().isThrownBy(() -> Bookings.of(kay.system()).allOrNone("r", SEAT))
                     .withMessageContaining("Bookings::addTo");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noHandlerEndsAnInstanceWithAnOpenHold(FailurePolicy policy) {
+        try (ActorTestKit kay =
+                ActorTestKit.of(Wallet.class).failurePolicy(policy).settings(Bookings::addTo).inOrder()) {
+            kay.allowFailures();
+            Bookings bookings = Bookings.of(kay.system());
+            List<Id<Wallet>> wallets =
+                    IntStream.range(0, 40).mapToObj(cents -> kay.spawn(new Wallet.Open(cents))).toList();
+            Id<Wallet> held = wallets.get(20);
+            bookings.hold("r", List.of(Hold.of(held).withAmount(-5)), Duration.ofMinutes(10)).join();
+
+            wallets.subList(15, 25).forEach(wallet -> kay.system().send(wallet, new Wallet.Close()));
+            kay.send(kay.system().all(Wallet.class), new Wallet.Close());
+            kay.send(held, new Wallet.CloseOnce(1));
+            kay.send(held, new Wallet.CloseSoon());
+            if (policy == FailurePolicy.UNDO) {
+                assertThatThrownBy(() -> kay.ask(held, new Wallet.CloseAndTell())).isInstanceOf(RefusedException.class)
+                        .hasMessageContaining("open hold");
+            }
+            kay.advance(Duration.ofMinutes(1));
+            assertThat(kay.system().actors(Wallet.class).count()).isOne();
+            assertThat(kay.state(held)).containsEntry("cents", 15L);
+
+            assertThat(bookings.confirm("r").join().state()).isEqualTo(Booking.State.CONFIRMED);
+            kay.advance(Duration.ofMinutes(3)); // its alarm fires again
+            assertThat(kay.system().actors(Wallet.class).count()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"confirm, 10", "confirm and release, 5"})
+    void givingUpClosesTheHoldEvenIfItCannotBeReleased(String broken, long cents) {
+        try (ActorTestKit kay = ActorTestKit.of(Wallet.class).settings(Bookings::addTo).inOrder()) {
+            Bookings bookings = Bookings.of(kay.system());
+            Id<Wallet> wallet = kay.spawn(new Wallet.Open(10));
+            kay.send(wallet, new Wallet.Break(broken));
+            var _ = bookings.allOrNone("r", List.of(Hold.of(wallet).withAmount(-5)));
+            kay.advance(Duration.ofMinutes(1));
+
+            assertThat(bookings.giveUp("r").join().state()).isEqualTo(Booking.State.INCOMPLETE);
+            assertThat(kay.state(wallet)).containsEntry("cents", cents).containsEntry("kayOpenHolds", 0);
         }
     }
 }

@@ -1,13 +1,20 @@
 package com.example.bookings;
 
+import java.time.Duration;
+
 import io.kay.Actor;
+import io.kay.Alarm;
+import io.kay.Answer;
 import io.kay.Fate;
 import io.kay.Message;
+import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.Spawning;
 import io.kay.World;
 import io.kay.annotation.ActorType;
+import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
+import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.bookings.Hold;
 import io.kay.bookings.Holdable;
@@ -24,6 +31,14 @@ public abstract class Wallet implements Actor<Wallet>, Holdable {
     public record Break(String method) implements Message<Wallet> {}
 
     public record Close() implements Message<Wallet> {}
+
+    public record CloseOnce(@RequestId long request) implements Message<Wallet> {}
+
+    public record CloseAndTell() implements Question<Wallet, Boolean> {}
+
+    public record CloseSoon() implements Message<Wallet> {}
+
+    abstract Alarm closing();
 
     abstract long cents();
 
@@ -58,7 +73,7 @@ public abstract class Wallet implements Actor<Wallet>, Holdable {
 
     private void add(long amount, String method) {
         cents(cents() + amount);
-        if (broken().equals(method)) {
+        if (broken().contains(method)) {
             throw new IllegalStateException(SECRET);
         }
     }
@@ -70,6 +85,28 @@ public abstract class Wallet implements Actor<Wallet>, Holdable {
 
     @Receive
     Fate close(Close close) {
+        cents(0);
         return Fate.DIE;
+    }
+
+    @Receive
+    Fate closeOnce(CloseOnce close) {
+        return close(new Close());
+    }
+
+    @Receive
+    Fate closeAndTell(CloseAndTell close, Answer<Boolean> answer, World world) {
+        world.answer(answer, true);
+        return close(new Close());
+    }
+
+    @Receive
+    void closeSoon(CloseSoon close) {
+        closing().after(Duration.ofSeconds(1));
+    }
+
+    @OnAlarm("closing")
+    Fate closeNow() {
+        return close(new Close());
     }
 }

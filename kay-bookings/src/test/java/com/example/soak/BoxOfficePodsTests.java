@@ -23,12 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
 import io.kay.fixtures.Tier;
@@ -38,9 +40,10 @@ import io.kay.fixtures.Tier;
  * The numbers of faults are {@code -Dsoak.kills}, {@code -Dsoak.freezes} and {@code -Dsoak.moves}, and the failure policy
  * is {@code -Dsoak.policy}.
  */
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 @DisabledOnOs(OS.WINDOWS) // it cannot freeze a process
 @Timeout(2 * 3600)
+@ExtendWith(OneAtATime.class)
 class BoxOfficePodsTests {
 
     private static final int KILLS = Integer.getInteger("soak.kills", 5);
@@ -71,13 +74,32 @@ class BoxOfficePodsTests {
         return new Pod(folder, name, BoxOffice.class, arguments);
     }
 
-    @Test
-    void bookingsStayWholeAndAddressesHaveOneOwner() throws Exception {
+    private void openThreePods() throws IOException {
         pods.add(PODS);
         pods.awaitDomains(DOMAINS);
         registry.start();
         sales.start();
         settle("three pods");
+    }
+
+    @Test
+    void theOtherPodsFinishTheBookingsOfAKilledOne() throws Exception {
+        openThreePods();
+
+        pods.kill(catchAt(Step.CONFIRM));
+        settle("kill");
+        clients.finish();
+
+        registry.assertOneOwnerEach();
+        Audit audit = sales.audit();
+        audit.assertAllOrNone();
+        assertThat(audit.takenOver(_ -> true)).isPositive();
+    }
+
+    @Test
+    @FromTier(Tier.SOAK)
+    void bookingsStayWholeAndAddressesHaveOneOwner() throws Exception {
+        openThreePods();
         int firstEpochs = pods.epochs();
 
         for (int i = 0; i < Math.max(KILLS, Math.max(FREEZES, MOVES)); i++) {

@@ -8,16 +8,19 @@ import java.util.List;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
 import io.kay.fixtures.Tier;
 
 /** One process with its state in a directory. It is killed inside a {@code confirm}. */
 @FromTier(Tier.SOAK)
+@ExtendWith(OneAtATime.class)
 class KilledBoxOfficeTests {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;

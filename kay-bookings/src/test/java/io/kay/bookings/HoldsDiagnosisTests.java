@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import io.kay.Excerpt;
 import io.kay.Id;
 import io.kay.Instance;
-import io.kay.diagnosis.DiagnosisPart;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.extension.DiagnosisPart;
 
 class HoldsDiagnosisTests {
 

@@ -46,6 +46,7 @@ class PlantedBookingFaultsTests {
     @EnumSource
     void aFaultIsFound(Fault fault) throws Exception {
         FaultyClasses classes = new FaultyClasses("io.kay.", fault.changes);
+        classes.setClassAssertionStatus(BookingActor.class.getName(), false); // the oracle must find the harm by itself
         Method faulty = classes.loadClass(BookingRun.class.getName()).getDeclaredMethod("run", long.class);
         faulty.setAccessible(true);
         for (long seed = 0; seed < SEEDS; seed++) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
 import io.kay.link.DomainIdentity;
+import io.kay.storage.file.Disk;
 
 /** Simulated domains with commits that crash, stop and resume on any machine. It needs this package for their disks. */
 public final class CrashingDomains implements AutoCloseable {

@@ -338,7 +338,7 @@ public final class BrowserWorld {
     }
 
     private static String name(MessageType message) {
-        return message.codec().type().getName();
+        return message.codec().name();
     }
 
     private void dead(Call call) {

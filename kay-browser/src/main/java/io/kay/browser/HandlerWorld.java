@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collector;
 
@@ -316,5 +317,22 @@ final class HandlerWorld implements World {
     @Override
     public void refuse(Answer<?> answer, Object reason) {
         answer(Answer.none(), reason);
+    }
+
+    @Override
+    public <A> void send(Class<A> type, Object to, Consumer<? super A> call) { throw noCalls(); }
+
+    @Override
+    public <A, R> Reply<R> ask(Class<A> type, Object to, Function<? super A, R> call) { throw noCalls(); }
+
+    @Override
+    public <A> Id<A> create(Class<A> type, Consumer<? super A> call) { throw noCalls(); }
+
+    @Override
+    public <A> Message<A> message(Class<A> type, Consumer<? super A> call) { throw noCalls(); }
+
+    private static UnsupportedOperationException noCalls() {
+        return new UnsupportedOperationException(
+                "Java in a page cannot call the methods of a plain class; give it a @Receive handler, and send that record");
     }
 }

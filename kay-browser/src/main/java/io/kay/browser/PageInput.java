@@ -62,7 +62,7 @@ final class PageInput {
         if (question == null) {
             return; // too late
         }
-        String name = question.codec().type().getName();
+        String name = question.codec().name();
         switch (frame.getByte(payload)) {
             case Envelope.ANSWERED -> replies.succeed(number, question.question().readAnswer(frame, payload + 1));
             case Envelope.NO_INSTANCE -> replies.fail(number,

@@ -120,10 +120,10 @@ final class PageMail {
             output.question(to, replies.add(type, asker, now + nanos, true), type, question);
         } else {
             replies.refuse(asker, asked == null && to != Id.none().bits()
-                    ? new UnknownMessageException("The server does not know " + type.codec().type().getName()
+                    ? new UnknownMessageException("The server does not know " + type.codec().name()
                             + ", or has another version of it; load the page anew")
                     : new NoSuchInstanceException("No instance with the id " + new Id<>(to) + " understands "
-                            + type.codec().type().getName()),
+                            + type.codec().name()),
                     now);
         }
     }
@@ -141,7 +141,7 @@ final class PageMail {
     Runnable answer(MessageType question, long number, int asker, @Nullable Object answer) {
         if (answer == null) {
             throw new NullPointerException(
-                    "The answer to " + question.codec().type().getName() + " is null; use an empty"
+                    "The answer to " + question.codec().name() + " is null; use an empty"
                             + " text or list, Id.none(), or a record that says so");
         }
         if (asker == OUTSIDE) {
@@ -204,7 +204,7 @@ final class PageMail {
 
     /** A message has found nobody. */
     void dead(long to, MessageType type) {
-        port.log("Nobody in this page has the id " + new Id<>(to) + " and understands " + type.codec().type().getName()
+        port.log("Nobody in this page has the id " + new Id<>(to) + " and understands " + type.codec().name()
                 + ", and the server cannot be sent it");
     }
 }

@@ -43,7 +43,7 @@ final class PageOutput {
         this.tags = new short[messages.size()];
         Arrays.fill(tags, UNKNOWN);
         for (MessageType type : messages.all()) {
-            Short tag = address.tags().get(type.codec().type().getName());
+            Short tag = address.tags().get(type.codec().name());
             if (tag != null) {
                 tags[type.tag()] = tag;
                 types.put(tag, type);
@@ -101,7 +101,7 @@ final class PageOutput {
     }
 
     private static String name(MessageType type) {
-        return type.codec().type().getName();
+        return type.codec().name();
     }
 
     private void add(String name, short tag, long recipient, byte kind, int end) {

@@ -111,7 +111,7 @@ final class PageTypes {
     PageType spawnedBy(Spawning<?> spawning, MessageType type) {
         PageType found = spawned.get(spawning.getClass());
         if (found == null) {
-            throw new IllegalArgumentException(type.codec().type().getName() + " spawns no actor of this page; the"
+            throw new IllegalArgumentException(type.codec().name() + " spawns no actor of this page; the"
                     + " instances of a server begin there: send it a message that asks for one");
         }
         return found;

@@ -148,7 +148,7 @@ public final class WebAssemblyPage {
                 .<MessageCodec<?>>map(MessageType::codec)
                 .filter(codec -> codec.browser() != null)
                 .toList();
-        int texts = Stream.of(types.stream(), traits.stream(), messages.stream().map(codec -> codec.type().getName()))
+        int texts = Stream.of(types.stream(), traits.stream(), messages.stream().map(codec -> codec.name()))
                 .flatMap(names -> names)
                 .mapToInt(Block::stringBound)
                 .sum();
@@ -160,7 +160,7 @@ public final class WebAssemblyPage {
         traits.forEach(block::putString);
         block.putInt(messages.size());
         for (MessageCodec<?> message : messages) {
-            block.putString(message.type().getName());
+            block.putString(message.name());
             block.putLong(Objects.requireNonNull(message.browser()).hash());
         }
         handOver(block, block.cursor());

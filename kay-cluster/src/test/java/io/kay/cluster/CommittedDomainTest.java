@@ -19,13 +19,13 @@ import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.file.Fence;
-import io.kay.file.Rollback;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.Fence;
+import io.kay.storage.file.Rollback;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** A real machine whose domain makes commits. It is the only voter. */
 @FromTier(Tier.CI)

@@ -27,12 +27,12 @@ import io.kay.cluster.ClusterDomain.State;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.image.AtCut;
 import io.kay.link.DomainIdentity;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.image.AtCut;
 
 /** What real systems report when they stop or fail to start. Machine a is the only voter. */
 @FromTier(Tier.CI)

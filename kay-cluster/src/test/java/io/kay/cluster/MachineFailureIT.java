@@ -62,7 +62,6 @@ class MachineFailureIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void killedMachinesLoseOnlyWhatCameAfterTheirSnapshots() throws IOException, InterruptedException {
         try (Bank bank = new Bank(directory)) {
             bank.awaitPayments("a");

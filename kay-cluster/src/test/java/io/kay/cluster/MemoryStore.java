@@ -19,12 +19,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.SnapshotException;
-import io.kay.commit.log.CommitLogCopy;
-import io.kay.directory.DomainFiles;
-import io.kay.file.CacheDisk;
-import io.kay.file.IdFile;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
+import io.kay.storage.file.CacheDisk;
+import io.kay.storage.file.IdFile;
+import io.kay.storage.log.CommitLogCopy;
+import io.kay.storage.start.DomainFiles;
 
 /** One pod's connection to domains on the heap. Each download goes to a new directory, as if the disk were wiped. */
 final class MemoryStore implements DomainStore {

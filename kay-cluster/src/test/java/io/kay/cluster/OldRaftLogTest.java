@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.cluster.consensus.NetworkConsensus;
 import io.kay.cluster.consensus.OldRaftLog;
-import io.kay.file.Disk;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.Disk;
 
 /**
  * The logs were written by 135ccb18, with the voters a, b and c. Beside each lies the table that its machine had in

@@ -24,13 +24,13 @@ import io.kay.cluster.hosting.SingleSystemImport;
 import io.kay.cluster.hosting.SingleSystemState;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
-import io.kay.directory.StateLocation;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.Disk;
+import io.kay.storage.start.StateLocation;
 
 /** The files of a single system become the folder of a domain, and a single system continues in an only domain. */
 @FromTier(Tier.CI)

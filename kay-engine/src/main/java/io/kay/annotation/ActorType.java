@@ -7,8 +7,19 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks an abstract class as an actor type. Its abstract accessors are the state of an instance; its methods annotated
- * with {@link Spawn} and {@link Receive} are the handlers.
+ * Marks a class as an actor type. Its private fields that are not final are the state of an instance, and its public methods are the handlers. Call them through {@link io.kay.Actors#of}.
+ *
+ * <pre>{@code
+ * @ActorType
+ * public class Tally {
+ *     @Key private String name;
+ *     private long total;
+ *
+ *     public long add(long amount) { return total += amount; }
+ * }
+ * }</pre>
+ *
+ * <p>An abstract class may instead declare its state by accessors. Its handlers take records, and are annotated with {@link Spawn} and {@link Receive}:
  *
  * <pre>{@code
  * @ActorType
@@ -27,7 +38,7 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>Instances are rows in off-heap memory, so the class must not have mutable fields of its own. Constructor arguments
+ * <p>Instances are rows in off-heap memory. Constructor arguments
  * are shared by all instances; in a Spring application they are beans.
  *
  * <p>Instances are not beans, so annotations that need a proxy or the container have no effect here, such as

@@ -8,12 +8,12 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a message, question or spawning record as essential. It overtakes other messages in the inbox and is handled
- * even during a panic. Meant for control and diagnosis, not for speed.
+ * even during a panic. Meant for control and diagnosis, not for speed. In a plain class, it goes on a public method.
  *
  * <p>An essential message overtakes births as well. With {@code send(birth, message)} it waits for that birth. But if
  * the birth goes to another machine, the message may arrive first and find no instance.
  */
 @Documented
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.CLASS)
 public @interface Essential {}

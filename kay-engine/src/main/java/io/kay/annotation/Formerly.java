@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Gives the former names of a state property, of a component of a record, or of a message class. What was stored under
  * an old name is restored under the new one. Without this annotation, a renamed property or component starts at zero,
- * or with commits refuses the start. Stored messages of a renamed class are refused.
+ * or with commits refuses the start. Stored messages of a renamed class are refused. In a plain class, it goes on a field, a public method or its parameter.
  *
  * <p>A property has it on its getter. A class is named as in Java: {@code "Expire"}, {@code "Cart.Expire"} or
  * {@code "com.example.Cart.Expire"}.
@@ -18,7 +18,7 @@ import java.lang.annotation.Target;
  * property only in a later version. The package {@link io.kay.upgrade} has all rules of the conversion.
  */
 @Documented
-@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT, ElementType.TYPE})
+@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT, ElementType.TYPE, ElementType.FIELD, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Formerly {
 

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Allows pages in browsers to send a message or question to one instance on the server. Without this annotation a page
  * is refused. On an actor type it allows the messages of the type's traits that are annotated themselves; the type's
- * own messages do not need that.
+ * own messages do not need that. In a plain class, it goes on a public method.
  *
  * <p>A page decides what the components contain, within their types. An id in them is no proof of a right. Use
  * {@link Caller} to learn the name of the user.
@@ -26,7 +26,7 @@ import java.lang.annotation.Target;
  * this pauses nothing. The log shows one such failure a second for each partition.
  */
 @Documented
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.CLASS)
 public @interface FromBrowser {
 

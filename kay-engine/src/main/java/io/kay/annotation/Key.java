@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks what users call an instance by, such as a serial number. No two living instances of a type have the same key.
+ * Marks what users call an instance by, such as a serial number. No two living instances of a type have the same key. In a plain class, it goes on a field.
  *
  * <pre>{@code
  * public record Open(@Key String customer) implements KeyedSpawning<Wallet> {}
@@ -25,6 +25,6 @@ import java.lang.annotation.Target;
  * @see io.kay.KeyAddress
  */
 @Documented
-@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT})
-@Retention(RetentionPolicy.CLASS)
+@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT, ElementType.FIELD})
+@Retention(RetentionPolicy.RUNTIME)
 public @interface Key {}

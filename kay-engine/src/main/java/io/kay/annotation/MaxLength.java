@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Limits the length of a {@code String} in the state of an actor type: on the getter, or on the component of a record
  * that is state. The row reserves two bytes for each character. Setting a longer text fails with a
- * {@link io.kay.LimitExceededException}.
+ * {@link io.kay.LimitExceededException}. In a plain class, it goes on a field or a parameter.
  *
  * <p>On the getter of an {@code IntList}, {@code LongList}, {@code DoubleList}, {@code IdList} or {@code RecordList}, it
  * limits the number of elements. The row reserves room for all of them, which makes a short list faster. Adding one more
@@ -22,7 +22,7 @@ import java.lang.annotation.Target;
  * {@code Limits.NAME} into the annotation, so a new value has no effect until the annotated class is compiled again.
  */
 @Documented
-@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT})
+@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface MaxLength {
 

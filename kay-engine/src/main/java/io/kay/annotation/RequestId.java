@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Marks the {@code UUID}, {@code String} or {@code long} component by which an instance recognises a repeated message or
  * question. The handler runs once. A repeated question gets the first answer or refusal, and waits for it if that comes
- * later; a repeated message is dropped. A handler that panics leaves no record.
+ * later; a repeated message is dropped. A handler that panics leaves no record. In a plain class, it goes on a parameter of a public method.
  *
  * <pre>{@code
  * public record Pay(@RequestId String request, long cents) implements Question<Wallet, Long> {}
@@ -34,8 +34,10 @@ import java.lang.annotation.Target;
  * another machine, repetitions time out until then. To prevent that, keep the handle in state too, and refuse it from
  * an alarm.
  *
- * <p>A remembered message takes about 57 bytes outside the heap, a question 66 and its answer, and one that is answered
- * later 37 more. Finding one takes constant time, and a hidden alarm frees expired ones in batches. From 48 MiB in one
+ * <p>A remembered request takes about 40 bytes outside the heap and its answer, and its table keeps a third as much
+ * free. The first three of an instance take 26 more, as do those with an answer above 90 bytes, and all with a journal.
+ * One that is answered later takes 63 more.
+ * Finding one takes constant time, and a hidden alarm frees expired ones in batches. From 48 MiB in one
  * instance, a warning names it every ten minutes. From 192 MiB, new questions are refused and can be repeated later
  * with the same id. From 224 MiB, a new message is parked under the policy undo. Otherwise it is a panic, to be resumed
  * with {@code RETRY_MESSAGE} once older requests have expired.
@@ -49,7 +51,7 @@ import java.lang.annotation.Target;
  * know the tombstone.
  */
 @Documented
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.RECORD_COMPONENT, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RequestId {
 

@@ -31,7 +31,7 @@ public final class ActorTypeDefinitions {
             return definition;
         } catch (ClassNotFoundException e) {
             if (!type.isAnnotationPresent(ActorType.class)) {
-                throw new IllegalArgumentException(type.getName() + " is not an actor type; give an abstract class that"
+                throw new IllegalArgumentException(type.getName() + " is not an actor type; give a class that"
                         + " is annotated @ActorType", e);
             }
             throw new MissingDefinitionException(type, e);

@@ -1,12 +1,9 @@
 package io.kay.dispatch;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.classfile.Annotation;
 import java.lang.classfile.AnnotationValue;
 import java.lang.classfile.AttributedElement;
 import java.lang.classfile.Attributes;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodSignature;
@@ -15,8 +12,6 @@ import java.lang.classfile.attribute.RecordComponentInfo;
 import java.lang.constant.ClassDesc;
 import java.lang.reflect.AccessFlag;
 import java.lang.reflect.RecordComponent;
-import java.net.URL;
-import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -35,6 +30,7 @@ import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Spawning;
 import io.kay.annotation.ActorTrait;
+import io.kay.guard.ActorClasses;
 import io.kay.message.CompiledAgainst.Role;
 
 /**
@@ -43,6 +39,9 @@ import io.kay.message.CompiledAgainst.Role;
  * of kay's annotations, and would load each class that any method names.
  */
 final class ClassDescription {
+
+    /** No generated code depends on these, so a newer kay may add them to a trait that users have compiled against. */
+    private static final Set<String> READ_AT_RUN_TIME = Set.of("io.kay.api.DeathGuard", "io.kay.api.UsesReserve");
 
     private final List<String> listed;
 
@@ -72,7 +71,7 @@ final class ClassDescription {
         for (Class<?> each : LoadedType.hierarchy(type)) {
             boolean counts = role == Role.ACTOR || role == Role.ADDRESSED || each == type || isMessage(each);
             if (counts && !isPlatform(each)) {
-                Optional<ClassModel> file = file(each);
+                Optional<ClassModel> file = ActorClasses.file(each);
                 if (file.isEmpty()) {
                     return Optional.empty();
                 }
@@ -97,22 +96,6 @@ final class ClassDescription {
     private static boolean isMessage(Class<?> type) {
         return Message.class.isAssignableFrom(type) || Spawning.class.isAssignableFrom(type)
                 || KeyedSpawning.class.isAssignableFrom(type);
-    }
-
-    /** Empty unless the file lies where the class came from: a loader may show that of another version. */
-    private static Optional<ClassModel> file(Class<?> type) {
-        String name = "/" + type.getName().replace('.', '/') + ".class";
-        URL file = type.getResource(name);
-        CodeSource source = type.getProtectionDomain().getCodeSource();
-        if (file == null || source == null || source.getLocation() == null
-                || !file.toString().contains(source.getLocation().getPath())) {
-            return Optional.empty();
-        }
-        try (InputStream in = type.getResourceAsStream(name)) {
-            return in == null ? Optional.empty() : Optional.of(ClassFile.of().parse(in.readAllBytes()));
-        } catch (IOException | IllegalArgumentException _) { // such as a file that its loader decrypts
-            return Optional.empty();
-        }
     }
 
     private static Set<String> implemented(Map<Class<?>, ClassModel> files) {
@@ -213,6 +196,9 @@ final class ClassDescription {
         return all.stream()
                 .filter(annotation -> annotation.classSymbol().packageName().startsWith("io.kay."))
                 .filter(annotation -> !annotation.classSymbol().packageName().equals("io.kay.hidden"))
+                .filter(annotation -> !READ_AT_RUN_TIME
+                        .contains(
+                                annotation.classSymbol().packageName() + "." + annotation.classSymbol().displayName()))
                 .map(this::annotation)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

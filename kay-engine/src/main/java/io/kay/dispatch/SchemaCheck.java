@@ -205,7 +205,7 @@ final class SchemaCheck {
     }
 
     private static void values(StateField field, String path, List<String> values) {
-        FieldKind kind = field.kind();
+        FieldKind kind = field.holdsRecordsWithTexts() ? field.kind().withFixedElements() : field.kind();
         values.add(path + " " + switch (kind) {
             case ENUM -> braced(field.constants());
             case STRING -> "text";

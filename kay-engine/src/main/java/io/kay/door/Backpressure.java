@@ -3,14 +3,13 @@ package io.kay.door;
 import java.time.Duration;
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
-
 import io.kay.Id;
 import io.kay.InboxFullException;
 import io.kay.SendInterruptedException;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.lifecycle.Pauses;
 import io.kay.message.MessageType;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
@@ -23,8 +22,7 @@ import io.kay.route.Scheduler;
  */
 public final class Backpressure {
 
-    private static final long FIRST_PAUSE_NANOS = 20_000;
-    private static final long LONGEST_PAUSE_NANOS = 1_000_000;
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofNanos(20_000), Duration.ofMillis(1));
 
     private final Registry registry;
     final InboxRoom room;
@@ -33,17 +31,16 @@ public final class Backpressure {
     private final Scheduler workers;
     final Duration patience;
     private final Function<Mailbox, String> diagnoses;
-    private final @Nullable EventLimit events;
+    final Overload overload;
 
     /**
      * The backpressure of one system.
      *
      * @param patience how long a sender waits for room in an inbox
      * @param diagnoses say why an inbox stays full
-     * @param events null if the system has no listeners
      */
     public Backpressure(InboxRoom room, LifeCycle lifeCycle, IngressExecution execution, Scheduler workers,
-            Duration patience, Function<Mailbox, String> diagnoses, @Nullable EventLimit events) {
+            Duration patience, Function<Mailbox, String> diagnoses) {
         this.registry = room.registry;
         this.room = room;
         this.lifeCycle = lifeCycle;
@@ -51,18 +48,22 @@ public final class Backpressure {
         this.workers = workers;
         this.patience = patience;
         this.diagnoses = diagnoses;
-        this.events = events;
+        this.overload = new Overload(execution);
     }
 
-    /** Throws an {@link InboxFullException} while too many events wait. That lasts too long for a sender to wait. */
-    void requireFewEvents(MessageType type) {
-        if (events != null && !workers.isCurrent()) {
-            events.require(type);
+    /** Throws an {@link InboxFullException} while a class is blocked. That lasts too long for a sender to wait. */
+    void requireUnblocked(MessageType type) {
+        String reason = overload.isActive() ? overload.whyBlocked(type.codec().type()) : null;
+        if (reason != null && !type.essential() && !workers.isCurrent()) {
+            throw new InboxFullException(type.codec().type().getSimpleName() + " was not sent. " + reason);
         }
     }
 
-    /** Whether all inboxes of an address have room for a message of a type. */
+    /** Whether all inboxes of an address have room for a message of a type, and its class is not blocked. */
     boolean hasRoom(long to, MessageType type) {
+        if (!type.essential() && overload.whyBlocked(type.codec().type()) != null) {
+            return false;
+        }
         for (int lane : registry.lanesAway(to, type)) {
             if (!room.isFor(type, lane)) {
                 return false;
@@ -104,7 +105,7 @@ public final class Backpressure {
             return; // a worker sending through the system, not through its world, must never wait for itself
         }
         long deadline = execution.nanoTime() + Durations.nanos(patience);
-        long pause = FIRST_PAUSE_NANOS;
+        long pause = PAUSES.first().toNanos();
         while (!room.isFor(type, lane)) {
             lifeCycle.requireBefore(Phase.STOPPING);
             if (Thread.currentThread().isInterrupted()) {
@@ -116,7 +117,7 @@ public final class Backpressure {
                         + "; the message was not sent. " + diagnosis(lane));
             }
             execution.pause(this, pause);
-            pause = Math.min(LONGEST_PAUSE_NANOS, 2 * pause);
+            pause = PAUSES.next(pause);
         }
     }
 

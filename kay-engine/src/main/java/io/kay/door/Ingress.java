@@ -54,6 +54,7 @@ public final class Ingress {
 
     final Backpressure backpressure;
     private final InboxRoom room;
+    private final Overload overload;
     private final Routing routing;
     private final Registry registry;
     private final LifeCycle lifeCycle;
@@ -86,6 +87,7 @@ public final class Ingress {
         this.workers = workers;
         this.backpressure = backpressure;
         this.room = backpressure.room;
+        this.overload = backpressure.overload;
         this.gate = gate;
         this.durability = durability;
         this.keys = new KeyOrder(registry, workers, run);
@@ -114,10 +116,13 @@ public final class Ingress {
         return others == null || workers.isCurrent() ? null : others.refusal(domain, to, type);
     }
 
-    private void requireReadable(Policy policy, long to, MessageType type) {
+    private void requireTaken(Policy policy, long to, MessageType type) {
         UnknownMessageException refusal = policy.waits() ? unreadable(Id.domain(to), to, type) : null;
         if (refusal != null) {
             throw refusal;
+        }
+        if (policy.waits()) {
+            backpressure.requireUnblocked(type);
         }
     }
 
@@ -158,9 +163,6 @@ public final class Ingress {
      */
     public Entry admit(Policy policy, long to, MessageType type) {
         if (policy.waits()) {
-            if (policy.journaled()) { // the others only look
-                backpressure.requireFewEvents(type);
-            }
             backpressure.awaitRoom(to, type);
         }
         return admit(policy);
@@ -240,7 +242,7 @@ public final class Ingress {
 
     /** All steps after encoding, for an input whose answer nobody awaits. Returns what {@link Entry#append} does. */
     public long submit(Policy policy, Input input) {
-        requireReadable(policy, input.to(), input.type());
+        requireTaken(policy, input.to(), input.type());
         try (Entry entry = admit(policy, input.to(), input.type())) {
             return entry.append(input, Outbox.UNUSED, Envelope.ASKED_FROM_OUTSIDE);
         }
@@ -248,8 +250,8 @@ public final class Ingress {
 
     /** The same for a {@link BirthPair}. */
     public void submit(Policy policy, Input birth, Input follower) {
-        requireReadable(policy, birth.to(), birth.type());
-        requireReadable(policy, birth.to(), follower.type());
+        requireTaken(policy, birth.to(), birth.type());
+        requireTaken(policy, birth.to(), follower.type());
         try (Entry entry = admit(policy, follower.to(), follower.typeAfter(birth))) {
             entry.append(birth, follower, Outbox.UNUSED);
         }
@@ -262,7 +264,7 @@ public final class Ingress {
      * between, and its counters lie in the cache of the processor that empties it.
      */
     public void send(long to, MessageType type, Object message) {
-        if (type.runsUserCode() || needsEntry) {
+        if (type.runsUserCode() || needsEntry || overload.isActive()) {
             submit(Policy.USER, encode(Envelope.MESSAGE, to, type, message));
             return;
         }
@@ -288,7 +290,8 @@ public final class Ingress {
     /** The same by key. In a cluster such a message may need a stamp, which only an entry gives. */
     public void sendByKey(KeyedRecipient key, MessageType type, Object message) {
         int lane = registry.lane(key.to(), type);
-        if (type.runsUserCode() || needsEntry || !registry.isAlone() || lane == registry.lanes()) {
+        if (type.runsUserCode() || needsEntry || overload.isActive() || !registry.isAlone()
+                || lane == registry.lanes()) {
             submit(Policy.USER, encode(Envelope.MESSAGE, key, type, message));
             return;
         }
@@ -349,6 +352,10 @@ public final class Ingress {
     /** Whether the caller is a worker of this system. */
     public boolean isOnWorker() {
         return workers.isCurrent();
+    }
+
+    public Overload overload() {
+        return overload;
     }
 
     public InboxRoom room() {

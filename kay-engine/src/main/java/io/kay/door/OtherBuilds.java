@@ -54,7 +54,7 @@ final class OtherBuilds {
             return null;
         }
         return new UnknownMessageException("Domain " + domain + " runs on a machine with another version of the"
-                + " application, which cannot read " + type.codec().type().getName() + ". Nothing was sent. Send it"
+                + " application, which cannot read " + type.codec().name() + ". Nothing was sent. Send it"
                 + " again when all machines have one version");
     }
 
@@ -65,7 +65,7 @@ final class OtherBuilds {
         if (!theirs.otherKeys().isEmpty()) {
             for (RegisteredType<?> recipient : registry.types(Id.here(to))) {
                 if (recipient.understands(type) && HandlerLists.lacksHandler(theirs.otherKeys(), recipient.name(),
-                        type.codec().type().getName())) {
+                        type.codec().name())) {
                     return false;
                 }
             }

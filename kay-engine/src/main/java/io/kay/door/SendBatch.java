@@ -67,6 +67,7 @@ public final class SendBatch implements AutoCloseable {
 
     /** Waits for room before a block is written, not before it is published. So a full inbox drops nothing that was taken. */
     private Block open(int lane, long to, MessageType type, int bytes) {
+        ingress.backpressure.requireUnblocked(type);
         if (blocks[lane] != null || !ingress.hasRoom(to, type)) {
             publish();
             ingress.backpressure.awaitRoom(to, type);

@@ -195,7 +195,7 @@ public class Committed implements Durability {
         return TransientQuestions.without(frame, blocks);
     }
 
-    /** In full. The question would else pass for transient and leave before the commit, and a restore forward it again. */
+    /** Names this domain as the asker. Otherwise the forwarded question would count as one that needs no commit: it would leave early, and a restore would forward it a second time. */
     @Override
     public int forwardedAsker(int domain) {
         return Envelope.askerOf(domain, Envelope.ASKED_FROM_OUTSIDE);

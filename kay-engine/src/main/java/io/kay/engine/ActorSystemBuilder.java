@@ -25,30 +25,30 @@ import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
 import io.kay.api.Internal;
-import io.kay.commit.run.PodCommits;
 import io.kay.commits.CommitSync;
-import io.kay.directory.Persistence;
-import io.kay.directory.StateLocation;
-import io.kay.directory.UpgradeSettings;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
+import io.kay.extension.DryRunCheck;
+import io.kay.extension.EventSink;
 import io.kay.failure.FailurePolicy;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Durations;
 import io.kay.guard.Interrupts;
 import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
-import io.kay.publish.DryRunCheck;
-import io.kay.publish.EventSink;
-import io.kay.publish.Throttle;
+import io.kay.plain.PlainType;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
 import io.kay.route.ContextPropagator;
 import io.kay.route.GuestType;
 import io.kay.route.OtherDomains;
 import io.kay.route.Tracing;
+import io.kay.storage.commit.PodCommits;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.Persistence;
+import io.kay.storage.start.StateLocation;
+import io.kay.storage.start.UpgradeSettings;
 import io.kay.store.ChunkStorage;
 
 /**
@@ -87,7 +87,8 @@ public final class ActorSystemBuilder {
     private int turnMessages = 2048;
     private int blockBytes = 16 * 1024;
     private int maxMessageBytes = BlockPool.MAX_MESSAGE_BYTES;
-    private int chunkBytes = ChunkStorage.CHUNK_BYTES;
+    /** Zero to follow the memory limit. */
+    private int chunkBytes;
     private @Nullable SnapshotSettings snapshots;
     private @Nullable JournalSettings journal;
     private boolean commits;
@@ -104,8 +105,6 @@ public final class ActorSystemBuilder {
     private Duration inboxWait = Duration.ofSeconds(10);
     private Duration askTimeout = Duration.ofSeconds(5);
     private Duration slowHandler = Duration.ofSeconds(1);
-    private PanicScope panicScope = PanicScope.SYSTEM;
-    private final PanicScopes panicScopes = new PanicScopes();
     private final FailurePolicies.Builder failures = new FailurePolicies.Builder();
     private Execution execution = new ThreadedExecution(types.keySet());
     private Function<Path, SnapshotDirectory> opening = path -> SnapshotDirectory.open(path, execution.disk());
@@ -205,6 +204,7 @@ public final class ActorSystemBuilder {
      */
     public ActorSystemBuilder actorType(ActorTypeDefinition<?> type, Dependencies dependencies) {
         ActorTypeDefinitions.requireCurrent(type);
+        PlainType.check(type);
         types.put(type, dependencies);
         return this;
     }
@@ -299,7 +299,8 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * Maximum size of the chunks that hold instances, 4 KiB to 64 MiB; 4 MiB by default.
+     * Maximum size of the chunks that hold instances, 4 KiB to 64 MiB. By default it is 4 MiB, and less
+     * under a memory limit below 1 GiB.
      *
      * @param value the new value
      * @return this
@@ -473,6 +474,12 @@ public final class ActorSystemBuilder {
         return this;
     }
 
+    /** {@return whether the state will lie in a store} */
+    @Internal
+    public boolean hasStore() {
+        return store != null || claimed != null;
+    }
+
     /**
      * As {@link #store}, for a cluster, which claims its domains itself.
      *
@@ -582,7 +589,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder panicScope(PanicScope value) {
-        panicScope = value;
+        failures.panicScope(value);
         return this;
     }
 
@@ -595,7 +602,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder panicScope(String type, PanicScope value) {
-        panicScopes.put(type, value);
+        failures.panicScope(type, value);
         return this;
     }
 
@@ -695,13 +702,6 @@ public final class ActorSystemBuilder {
 
     @Internal
     @SuppressWarnings("doclint:missing")
-    public ActorSystemBuilder throttle(Throttle value) {
-        publishing = publishing.withThrottle(value);
-        return this;
-    }
-
-    @Internal
-    @SuppressWarnings("doclint:missing")
     public ActorSystemBuilder dryRunCheck(DryRunCheck value) {
         publishing = publishing.withCheck(value);
         return this;
@@ -760,14 +760,21 @@ public final class ActorSystemBuilder {
         RemoteStart remote = new RemoteStart(execution, fixed, snapshots);
         Engine preview = Interrupts.setAside(() -> new Engine(remote.read(settings(true), from.prefetch(domain))));
         return new DeferredEngine(preview, fixed,
-                () -> new Engine(remote.resume(settings, from.claim(settings.domain(), 0))));
+                () -> new Engine(remote.resume(settings, from.claim(settings.place().domain(), 0))), false);
     }
 
     /** Builds what stands for a front until {@code joining} has given the real one. Use the builder no further. */
     @Internal
     @SuppressWarnings("doclint:missing")
     public Engine buildDeferredFront(Supplier<Engine> joining) {
-        return new DeferredEngine(buildFront(), new LinkedHashMap<>(types), joining);
+        return new DeferredEngine(buildFront(), new LinkedHashMap<>(types), joining, false);
+    }
+
+    /** Builds what stands for a simulated system through its crashes. {@code newest} gives the one that runs now. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public Engine buildRestarting(Supplier<Engine> newest) {
+        return new DeferredEngine(build(), new LinkedHashMap<>(types), newest, true);
     }
 
     /** Builds the front of a machine whose domains have these settings. Use the builder no further. */
@@ -803,7 +810,7 @@ public final class ActorSystemBuilder {
         commit.requireCommits(commits, snapshots != null);
         StuckSetup.requireCommits(stuck, commits, execution);
         publishing.requireCommits(commits, execution);
-        boolean remote = store != null || claimed != null;
+        boolean remote = hasStore();
         if (remote && (!commits || journal != null)) {
             throw new IllegalArgumentException("kay.store.type=jdbc (builder: store) keeps only commits. Set"
                     + " kay.commits.enabled=true, and switch kay.journal.enabled off (builder: commits, journal)");
@@ -824,13 +831,17 @@ public final class ActorSystemBuilder {
         int workers = this.workers > 0 ? this.workers : defaultWorkers;
         FailurePolicies policies = failures.of(types.keySet());
         publishing.requireUndo(types.keySet(), policies);
-        return new Settings(name, domain, identity, guestTypes, workers, spread, turnMessages, blockBytes,
-                chunkBytes, inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
-                slowHandler, panicScope, panicScopes.of(types.keySet()), threads, List.copyOf(deadLetters),
-                List.copyOf(panicListeners), allocations, memoryLimit, maxMessageBytes, commits && !dryRun, tracing,
-                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun,
-                        identity != null && (store != null || claimed != null)),
-                commit, park, stuck, policies, dryRun ? null : pod, publishing);
+        int chunk = chunkBytes > 0 ? chunkBytes : ChunkStorage.chunkBytesFor(MemoryLimit.of(memoryLimit));
+        return new Settings(name, new Place(domain, identity, guestTypes, dryRun ? null : pod),
+                new Settings.Scheduling(workers, spread, turnMessages, slowHandler, threads),
+                new Settings.Memory(memoryLimit, chunk, blockBytes, allocations),
+                new Settings.Sending(inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
+                        maxMessageBytes),
+                new Settings.Failures(policies, park, stuck),
+                new Settings.Observers(List.copyOf(deadLetters), List.copyOf(panicListeners), tracing),
+                commits && !dryRun, commit,
+                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun, identity != null && hasStore()),
+                publishing);
     }
 
     private Engine buildWhole(boolean dryRun) {

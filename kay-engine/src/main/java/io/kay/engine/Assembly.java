@@ -1,10 +1,11 @@
 package io.kay.engine;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -12,17 +13,16 @@ import org.jspecify.annotations.Nullable;
 import io.kay.JournalSettings;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Commits;
-import io.kay.commit.StoredCommits;
-import io.kay.commit.run.CommitThread;
-import io.kay.commit.run.Committer;
-import io.kay.directory.Persistence;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.door.Backpressure;
 import io.kay.door.Durability;
-import io.kay.door.InboxRoom;
 import io.kay.door.Ingress;
 import io.kay.door.OutputGate;
+import io.kay.door.outside.AnswerPages;
+import io.kay.door.outside.Asks;
+import io.kay.door.outside.LocalEndpoint;
+import io.kay.door.outside.Rechecks;
 import io.kay.durability.Committed;
 import io.kay.durability.CommittedAtIntervals;
 import io.kay.durability.HeldFrames;
@@ -32,32 +32,16 @@ import io.kay.durability.LossWindow;
 import io.kay.durability.Peers;
 import io.kay.durability.Relayed;
 import io.kay.durability.Volatile;
-import io.kay.file.IdFile;
 import io.kay.guest.GuestHost;
-import io.kay.guest.GuestNumbers;
-import io.kay.image.ClockChanges;
-import io.kay.image.IdReservations;
-import io.kay.image.PanicChanges;
-import io.kay.image.StateChanges;
-import io.kay.image.StreamChanges;
-import io.kay.image.StreamsReader;
 import io.kay.inbox.BlockPool;
-import io.kay.ingress.AnswerPages;
-import io.kay.ingress.Asks;
-import io.kay.ingress.LocalEndpoint;
-import io.kay.ingress.Rechecks;
 import io.kay.inspect.Inspection;
 import io.kay.inspect.Scans;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
+import io.kay.lifecycle.LogLimit;
 import io.kay.lifecycle.Outputs;
 import io.kay.link.DomainCalls;
-import io.kay.link.DomainIdentity;
 import io.kay.link.DomainStreams;
-import io.kay.link.Runs;
-import io.kay.migration.KeptRefusals;
-import io.kay.migration.StoredKeys;
-import io.kay.migration.StoredMessages;
 import io.kay.panic.Panics;
 import io.kay.remote.ClaimedDomain;
 import io.kay.reply.AskExpiry;
@@ -69,29 +53,34 @@ import io.kay.reply.PendingReplies;
 import io.kay.reply.Results;
 import io.kay.route.DeadLetterSamples;
 import io.kay.route.DeadLetters;
-import io.kay.route.GuestIncarnations;
-import io.kay.route.GuestType;
 import io.kay.route.MisdirectedMessages;
 import io.kay.route.Operations;
-import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
-import io.kay.route.TypeNumbers;
 import io.kay.sample.Sampling;
 import io.kay.scan.Courtesy;
 import io.kay.scan.HeapBudget;
 import io.kay.scan.Queries;
 import io.kay.scan.QueryHost;
-import io.kay.snapshot.SnapshotReader;
+import io.kay.storage.commit.CommitThread;
+import io.kay.storage.commit.Committer;
+import io.kay.storage.file.IdFile;
+import io.kay.storage.image.ClockChanges;
+import io.kay.storage.image.PanicChanges;
+import io.kay.storage.image.StateChanges;
+import io.kay.storage.image.StreamChanges;
+import io.kay.storage.image.StreamsReader;
+import io.kay.storage.migration.KeptRefusals;
+import io.kay.storage.migration.StoredMessages;
+import io.kay.storage.start.Persistence;
 import io.kay.store.ChunkStorage;
-import io.kay.store.MemoryBudget;
 import io.kay.timer.Timers;
-import io.kay.turn.CommitWatermarks;
-import io.kay.turn.PanicResolver;
-import io.kay.turn.PanicRetries;
 import io.kay.turn.PartitionServices;
-import io.kay.turn.Partitions;
-import io.kay.turn.QueueChanges;
+import io.kay.turn.run.CommitWatermarks;
+import io.kay.turn.run.PanicResolver;
+import io.kay.turn.run.PanicRetries;
+import io.kay.turn.run.Partitions;
+import io.kay.turn.run.QueueChanges;
 import io.kay.worker.AskDiagnosis;
 import io.kay.worker.SlowCalls;
 import io.kay.worker.Worker;
@@ -111,7 +100,10 @@ final class Assembly {
     final Settings settings;
     final Execution execution;
     final LifeCycle lifeCycle;
-    final Commits commits;
+    final Commits commits = new Commits();
+    private final OutputGate gate;
+    private final HeldFrames heldFrames;
+    private final Peers peers;
     final Durability durability;
     final ChunkStorage storage;
     final BlockPool blocks;
@@ -123,6 +115,7 @@ final class Assembly {
     final Callbacks callbacks;
     final Panics panics;
     final Outputs outputs = new Outputs();
+    final LogLimit logLimit = new LogLimit(this::after);
     final Ingress ingress;
     final Timers timers;
     final Results results;
@@ -164,185 +157,173 @@ final class Assembly {
     /** Refuses settings that the durability will not serve, before the directory is opened: that already changes it. */
     static void requireSupported(Settings settings, @Nullable JournalSettings journal) {
         if (journal != null) {
-            settings.failures().need().ifPresent(need -> need.require(Journaled::obstacle));
-            ParkingSetup.need(settings.park()).ifPresent(need -> need.require(Journaled::obstacle));
+            settings.failures().policies().need().ifPresent(need -> need.require(Journaled::obstacle));
+            ParkingSetup.need(settings.failures().park()).ifPresent(need -> need.require(Journaled::obstacle));
         }
     }
 
     private Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
             @Nullable Persistence persistence, boolean front) {
-        MemoryLimit.requireUsable(settings.memoryLimit());
-        settings.failures().requireNoReplay(persistence);
-        HeapBudget queryBudget = execution.queryBudget();
-        stuck = new StuckSetup(settings, execution, persistence);
-        parking = new ParkingSetup(settings.park(), stuck.noted(), types.keySet(),
-                type -> settings.failures().undoing().contains(type.name()), persistence);
         this.settings = settings;
         this.execution = execution;
+        this.dependencies = Map.copyOf(types);
         String name = settings.name();
-        commits = new Commits();
+        Place place = settings.place();
+        Settings.Sending sending = settings.sending();
+        FailurePolicies policies = settings.failures().policies();
+        MemoryLimit.requireUsable(settings.memory().limit());
+        policies.requireNoReplay(persistence);
+        HeapBudget queryBudget = execution.queryBudget();
+        Past past = Past.of(persistence);
+        stuck = new StuckSetup(settings, execution, persistence);
+        parking = new ParkingSetup(settings.failures(), stuck.noted(), types.keySet(), past);
         lifeCycle = new LifeCycle(name, commits);
         execution.begin(lifeCycle);
-        dependencies = Map.copyOf(types);
-        MemoryBudget.Share share = MemoryBudget.building().orElse(null);
-        if (share != null) {
-            share.configure(settings.memoryLimit(), MemoryLimit::ofProcess);
-        }
-        storage = new ChunkStorage(settings.chunkBytes(), settings.allocations(),
-                () -> MemoryLimit.of(settings.memoryLimit()), share);
-        blocks = new BlockPool(storage, settings.blockBytes());
-        registry = new Registry(settings.domain(),
-                settings.identity() == null
-                        ? new OtherDomains(GuestIncarnations.all(), 0, settings.guestTypes() != null, outputs)
-                        : new OtherDomains(GuestIncarnations.of(settings.domain()), GuestIncarnations.DOMAINS - 1,
-                                settings.guestTypes() != null, outputs),
-                settings.guestTypes() == null ? List.of() : settings.guestTypes(),
-                parking.numbers(numbers(persistence)),
-                parking.types(types.keySet()), settings.partitions(),
-                type -> settings.panicScopes().getOrDefault(type, settings.panicScope()), workers, execution);
-        settings.failures().applyTo(registry);
+
+        // Memory, and where messages go
+        storage = settings.memory().storage();
+        blocks = new BlockPool(storage, settings.memory().blockBytes());
+        registry = new Registry(place.domain(), place.others(outputs), place.guests(),
+                parking.numbers(place.agree(past.numbers())), parking.types(types.keySet()),
+                settings.scheduling().partitions(), policies.panicScopes(), workers, execution);
+        policies.applyTo(registry);
         callbacks = new Callbacks(execution.callbacks(name));
         Sampling sampling = new Sampling();
-        deadLetters = new DeadLetters(execution.deadLetters(settings.deadLetters()),
+        deadLetters = new DeadLetters(execution.deadLetters(settings.observers().deadLetters()),
                 new DeadLetterSamples(sampling, execution));
-        routing = new Routing(registry, blocks, operations, new MisdirectedMessages(registry, deadLetters, execution),
-                sampling, settings.tracing(), new KeptRefusals());
-        panics = new Panics(registry, execution, settings.panicListeners());
-        Diagnosis.Source diagnoses = this::diagnosis;
-        InboxRoom room = new InboxRoom(registry, settings.inboxLimit(), settings.inboxTotal(),
-                share == null ? 1 : share.domains());
-        Backpressure backpressure = new Backpressure(room, lifeCycle, execution, workers, settings.inboxWait(),
-                full -> diagnosis().of(full), settings.publishing().limit(registry));
-        DomainIdentity identity = settings.identity();
-        long run = identity == null ? 0 : Runs.of(identity);
-        OutputGate outputGate =
-                new OutputGate(commits, execution, workers, settings.commit().timeoutOr(settings.inboxWait()));
-        HeldFrames heldFrames = new HeldFrames(commits, outputGate);
-        Peers peers = new Peers(registry, workers);
-        JournalSettings journal = persistence == null ? null : persistence.journalSettings();
-        Journaled journaled = journal == null ? null : new Journaled(journal, peers, workers, settings.inboxWait());
-        if (front) {
-            durability = new Relayed(peers, outputGate);
-        } else if (settings.commits()) {
-            Durability committed = switch (settings.commit().sync()) {
-                case ALWAYS -> new Committed(outputGate, heldFrames, peers, workers, settings.inboxWait());
-                case INTERVAL -> new CommittedAtIntervals(outputGate, heldFrames, peers, workers, settings.inboxWait(),
-                        lossWindow(outputGate, Objects.requireNonNull(persistence).ids()));
-            };
-            durability = journaled == null ? committed : new JournalToCommits(journaled, committed);
-        } else if (journaled != null) {
-            durability = journaled;
-        } else {
-            durability = persistence == null ? Volatile.inMemory()
-                    : Volatile.withSnapshots(persistence.settings().interval());
-        }
+        routing = new Routing(registry, blocks, operations, new MisdirectedMessages(registry, deadLetters, logLimit),
+                sampling, settings.observers().tracing(), new KeptRefusals(), logLimit);
+        panics = new Panics(registry, execution, settings.observers().panics());
+
+        // The door, and what an acknowledgement means
+        gate = new OutputGate(commits, execution, workers, settings.commit().timeoutOr(sending.inboxWait()));
+        heldFrames = new HeldFrames(commits, gate);
+        peers = new Peers(registry, workers);
+        Optional<Journaled> journaled = Optional.ofNullable(persistence)
+                .map(Persistence::journalSettings)
+                .map(journal -> new Journaled(journal, peers, workers, sending.inboxWait()));
+        durability = front ? new Relayed(peers, gate) : durability(persistence, journaled);
         parking.need().ifPresent(need -> need.require(durability::obstacleTo)); // stored state may need it, too
-        ingress = new Ingress(routing, lifeCycle, execution, workers, backpressure, outputGate, durability, run);
-        ClaimedDomain claim = persistence == null ? null : persistence.directory().claim();
-        if (claim != null) {
-            outputGate.fenceReads();
-        }
+        ingress =
+                new Ingress(
+                        routing, lifeCycle, execution, workers, new Backpressure(sending.room(registry), lifeCycle,
+                                execution, workers, sending.inboxWait(), full -> diagnosis().of(full)),
+                        gate, durability, place.run());
+        past.claim().ifPresent(_ -> gate.fenceReads());
         timers = new Timers(ingress, panics, lifeCycle, storage, execution.clock(name));
-        results = new Results(lifeCycle, execution, workers, outputs, diagnoses,
-                new HeldResults(outputGate, callbacks, timers, execution, settings.askTimeout()), durability);
-        // No question gets the number of one that this domain asked before a restart; 0 means that nobody asked.
-        long firstAsk = ((identity == null ? 0 : identity.start())
-                ^ (persistence == null ? 0
-                        : orReturnMemory(() -> IdReservations.ofStart(persistence.ids(), persistence.newest(),
-                                execution.now()))))
-                >>> 2;
+        ingress.overload().reviewBy(timers::after);
+
+        // Partitions and questions. No question gets the number of one that was asked before a restart.
+        results = new Results(lifeCycle, execution, workers, outputs, this::diagnosis,
+                new HeldResults(gate, callbacks, timers, execution, sending.askTimeout()), durability);
+        long firstAsk = (place.start() ^ orReturnMemory(() -> past.start(execution.now()))) >>> 2;
         pendingAsks = new PendingAsks(results, callbacks, firstAsk);
         domainAnswers = pendingAsks.ofMany();
         List<PendingReplies> replies = new ArrayList<>();
         expiry = new AskExpiry(pendingAsks, replies, panics, timers, callbacks, execution);
-        partitions = new Partitions(registry, new PartitionServices(storage, routing, deadLetters, panics, timers,
-                replies, expiry, diagnoses, ingress, workers, execution, execution, firstAsk,
-                parking.intake(routing, storage, execution)));
+        partitions = new Partitions(registry,
+                new PartitionServices(storage, routing, deadLetters, panics, timers, replies, expiry, this::diagnosis,
+                        ingress, workers, execution, execution, firstAsk, parking.intake(routing, storage, execution)));
         partitions.all().forEach(partition -> replies.add(partition.replies()));
-        List<CommitPart> commitParts = new ArrayList<>(); // in the order in which they write
-        if (settings.commits()) {
-            commitParts.add(new CommitWatermarks(partitions));
-            commitParts.add(new StateChanges(partitions));
-            partitions.all()
-                    .forEach(
-                            partition -> commitParts.add(new QueueChanges(partition, ingress, lifeCycle, pendingAsks)));
-            commitParts.add(new PanicChanges(panics));
-        }
+        List<CommitPart> changes = settings.commits() ? trackChanges() : List.of();
         execution.built(partitions);
-        slowCalls = new SlowCalls(workers, partitions, execution, settings.slowHandler());
-        offloaded = new BlockingTasks(execution.blockingTasks(name), outputGate, durability);
+        slowCalls = new SlowCalls(workers, partitions, execution, settings.scheduling().slowHandler());
+        offloaded = new BlockingTasks(execution.blockingTasks(name), gate, durability);
         DomainQuestions elsewhere = new DomainQuestions(routing, domainAnswers, results, callbacks);
-        questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, settings.askTimeout());
+        questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, sending.askTimeout());
         AnswerPages pages = new AnswerPages(questions, elsewhere, ingress);
         asks = new Asks(ingress, questions, expiry, pages);
-        endpoint = identity == null ? null
-                : new LocalEndpoint(ingress, questions, pages, pendingAsks, expiry, timers);
-        if (settings.commits() && endpoint != null) {
-            commits.listen(heldFrames);
-            endpoint.forwarding().listNewStamps();
-        }
-        SnapshotReader newest = persistence == null ? null : persistence.newest();
-        StoredMessages messages =
-                orReturnMemory(() -> StoredMessages.of(newest, StoredKeys.of(registry, newest, settings.chunkBytes()),
-                        persistence == null ? Set.of() : persistence.settings().discardMessages()));
-        parking.connect(partitions, results, callbacks, endpoint, messages);
-        streams = endpoint == null ? null
-                : orReturnMemory(() -> StreamsReader.resume(endpoint, run, newest,
-                        persistence == null ? new StoredCommits() : persistence.commits(), messages));
-        if (streams != null) {
-            peers.connect(streams);
-        }
-        rechecks = new Rechecks(ingress, questions, expiry, pendingAsks, callbacks, settings.askTimeout(),
-                claim != null && claim.isCheckedWhileIdle());
-        if (streams != null && (front || settings.pod() != null)) {
-            rechecks.onPod(streams);
-        }
-        guests = settings.guestTypes() == null ? null : guests(settings.guestTypes(), persistence);
+        rechecks = new Rechecks(ingress, questions, expiry, pendingAsks, callbacks, sending.askTimeout(),
+                past.claim().filter(ClaimedDomain::isCheckedWhileIdle).isPresent());
+
+        // Other domains, and browsers
+        endpoint = place.inCluster() ? new LocalEndpoint(ingress, questions, pages, pendingAsks, expiry, timers) : null;
+        DomainCalls calls = endpoint == null ? new DomainCalls() : endpoint.calls();
+        StoredMessages messages = orReturnMemory(() -> past.messages(registry, settings.memory().chunkBytes()));
+        parking.connect(partitions, results, callbacks, calls, messages);
+        streams = endpoint == null ? null : link(endpoint, past, messages, front);
+        guests = place.hasGuests()
+                ? new GuestHost(name, place.guests(), past.guestNumbers(registry.others().ownGuests()), ingress,
+                        pendingAsks, expiry, callbacks)
+                : null;
+
+        // Workers, the stored state, and those who look at it
         hire();
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
-                execution, new Courtesy(workers, pendingAsks, execution), queryBudget),
-                endpoint == null ? new DomainCalls() : endpoint.calls());
+                execution, new Courtesy(workers, pendingAsks, execution), queryBudget), calls);
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution, durability);
         PanicRetries.serve(partitions, resolver, callbacks);
         stored = persistence == null ? StoredState.none()
                 : orReturnMemory(() -> restore(persistence, messages, journaled));
-        if (settings.commits() && persistence != null) {
-            if (endpoint != null && streams != null) {
-                streams.expectGaps(); // also in an empty directory: a domain that was only asked stores nothing
-                // After all parts with state, as it looks at their output.
-                commitParts.add(new StreamChanges(endpoint, streams, heldFrames));
-            }
-            commitParts.add(new ClockChanges(timers.ticks()));
-            Committer committer = stored.snapshots().orElseThrow().withCommits(commitParts, persistence);
-            stored.add(new StoredCommitLog(name, execution, committer, new CommitThread(committer, commits, workers),
-                    settings.pod(), stored.restored().isPresent()));
+        if (settings.commits()) {
+            beginCommits(changes, Objects.requireNonNull(persistence));
         }
         stuck.part(partitions, workers, results, parking.setAside()).ifPresent(stored::add);
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
-                timers, callbacks, results, ingress, scans, queryBudget, execution,
-                stored.snapshots().orElse(null), stored::journal);
+                timers, callbacks, results, ingress, scans, queryBudget, execution, stored.snapshots().orElse(null),
+                stored::journal);
     }
 
-    private LossWindow lossWindow(OutputGate outputGate, IdFile ids) {
-        return LossWindow.of(commits, outputGate, execution, settings.commit().interval(),
+    private Durability durability(@Nullable Persistence persistence, Optional<Journaled> journaled) {
+        if (persistence == null) {
+            return Volatile.inMemory();
+        } else if (!settings.commits()) {
+            return journaled.isPresent() ? journaled.get() : Volatile.withSnapshots(persistence.settings().interval());
+        }
+        Duration wait = settings.sending().inboxWait();
+        Durability committed = switch (settings.commit().sync()) {
+            case ALWAYS -> new Committed(gate, heldFrames, peers, workers, wait);
+            case INTERVAL ->
+                new CommittedAtIntervals(gate, heldFrames, peers, workers, wait, lossWindow(persistence.ids()));
+        };
+        return journaled.isPresent() ? new JournalToCommits(journaled.get(), committed) : committed;
+    }
+
+    /** The parts of a commit that hold state, in the order in which they write. They must exist before the restore. */
+    private List<CommitPart> trackChanges() {
+        List<CommitPart> parts =
+                new ArrayList<>(List.of(new CommitWatermarks(partitions), new StateChanges(partitions)));
+        partitions.all().forEach(partition -> parts.add(new QueueChanges(partition, ingress, lifeCycle, pendingAsks)));
+        parts.add(new PanicChanges(panics));
+        return parts;
+    }
+
+    private void beginCommits(List<CommitPart> ofState, Persistence persistence) {
+        List<CommitPart> parts = new ArrayList<>(ofState);
+        if (endpoint != null && streams != null) {
+            streams.expectGaps(); // also in an empty directory: a domain that was only asked stores nothing
+            parts.add(new StreamChanges(endpoint, streams, heldFrames)); // it looks at the output of the others
+        }
+        parts.add(new ClockChanges(timers.ticks()));
+        Committer committer = stored.snapshots().orElseThrow().withCommits(parts, persistence);
+        stored.add(new StoredCommitLog(settings.name(), execution, committer,
+                new CommitThread(committer, commits, workers), settings.place().pod(), stored.restored().isPresent()));
+    }
+
+    /** Resumes the streams to other domains, and connects the parts that use them. */
+    private DomainStreams link(LocalEndpoint own, Past past, StoredMessages messages, boolean front) {
+        if (settings.commits()) {
+            commits.listen(heldFrames);
+            own.forwarding().listNewStamps();
+        }
+        DomainStreams resumed = orReturnMemory(
+                () -> StreamsReader.resume(own, settings.place().run(), past.newest(), past.commits(), messages));
+        peers.connect(resumed);
+        if (front || settings.place().pod() != null) {
+            rechecks.onPod(resumed);
+        }
+        ingress.overload().connect(own.calls(), own::others);
+        return resumed;
+    }
+
+    private LossWindow lossWindow(IdFile ids) {
+        return LossWindow.of(commits, gate, execution, settings.commit().interval(),
                 () -> lifeCycle.phase() == LifeCycle.Phase.RUNNING && ids.isSaved());
     }
 
-    private GuestHost guests(List<GuestType> guestTypes, @Nullable Persistence persistence) {
-        GuestIncarnations own = registry.others().ownGuests();
-        GuestNumbers numbers = persistence == null ? new GuestNumbers(null, own, 0)
-                : new GuestNumbers(persistence.ids(), own, persistence.ids().slotsBefore(GuestHost.NO_TYPE));
-        return new GuestHost(settings.name(), guestTypes, numbers, ingress, pendingAsks, expiry, callbacks);
-    }
-
-    private TypeNumbers numbers(@Nullable Persistence persistence) {
-        TypeNumbers numbers = persistence == null ? new TypeNumbers() : persistence.numbers();
-        DomainIdentity identity = settings.identity();
-        if (identity != null) {
-            numbers.also(identity.typeNumbers());
-        }
-        return numbers;
+    private void after(Duration delay, Runnable action) {
+        timers.after(delay, action);
     }
 
     private Diagnosis diagnosis() {
@@ -354,11 +335,16 @@ final class Assembly {
                 new TurnWorld.Services(registry, questions, expiry, offloaded, ingress, execution,
                         settings.publishing().sink());
         Worker.Services services = new Worker.Services(settings.name(), workers, routing, partitions, pendingAsks,
-                panics, callbacks, outputs, world, execution, settings.turnMessages(), settings.threads(),
-                settings.pod() == null ? null : settings.pod().threads());
-        for (int i = 0; i < settings.workers(); i++) {
+                panics, callbacks, outputs, world, execution, settings.scheduling().turnMessages(),
+                settings.scheduling().threads(),
+                settings.place().pod() == null ? null : settings.place().pod().threads());
+        for (int i = 0; i < settings.scheduling().workers(); i++) {
             workers.add(execution.worker(services, i));
         }
+        storage.grantReserveBy(bytes -> {
+            Worker allocating = workers.current();
+            return allocating != null && allocating.grantsReserve(bytes);
+        });
     }
 
     private <T> T orReturnMemory(Supplier<T> restoring) {
@@ -374,13 +360,13 @@ final class Assembly {
         }
     }
 
-    private StoredState restore(Persistence persistence, StoredMessages messages, @Nullable Journaled journaled) {
+    private StoredState restore(Persistence persistence, StoredMessages messages, Optional<Journaled> journaled) {
         Restore restore =
-                new Restore(this, persistence, messages, journaled != null || !persistence.journal().isEmpty());
-        if (journaled != null && durability instanceof JournalToCommits handover) {
-            restore.beginJournal(journaled, handover);
-        } else if (journaled != null) {
-            restore.beginJournal(journaled);
+                new Restore(this, persistence, messages, journaled.isPresent() || !persistence.journal().isEmpty());
+        if (journaled.isPresent() && durability instanceof JournalToCommits handover) {
+            restore.beginJournal(journaled.get(), handover);
+        } else if (journaled.isPresent()) {
+            restore.beginJournal(journaled.get());
         }
         return restore.finish();
     }

@@ -35,9 +35,9 @@ import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
+import io.kay.door.outside.LocalEndpoint;
 import io.kay.guard.Interrupts;
 import io.kay.guest.GuestHost;
-import io.kay.ingress.LocalEndpoint;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.link.DomainStreams;
@@ -57,6 +57,9 @@ import io.kay.route.WatchedQuestion;
  * that never runs, never gets a message and gives out no id of an instance. The claim builds the real system from all
  * that the owner has committed by then, so nothing is carried over from the preview.
  *
+ * <p>In a test with simulated crashes, each restart replaces the real system. The application's beans keep this one,
+ * which leads them to the newest.
+ *
  * <p>This class overrides every public method: an inherited one would reach the preview.
  */
 final class DeferredEngine extends Engine {
@@ -68,6 +71,7 @@ final class DeferredEngine extends Engine {
 
     /** Whether the preview has read the stored state. That of a front has not, and knows no number in an id. */
     private final boolean hasRead;
+    private final boolean restarts;
 
     /** Guards the next three fields, and is held during the claim. */
     private final Object lock = new Object();
@@ -84,14 +88,17 @@ final class DeferredEngine extends Engine {
     /**
      * Takes over the preview, and stops it in the end.
      *
-     * @param claiming claims the state and builds the real system; called at most once
+     * @param claiming claims the state and builds the real system; called at most once, unless the system restarts
+     * @param restarts whether the real system may be replaced, so that each call must ask {@code claiming} for it
      */
     @SuppressWarnings("deprecation") // the second handle, whose methods are all overridden here
-    DeferredEngine(Engine preview, Map<ActorTypeDefinition<?>, Dependencies> types, Supplier<Engine> claiming) {
+    DeferredEngine(Engine preview, Map<ActorTypeDefinition<?>, Dependencies> types, Supplier<Engine> claiming,
+            boolean restarts) {
         super(preview);
         this.preview = preview;
         this.types = types;
         this.claiming = claiming;
+        this.restarts = restarts;
         this.hasRead = !(preview instanceof Front);
         this.actors = preview.parts().registry.types().stream().<Actors<?>>map(this::deferred).toList();
     }
@@ -107,7 +114,7 @@ final class DeferredEngine extends Engine {
     Engine claimed() {
         Engine known = settled;
         if (known != null) {
-            return known;
+            return restarts && !known.equals(preview) ? claiming.get() : known;
         }
         synchronized (lock) {
             if (failure instanceof Error error) {
@@ -117,7 +124,7 @@ final class DeferredEngine extends Engine {
             } else if (settled == null) {
                 Engine real = Interrupts.setAside(this::replacePreview);
                 settled = real;
-                waiting.forEach(action -> action.accept(real));
+                waiting.forEach(action -> action.accept(restarts ? this : real));
                 waiting.clear();
             }
             return Objects.requireNonNull(settled);
@@ -152,7 +159,7 @@ final class DeferredEngine extends Engine {
 
     /** The real system if there is one, else the preview. Never claims or waits. */
     private Engine current() {
-        return Objects.requireNonNullElse(settled, preview);
+        return settled == null ? preview : claimed();
     }
 
     @Override
@@ -161,7 +168,7 @@ final class DeferredEngine extends Engine {
             if (settled == null) {
                 waiting.add(action);
             } else if (!preview.equals(settled)) {
-                action.accept(settled);
+                action.accept(restarts ? this : settled);
             }
         }
     }
@@ -259,7 +266,7 @@ final class DeferredEngine extends Engine {
     @SuppressWarnings("unchecked")
     public <A> Actors<A> actors(Class<A> type) {
         Engine known = settled;
-        return known != null ? known.actors(type)
+        return known != null && !restarts ? known.actors(type)
                 : (Actors<A>) actors.stream()
                         .filter(one -> one.type() == type)
                         .findFirst()
@@ -269,7 +276,7 @@ final class DeferredEngine extends Engine {
     @Override
     public Collection<Actors<?>> types() {
         Engine known = settled;
-        return known != null ? known.types() : actors;
+        return known != null && !restarts ? known.types() : actors;
     }
 
     @Override
@@ -285,6 +292,11 @@ final class DeferredEngine extends Engine {
     @Override
     public String crashCost() {
         return current().crashCost();
+    }
+
+    @Override
+    public SetUp setUp() {
+        return restarts ? current().setUp() : SetUp.onStore(preview.parts());
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.kay.engine;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-import io.kay.replay.Pace;
+import io.kay.journal.replay.Pace;
 import io.kay.route.Mailbox;
 import io.kay.world.BlockingTasks;
 

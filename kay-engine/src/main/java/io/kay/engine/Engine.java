@@ -39,8 +39,8 @@ import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
 import io.kay.door.SendBatch;
+import io.kay.door.outside.LocalEndpoint;
 import io.kay.guest.GuestHost;
-import io.kay.ingress.LocalEndpoint;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
@@ -80,7 +80,7 @@ public class Engine implements ActorSystem, Watchable {
         this.parts = parts;
         this.finder = parts.registry.finder();
         this.ingress = parts.ingress;
-        this.limits = new MessageLimits(parts.registry, ingress, parts.settings.maxMessageBytes());
+        this.limits = new MessageLimits(parts.registry, ingress, parts.settings.sending().maxMessageBytes());
         parts.timers.outside().checkBy(limits::checked);
         this.shutdown = new Shutdown(parts, this::awaitStarted);
         this.actors = parts.registry.types().stream().<Actors<?>>map(this::actorsOf).toList();
@@ -153,6 +153,14 @@ public class Engine implements ActorSystem, Watchable {
     @Internal
     public String crashCost() {
         return parts.durability.crashCost();
+    }
+
+    /** {@return how it protects its state} The call claims nothing. */
+    @Internal
+    public SetUp setUp() {
+        boolean commits = snapshots().flatMap(Snapshots::commits).isPresent();
+        return new SetUp(snapshots().isPresent(), journal().isPresent(), commits, claim().isPresent(),
+                parts.settings.place().inCluster(), parts.settings.failures().policies().any());
     }
 
     /** {@return the bytes outside the heap that it may take, with the other domains and the links of its machine} */
@@ -254,7 +262,7 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A> CompletableFuture<Id<A>> trySpawn(Spawning<A> spawning) {
-        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN, parts.settings.askTimeout());
+        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN, parts.settings.sending().askTimeout());
     }
 
     @Override
@@ -286,12 +294,13 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A> CompletableFuture<Id<A>> findOrSpawn(KeyedSpawning<A> spawning) {
-        return parts.asks.spawn(limits.checked(spawning), Envelope.FIND_OR_SPAWN, parts.settings.askTimeout());
+        return parts.asks.spawn(limits.checked(spawning), Envelope.FIND_OR_SPAWN,
+                parts.settings.sending().askTimeout());
     }
 
     @Override
     public <A> CompletableFuture<Id<A>> trySpawn(KeyedSpawning<A> spawning) {
-        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN, parts.settings.askTimeout());
+        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN, parts.settings.sending().askTimeout());
     }
 
     @Override
@@ -311,7 +320,7 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A, R> CompletableFuture<R> ask(Id<A> to, Question<? super A, R> question) {
-        return parts.asks.ask(to, limits.checked(question), parts.settings.askTimeout());
+        return parts.asks.ask(to, limits.checked(question), parts.settings.sending().askTimeout());
     }
 
     @Override
@@ -321,7 +330,7 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question) {
-        return parts.asks.ask(to, limits.checked(question), parts.settings.askTimeout());
+        return parts.asks.ask(to, limits.checked(question), parts.settings.sending().askTimeout());
     }
 
     @Override
@@ -343,7 +352,7 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
-        return ask(birth, question, parts.settings.askTimeout());
+        return ask(birth, question, parts.settings.sending().askTimeout());
     }
 
     @Override
@@ -447,7 +456,7 @@ public class Engine implements ActorSystem, Watchable {
 
     /** {@return the most bytes that a message from outside may take} */
     public int maxMessageBytes() {
-        return parts.settings.maxMessageBytes();
+        return parts.settings.sending().maxMessageBytes();
     }
 
     /** {@return the name of this system} */
@@ -457,7 +466,7 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public int domain() {
-        return parts.settings.domain();
+        return parts.settings.place().domain();
     }
 
     /**

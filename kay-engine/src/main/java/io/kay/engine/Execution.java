@@ -16,8 +16,8 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.persistence.SnapshotExecution;
 import io.kay.reply.Results;
 import io.kay.scan.HeapBudget;
-import io.kay.turn.Partitions;
 import io.kay.turn.TurnExecution;
+import io.kay.turn.run.Partitions;
 import io.kay.worker.Worker;
 
 /**
@@ -108,7 +108,7 @@ public interface Execution extends TimeSource, TurnExecution, IngressExecution, 
      *
      * @param partitions its partitions
      */
-    void built(Partitions partitions);
+    default void built(Partitions partitions) {}
 
     /**
      * The system has started.

@@ -11,24 +11,26 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.directory.Persistence;
+import io.kay.PanicScope;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Capability;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.route.Registry;
 import io.kay.route.TypeNames;
+import io.kay.storage.start.Persistence;
 
 /**
- * Which actor types undo the calls that fail.
+ * Which actor types undo the calls that fail, and what a panic pauses.
  *
  * @param undoing the names of those types
  * @param ordered those of them that keep the order of their messages
  */
-record FailurePolicies(SortedSet<String> undoing, Set<String> ordered) {
+record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<String, PanicScope> panicScopes) {
 
     /** The settings as users write them. One thread. */
     static final class Builder {
@@ -36,6 +38,16 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered) {
         private FailurePolicy ofAll = FailurePolicy.PANIC;
         private final SequencedMap<String, FailurePolicy> policies = new LinkedHashMap<>();
         private final SequencedMap<String, Boolean> orders = new LinkedHashMap<>();
+        private PanicScope scopeOfAll = PanicScope.SYSTEM;
+        private final SequencedMap<String, PanicScope> scopes = new LinkedHashMap<>();
+
+        void panicScope(PanicScope scope) {
+            scopeOfAll = scope;
+        }
+
+        void panicScope(String type, PanicScope scope) {
+            scopes.putLast(type, scope);
+        }
 
         void policy(FailurePolicy policy) {
             ofAll = Objects.requireNonNull(policy, "failurePolicy");
@@ -59,7 +71,10 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered) {
             List<String> names = types.stream().map(ActorTypeDefinition::name).sorted().toList();
             Map<String, FailurePolicy> policyOf = byExactName("A failure policy", policies, names);
             Map<String, Boolean> orderOf = byExactName("keepOrder", orders, names);
-            FailurePolicies found = new FailurePolicies(new TreeSet<>(), new TreeSet<>());
+            Map<String, PanicScope> scopeOf = byExactName("A panic scope", scopes, names);
+            PanicScope otherwise = scopeOfAll;
+            FailurePolicies found = new FailurePolicies(new TreeSet<>(), new TreeSet<>(),
+                    type -> scopeOf.getOrDefault(type, otherwise));
             for (ActorTypeDefinition<?> type : types) {
                 OnFailure declared = type.type().getAnnotation(OnFailure.class);
                 String name = type.name();

@@ -33,6 +33,7 @@ import io.kay.Spawning;
 import io.kay.api.Internal;
 import io.kay.commits.CommitException;
 import io.kay.door.Policy;
+import io.kay.guard.StoredName;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.message.Envelope;
 import io.kay.timer.FrontTimers;
@@ -71,7 +72,8 @@ public final class Front extends Engine {
         parts.registry.fronts().expect();
         parts.ingress.gate().alsoAdmit(() -> caller() != null);
         streams().expectGaps();
-        guests().ifPresent(pages -> pages.succeed(Objects.requireNonNull(parts.settings.identity()).incarnation()));
+        guests().ifPresent(
+                pages -> pages.succeed(Objects.requireNonNull(parts.settings.place().identity()).incarnation()));
     }
 
     // For the cluster, one thread at a time
@@ -216,7 +218,7 @@ public final class Front extends Engine {
             return trySpawn(spawning).join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof RefusedException) {
-                LOG.info("The birth by {} was refused; use trySpawn to learn why", spawning.getClass().getName());
+                LOG.info("The birth by {} was refused; use trySpawn to learn why", StoredName.of(spawning.getClass()));
                 return Id.none();
             }
             throw e.getCause() instanceof KayException known ? known : e;
@@ -230,7 +232,7 @@ public final class Front extends Engine {
         if (domains.isEmpty()) {
             domains = domains();
         }
-        return parts().asks.spawnIn(inTurn(domains), limits.checked(spawning), parts().settings.askTimeout());
+        return parts().asks.spawnIn(inTurn(domains), limits.checked(spawning), parts().settings.sending().askTimeout());
     }
 
     private <T> T inTurn(List<T> candidates) {
@@ -347,5 +349,10 @@ public final class Front extends Engine {
     @Override
     public boolean isInHandler() {
         return local.stream().anyMatch(Engine::isInHandler);
+    }
+
+    @Override
+    public SetUp setUp() {
+        return SetUp.onStore(parts());
     }
 }

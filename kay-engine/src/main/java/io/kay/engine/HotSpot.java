@@ -12,7 +12,7 @@ import javax.management.ObjectName;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 
-import io.kay.file.FileProblems;
+import io.kay.storage.file.FileProblems;
 import io.kay.store.TemporaryDirectories;
 
 /** The compiler control of the running JVM. This class cannot be used without the module {@code jdk.management}. */

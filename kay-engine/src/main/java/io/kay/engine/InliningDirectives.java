@@ -17,8 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.file.FileProblems;
+import io.kay.guard.StoredName;
 import io.kay.message.MessageCodec;
+import io.kay.plain.PlainDefinition;
+import io.kay.storage.file.FileProblems;
 
 /**
  * Makes HotSpot inline code that it would not inline by default: the generated accessors of actor types in the loops
@@ -51,7 +53,8 @@ final class InliningDirectives {
      * of a send that only types with the policy undo need. Writes to growing values and the decoding of a text would use it
      * up as well.
      */
-    static final List<String> APART = List.of("io/kay/ingress/Adoption.adoptAll", "io/kay/ingress/Arrivals.deliver",
+    static final List<String> APART = List.of("io/kay/door/outside/Adoption.adoptAll",
+            "io/kay/door/outside/Arrivals.deliver",
             "io/kay/world/TurnWorld.awaitAnswer", "io/kay/turn/UndoableCall.follow", "io/kay/state/ElementWrites.set",
             "io/kay/state/ElementWrites.add", "io/kay/state/ElementWrites.insert", "io/kay/state/ElementWrites.remove",
             "io/kay/state/ElementWrites.put", "io/kay/state/Tails.decode");
@@ -155,6 +158,11 @@ final class InliningDirectives {
             String definition = type.getClass().getName().replace('.', '/');
             loops.addAll(List.of(definition + "$*.each*", definition + "$*.collect*", definition + "$*.receive*"));
             handlers.add(type.type().getName().replace('.', '/') + ".*");
+            if (type instanceof PlainDefinition) {
+                String generated = type.type().getName().replace('.', '/') + StoredName.PLAIN;
+                handlers.addAll(List.of(generated + ".in$*", generated + ".out$*", generated + "$*.*",
+                        "io/kay/plain/FieldUse.*", "io/kay/plain/ListView*.*", "io/kay/plain/MapView.*"));
+            }
             for (MessageCodec<?> message : type.handled()) {
                 handlers.add("*.*(" + message.type().descriptorString());
             }

@@ -106,7 +106,7 @@ final class MessageLimits {
         int bound = type.bound(message);
         if (bound > maxBytes
                 && (bound / Character.BYTES > maxBytes || ingress.encoded(type, message).size() > maxBytes)) {
-            throw new MessageTooLargeException(type.codec().type().getName() + " takes up to " + bound
+            throw new MessageTooLargeException(type.codec().name() + " takes up to " + bound
                     + " bytes; at most " + maxBytes + " are allowed: send it in parts, or raise kay.max-message-size"
                     + " (builder: maxMessageBytes)");
         }

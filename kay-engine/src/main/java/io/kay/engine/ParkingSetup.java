@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,17 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ResumeAction;
-import io.kay.directory.Persistence;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.door.Capability;
-import io.kay.image.StoredInstances;
-import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainCalls;
-import io.kay.migration.StoredMessages;
 import io.kay.panic.Panics;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;
@@ -37,13 +32,13 @@ import io.kay.parking.run.SetAside;
 import io.kay.reply.Results;
 import io.kay.route.Routing;
 import io.kay.route.TypeNumbers;
-import io.kay.snapshot.SnapshotReader;
+import io.kay.storage.migration.StoredMessages;
 import io.kay.store.ChunkStorage;
-import io.kay.turn.PanicResolver;
 import io.kay.turn.Parking;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
 import io.kay.turn.SetAsideException;
+import io.kay.turn.run.PanicResolver;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /**
  * Decides whether a system parks messages, and builds what that needs, step by step with the other parts. Each domain
@@ -63,19 +58,16 @@ final class ParkingSetup {
     /**
      * The parking of one system.
      *
-     * @param entries those of {@code kay.failures.park}
-     * @param noted those of the note of stuck calls
-     * @param undoes whether an actor type undoes failed calls
+     * @param noted the entries of the note of stuck calls
      * @throws IllegalArgumentException if an entry is wrong
      */
-    ParkingSetup(Set<String> entries, List<String> noted, Collection<ActorTypeDefinition<?>> types,
-            Predicate<ActorTypeDefinition<?>> undoes, @Nullable Persistence persistence) {
-        this.entries = entries;
+    ParkingSetup(Settings.Failures failures, List<String> noted, Collection<ActorTypeDefinition<?>> types, Past past) {
+        this.entries = failures.park();
         this.setAside = new SetAside(entries, types);
         setAside.note(noted, types);
         this.need = need(entries).or(() -> {
-            String reason = types.stream().anyMatch(undoes) ? "an actor type has the failure policy undo"
-                    : hasStored(persistence) ? "the snapshot contains parked messages" : null;
+            String reason = failures.policies().any() ? "an actor type has the failure policy undo"
+                    : past.hasParkedMessages() ? "the snapshot contains parked messages" : null;
             return Optional.ofNullable(reason).map(text -> new Need(Capability.PARKING, text));
         });
         this.on = need.isPresent() || !setAside.isEmpty();
@@ -90,15 +82,6 @@ final class ParkingSetup {
     /** Empty if the system parks nothing. */
     Optional<Need> need() {
         return need;
-    }
-
-    private static boolean hasStored(@Nullable Persistence persistence) {
-        SnapshotReader newest = persistence == null ? null : persistence.newest();
-        return persistence != null && newest != null && newest.manifest()
-                .types()
-                .stream()
-                .anyMatch(type -> type.name().equals(Parked.NAME) && type.number() == TypeNumbers.LOCAL
-                        && StoredInstances.of(type, newest, persistence.commits()) > 0);
     }
 
     /** The actor types of the system: those of the application, and perhaps the built-in one. */
@@ -120,9 +103,8 @@ final class ParkingSetup {
     }
 
     /** Before anything is restored. */
-    void connect(Partitions partitions, Results results, Callbacks callbacks, @Nullable LocalEndpoint gate,
+    void connect(Partitions partitions, Results results, Callbacks callbacks, DomainCalls calls,
             StoredMessages stored) {
-        DomainCalls calls = gate == null ? new DomainCalls() : gate.calls();
         if (lot != null) {
             lot.connect(partitions, results, callbacks, calls, stored);
         }

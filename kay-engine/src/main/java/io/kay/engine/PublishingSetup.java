@@ -9,36 +9,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.door.EventLimit;
-import io.kay.publish.DryRunCheck;
-import io.kay.publish.EventSink;
-import io.kay.publish.Throttle;
-import io.kay.route.Registry;
+import io.kay.extension.DryRunCheck;
+import io.kay.extension.EventSink;
 import io.kay.state.StateReader;
 import io.kay.store.InstanceStore;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /** What the module {@code kay-events} adds to a system, and what it needs so that an event exists exactly if its change does. */
-record PublishingSetup(@Nullable EventSink sink, @Nullable Throttle throttle, List<DryRunCheck> checks) {
+record PublishingSetup(@Nullable EventSink sink, List<DryRunCheck> checks) {
 
-    static final PublishingSetup NONE = new PublishingSetup(null, null, List.of());
+    static final PublishingSetup NONE = new PublishingSetup(null, List.of());
 
     PublishingSetup withSink(EventSink value) {
-        return new PublishingSetup(value, throttle, checks);
-    }
-
-    PublishingSetup withThrottle(Throttle value) {
-        return new PublishingSetup(sink, value, checks);
+        return new PublishingSetup(value, checks);
     }
 
     PublishingSetup withCheck(DryRunCheck value) {
-        return new PublishingSetup(sink, throttle, Stream.concat(checks.stream(), Stream.of(value)).toList());
-    }
-
-    @Nullable
-    EventLimit limit(Registry registry) {
-        return throttle == null ? null : new EventLimit(throttle, registry);
+        return new PublishingSetup(sink, Stream.concat(checks.stream(), Stream.of(value)).toList());
     }
 
     /** The system was restored and never started, so no worker owns its partitions. */

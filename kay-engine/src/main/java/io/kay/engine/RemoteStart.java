@@ -7,12 +7,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotSettings;
-import io.kay.directory.Persistence;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
-import io.kay.file.CacheDisk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.remote.ClaimedDomain;
+import io.kay.storage.file.CacheDisk;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.Persistence;
 
 /** Builds a system on what a remote store has put into its cache. */
 final class RemoteStart {

@@ -12,30 +12,30 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.JournalStatistics;
-import io.kay.directory.Persistence;
-import io.kay.directory.Upgrade;
 import io.kay.door.Ingress;
+import io.kay.door.outside.Forwarding;
 import io.kay.durability.JournalClock;
 import io.kay.durability.JournalToCommits;
 import io.kay.durability.Journaled;
-import io.kay.image.AtCut;
-import io.kay.image.Cut;
-import io.kay.image.ForwardingSection;
-import io.kay.image.IdReservations;
-import io.kay.image.ImageReader;
-import io.kay.image.ImageWriter;
-import io.kay.image.LogPosition;
-import io.kay.image.MemoryCheck;
-import io.kay.image.RecordedTimes;
-import io.kay.ingress.Forwarding;
 import io.kay.journal.Journal;
-import io.kay.migration.StoredMessages;
+import io.kay.journal.replay.Events;
+import io.kay.journal.replay.IngressJournal;
+import io.kay.journal.replay.JournalReplay;
 import io.kay.persistence.Snapshots;
-import io.kay.replay.Events;
-import io.kay.replay.IngressJournal;
-import io.kay.replay.JournalReplay;
-import io.kay.snapshot.SnapshotReader;
-import io.kay.turn.Partition;
+import io.kay.storage.image.AtCut;
+import io.kay.storage.image.Cut;
+import io.kay.storage.image.ForwardingSection;
+import io.kay.storage.image.IdReservations;
+import io.kay.storage.image.ImageReader;
+import io.kay.storage.image.ImageWriter;
+import io.kay.storage.image.LogPosition;
+import io.kay.storage.image.MemoryCheck;
+import io.kay.storage.image.RecordedTimes;
+import io.kay.storage.migration.StoredMessages;
+import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.storage.start.Persistence;
+import io.kay.storage.start.Upgrade;
+import io.kay.turn.run.Partition;
 
 /**
  * Restores the parts of a system from a directory while it is built, and makes its {@link StoredState}. The thread that
@@ -73,7 +73,8 @@ final class Restore {
         ImageReader reader = null;
         if (newest != null) {
             reader = new ImageReader(parts.routing, parts.partitions, parts.ingress, parts.execution, parts.storage,
-                    parts.settings.chunkBytes(), newest, found.commits(), messages, found.settings().discardTypes());
+                    parts.settings.memory().chunkBytes(), newest, found.commits(), messages,
+                    found.settings().discardTypes());
             report.addAll(new MemoryCheck(parts.storage, parts.partitions, newest.manifest()).restore(reader));
         }
         ids = new IdReservations(parts.registry, found.ids(), newest, !found.journal().isEmpty());

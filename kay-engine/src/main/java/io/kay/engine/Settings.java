@@ -2,7 +2,7 @@ package io.kay.engine;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -12,25 +12,43 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
 import io.kay.PanicListener;
-import io.kay.PanicScope;
-import io.kay.commit.run.PodCommits;
-import io.kay.directory.UpgradeSettings;
-import io.kay.link.DomainIdentity;
-import io.kay.route.GuestType;
+import io.kay.door.InboxRoom;
+import io.kay.route.Registry;
 import io.kay.route.Tracing;
+import io.kay.storage.start.UpgradeSettings;
+import io.kay.store.ChunkStorage;
+import io.kay.store.MemoryBudget;
 
 /** The settings a system was built with. See {@link ActorSystemBuilder} for the meaning of each. */
-record Settings(String name, int domain, @Nullable DomainIdentity identity,
-        @Nullable List<GuestType> guestTypes, int workers,
-        int partitions, int turnMessages, int blockBytes,
-        int chunkBytes,
-        long inboxLimit, long inboxTotal, Duration inboxWait, Duration askTimeout, Duration slowHandler,
-        PanicScope panicScope,
-        Map<String, PanicScope> panicScopes, ThreadFactory threads,
-        List<Consumer<? super DeadLetter>> deadLetters, List<PanicListener> panicListeners,
-        LongConsumer allocations, long memoryLimit, int maxMessageBytes, boolean commits, @Nullable Tracing tracing,
-        UpgradeSettings upgrade, CommitSettings commit, Set<String> park, Duration stuck,
-        FailurePolicies failures, @Nullable PodCommits pod, PublishingSetup publishing) {
+record Settings(String name, Place place, Scheduling scheduling, Memory memory, Sending sending, Failures failures,
+        Observers observers, boolean commits, CommitSettings commit, UpgradeSettings upgrade,
+        PublishingSetup publishing) {
+
+    record Scheduling(int workers, int partitions, int turnMessages, Duration slowHandler, ThreadFactory threads) {}
+
+    record Memory(long limit, int chunkBytes, int blockBytes, LongConsumer allocations) {
+
+        /** On a pod, the limit is that of all its domains together. */
+        ChunkStorage storage() {
+            Optional<MemoryBudget.Share> share = MemoryBudget.building();
+            share.ifPresent(ofPod -> ofPod.configure(limit, MemoryLimit::ofProcess));
+            return new ChunkStorage(chunkBytes, allocations, () -> MemoryLimit.of(limit), share.orElse(null));
+        }
+    }
+
+    /** What bounds those who send and ask. */
+    record Sending(long inboxLimit, long inboxTotal, Duration inboxWait, Duration askTimeout, int maxMessageBytes) {
+
+        InboxRoom room(Registry registry) {
+            return new InboxRoom(registry, inboxLimit, inboxTotal,
+                    MemoryBudget.building().map(MemoryBudget.Share::domains).orElse(1));
+        }
+    }
+
+    record Failures(FailurePolicies policies, Set<String> park, Duration stuck) {}
+
+    record Observers(List<Consumer<? super DeadLetter>> deadLetters, List<PanicListener> panics,
+            @Nullable Tracing tracing) {}
 
     /** A number that a setting may have. */
     static int checked(String setting, int value, int min, int max) {

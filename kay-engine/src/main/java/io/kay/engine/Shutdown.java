@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
 import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.KayException;
+import io.kay.door.outside.LocalEndpoint;
 import io.kay.guard.Durations;
 import io.kay.guest.GuestHost;
-import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.LifeCycle.Phase;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 import io.kay.worker.Worker;
 
 /**
@@ -167,6 +167,7 @@ final class Shutdown {
         parts.stored.stop(steps, ran, reason);
         steps.run("ending the workers", () -> parts.workers.stop(WORKERS_PATIENCE));
         parts.lifeCycle.end();
+        parts.logLimit.flush();
         steps.run("publishing what was sent", parts.ingress::publishAll); // after it, nobody appends to a journal
         parts.stored.close(steps); // before user code runs, as another process may wait for the directory
         steps.run("ending offloaded work", parts.offloaded::stop);
@@ -189,7 +190,7 @@ final class Shutdown {
     private void endWatching(boolean ran) {
         parts.slowCalls.stop();
         if (ran) {
-            parts.execution.stopped(parts.settings.domain(), parts.settings.name());
+            parts.execution.stopped(parts.settings.place().domain(), parts.settings.name());
         }
     }
 

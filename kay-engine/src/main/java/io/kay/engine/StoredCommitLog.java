@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.commit.run.CommitThread;
-import io.kay.commit.run.Committer;
-import io.kay.commit.run.PodCommits;
 import io.kay.remote.ClaimedDomain;
+import io.kay.storage.commit.CommitThread;
+import io.kay.storage.commit.Committer;
+import io.kay.storage.commit.PodCommits;
 
 /** The part of the {@link StoredState} that makes commits. */
 final class StoredCommitLog implements StoredState.Part {

@@ -16,24 +16,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.directory.Persistence;
 import io.kay.dispatch.Dispatcher;
-import io.kay.file.Disk;
-import io.kay.file.FileProblems;
-import io.kay.image.ImageWriter;
 import io.kay.lifecycle.Clock;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.run.ParkingLot;
 import io.kay.parking.run.SetAside;
 import io.kay.reply.Results;
-import io.kay.snapshot.SnapshotReader;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.FileProblems;
+import io.kay.storage.image.ImageWriter;
+import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.storage.start.Persistence;
 import io.kay.stuck.StartNote;
 import io.kay.stuck.StoredBacklog;
 import io.kay.stuck.StuckNote;
 import io.kay.stuck.Watchdog;
 import io.kay.stuck.WatchedCalls;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 import io.kay.worker.Workers;
 
 /**
@@ -83,7 +83,7 @@ final class StuckSetup {
         this.settings = settings;
         this.execution = execution;
         this.found = execution.isVirtual() || settings.upgrade().dryRun() ? null : persistence;
-        boolean isSet = found != null && !settings.stuck().isZero();
+        boolean isSet = found != null && !settings.failures().stuck().isZero();
         this.halts = isSet && !isDebugged();
         this.noted = found != null && isSet ? read(new StuckNote(found.directory())) : List.of();
         // The cache of a remote store does not outlast its process.
@@ -201,7 +201,7 @@ final class StuckSetup {
                     LOG.debug("The note of this start cannot be written", e);
                 }
             }
-            watchdog = halts ? new Watchdog(settings.stuck(), watched, workers, stuckNote, setAside) : null;
+            watchdog = halts ? new Watchdog(settings.failures().stuck(), watched, workers, stuckNote, setAside) : null;
             Clock own = execution.watchClock(settings.name() + "-stuck");
             clock = own;
             if (own != null) {

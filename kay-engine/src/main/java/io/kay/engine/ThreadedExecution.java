@@ -34,7 +34,6 @@ import io.kay.route.Routing;
 import io.kay.route.SendProbe;
 import io.kay.scan.HeapBudget;
 import io.kay.timer.Timers;
-import io.kay.turn.Partitions;
 import io.kay.turn.TurnPublisher;
 import io.kay.turn.TurnState;
 import io.kay.worker.Worker;
@@ -150,11 +149,6 @@ final class ThreadedExecution implements Execution {
     @Override
     public void begin(LifeCycle system) {
         // several systems could share it
-    }
-
-    @Override
-    public void built(Partitions partitions) {
-        // the workers have threads of their own
     }
 
     @Override

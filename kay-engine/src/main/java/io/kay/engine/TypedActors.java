@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.kay.ActorSystem;
@@ -12,12 +13,13 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.KeyedSpawning;
 import io.kay.Spawning;
+import io.kay.plain.CallingActors;
 import io.kay.query.QuerySource;
 import io.kay.route.RegisteredType;
 import io.kay.scan.Queries;
 
 /** The actors of one type, for users. Any thread. */
-final class TypedActors<A> implements Actors<A>, QuerySource.Provider {
+final class TypedActors<A> extends CallingActors<A> implements QuerySource.Provider {
 
     private final ActorSystem system;
     private final Supplier<List<Assembly>> shown;
@@ -30,10 +32,26 @@ final class TypedActors<A> implements Actors<A>, QuerySource.Provider {
 
     TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered,
             Supplier<QuerySource> queries) {
+        this(system, shown, registered, queries, system, _ -> {});
+    }
+
+    private TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered,
+            Supplier<QuerySource> queries, ActorSystem way, Consumer<Object> check) {
+        super(way, check);
         this.system = system;
         this.shown = shown;
         this.registered = registered;
         this.queries = queries;
+    }
+
+    @Override
+    public Actors<A> callingThrough(ActorSystem way, Consumer<Object> check) {
+        return new TypedActors<>(system, shown, registered, queries, way, check);
+    }
+
+    @Override
+    protected boolean isWorker() {
+        return shown.get().stream().anyMatch(domain -> domain.workers.isCurrent());
     }
 
     @Override

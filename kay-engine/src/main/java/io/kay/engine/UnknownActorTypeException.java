@@ -13,6 +13,7 @@ public final class UnknownActorTypeException extends IllegalArgumentException {
     private final String name;
     private final transient List<String> known;
 
+    /** Earlier releases have this constructor. */
     UnknownActorTypeException(String name, List<String> known) {
         this("A panic scope", name, known);
     }

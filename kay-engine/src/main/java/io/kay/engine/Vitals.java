@@ -42,7 +42,7 @@ record Vitals(Assembly parts) {
         boolean fatal = dead > 0 && (dead == workers.size()
                 || parts.stored.snapshots().flatMap(Snapshots::commits).map(CommitStatistics::problem).isPresent());
         return fatal && parts.lifeCycle.phase() == Phase.RUNNING
-                ? Optional.of(dead + " of " + workers.size() + " workers of domain " + parts.settings.domain()
+                ? Optional.of(dead + " of " + workers.size() + " workers of domain " + parts.settings.place().domain()
                         + " have died")
                 : Optional.empty();
     }

@@ -38,11 +38,9 @@ public enum FailurePolicy {
      *
      * <p>Failures are logged with their cause, in the trace of their message. The log is bounded:
      * <ul>
-     * <li>The logger {@code io.kay.failure.HandlerFailedException} has questions, births, alarms and replies. In 10
-     *     seconds, each partition writes 10 lines, up to 20 more for other kinds of failure, and then the number of the
-     *     rest.
+     * <li>The logger {@code io.kay.failure.HandlerFailedException} has questions, births, alarms and replies. It writes 10 lines in 10 seconds for each class of message and exception, and then the number of the rest.
      * <li>The logger {@code io.kay.parking.ParkedMessage} has parked messages. It writes one line in 10 seconds for
-     *     each class of message and exception, with the number of the rest.
+     *     each class of message and exception, and then the number of the rest.
      * <li>The logger {@code io.kay.Panic} has a line for each attempt of an instance that {@link OnFailure#keepOrder}
      *     holds.
      * </ul>

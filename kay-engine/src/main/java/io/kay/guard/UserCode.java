@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Calls user code: listeners, functions, collectors, suppliers, continuations. Anything it throws ends here, including
  * JVM errors and undeclared checked exceptions. It is returned to the caller or logged. The only exceptions are actor
- * handlers: {@code Handling} and {@code Sweep} catch what these throw.
+ * handlers: {@code Ending} says what becomes of their exceptions.
  *
  * <p>If the code leaves a kay thread interrupted, the flag is cleared after the call. Users' threads keep their flag.
  * Any thread.

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Hides a value, such as a password hash, from the actuator endpoint, the inspector, exports, the evidence of panics
- * and kay's logs, whatever {@code show-values} says. No condition, order, group or sum of the endpoint can name it.
+ * and kay's logs, whatever {@code show-values} says. No condition, order, group or sum of the endpoint can name it. In a plain class, it goes on a field or a parameter.
  *
  * <p>It marks the getter or the setter of a state field, in an actor type or a trait, or a component of any record:
  * nested state, the element of a list, a message, a birth, an answer, an event, a task or a refusal. A key cannot be
@@ -35,6 +35,6 @@ import java.lang.annotation.Target;
  * constant. In evidence from before the annotation, the endpoint masks the state, but not the exception.
  */
 @Documented
-@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT})
+@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Hidden {}

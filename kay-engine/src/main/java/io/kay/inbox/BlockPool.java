@@ -92,7 +92,7 @@ public final class BlockPool {
         }
         MemorySegment slab;
         try {
-            slab = storage.allocate((long) SLAB_BLOCKS * size);
+            slab = storage.allocate((long) Math.clamp(storage.slabBytes() / size, 1, SLAB_BLOCKS) * size);
             starved = false;
         } catch (OutOfMemoryError e) {
             starved = true;

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks the getter of a state field by which queries look instances up. A query for one value of the field, or for one
- * of several, then reads only the instances that have it. Its result is the same as without the index.
+ * of several, then reads only the instances that have it. Its result is the same as without the index. In a plain class, it goes on a field.
  *
  * <pre>{@code
  * @Index abstract String email();
@@ -52,6 +52,6 @@ import java.lang.annotation.Target;
  * @see Explanation
  */
 @Documented
-@Target(ElementType.METHOD)
+@Target({ElementType.METHOD, ElementType.FIELD})
 @Retention(RetentionPolicy.CLASS)
 public @interface Index {}

@@ -11,7 +11,7 @@ import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
 import io.kay.state.Tails;
 import io.kay.timer.SystemTime;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /** Counts the alarms of an actor type by due time. */
 final class AlarmCounts extends RowSink {

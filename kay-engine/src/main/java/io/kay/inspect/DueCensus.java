@@ -57,7 +57,7 @@ final class DueCensus {
     private List<DueView.Group> describe(Map<TimerCensus.Group, DueCounts> counted) {
         List<DueView.Group> groups = new ArrayList<>();
         counted.forEach((group, counts) -> groups.add(DueView.Group.of(Party.typeName(group.type(), registry),
-                DueView.Kind.TIMER, registry.messages().of(group.tag()).codec().type().getName(), counts)));
+                DueView.Kind.TIMER, registry.messages().of(group.tag()).codec().name(), counts)));
         groups.sort(Comparator.comparing(DueView.Group::name));
         return List.copyOf(groups);
     }

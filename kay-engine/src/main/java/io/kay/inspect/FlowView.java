@@ -40,7 +40,7 @@ public record FlowView(Duration covered, List<Edge> edges) {
         sum.flow()
                 .forEach((edge, traffic) -> edges.add(new Edge(Party.sender(edge.from(), registry),
                         Party.recipient(edge, registry), edge.kind(),
-                        registry.messages().of(edge.tag()).codec().type().getName(), traffic.messages(),
+                        registry.messages().of(edge.tag()).codec().name(), traffic.messages(),
                         traffic.bytes(), traffic.isEstimated())));
         edges.sort(Comparator.comparingLong(Edge::messages).reversed().thenComparing(Edge::message));
         return new FlowView(covered, List.copyOf(edges));

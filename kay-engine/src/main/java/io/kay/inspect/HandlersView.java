@@ -55,7 +55,7 @@ public record HandlersView(Duration covered, List<Handler> handlers) {
     private static Handler handler(Second.Handler handler, CallTimes times, Registry registry) {
         RegisteredType<?> type = Objects.requireNonNull(registry.typeAnywhere(Id.bits(0, handler.type(), 0, 0)));
         String message = handler.kind() == MessageKind.ALARM ? type.definition().alarms().get(handler.subject()).name()
-                : registry.messages().of((short) handler.subject()).codec().type().getName();
+                : registry.messages().of((short) handler.subject()).codec().name();
         return new Handler(type.name(), handler.kind(), message, times.calls(), times.isEstimated(),
                 Duration.ofNanos(times.nanos()), Duration.ofNanos(times.percentile(50)),
                 Duration.ofNanos(times.percentile(99)), Duration.ofNanos(times.percentile(100)),

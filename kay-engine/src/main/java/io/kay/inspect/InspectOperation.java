@@ -5,7 +5,7 @@ import java.util.function.Function;
 
 import io.kay.route.Operation;
 import io.kay.turn.Completions;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /** Looks at a partition on the thread of its owner. */
 record InspectOperation<V>(Partition partition, CompletableFuture<V> result,

@@ -22,11 +22,12 @@ import io.kay.NoSuchInstanceException;
 import io.kay.Panic;
 import io.kay.SlowCall;
 import io.kay.api.Internal;
-import io.kay.diagnosis.InstanceProbe;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Ingress;
+import io.kay.door.Overload;
 import io.kay.index.IndexView;
 import io.kay.index.IndexedType;
+import io.kay.inspect.diagnosis.InstanceProbe;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
@@ -46,10 +47,10 @@ import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.store.SlotScan;
 import io.kay.timer.Timers;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
-import io.kay.turn.QueuedMessages;
 import io.kay.turn.Watch;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
+import io.kay.turn.run.QueuedMessages;
 import io.kay.worker.SlowCalls;
 import io.kay.worker.Workers;
 
@@ -216,6 +217,15 @@ public final class Inspection {
     /** Off-heap memory, in bytes, of the stores and messages of the whole system. */
     long allocatedBytes() {
         return storage.allocatedBytes();
+    }
+
+    MemoryView memory() {
+        return new MemoryView(storage.machineBytes(), storage.machineLimit(), storage.room(),
+                storage.isFull());
+    }
+
+    Overload overload() {
+        return sender.overload();
     }
 
     /**

@@ -18,13 +18,13 @@ import io.kay.Panic;
 import io.kay.SlowCall;
 import io.kay.Snapshot;
 import io.kay.api.Internal;
-import io.kay.diagnosis.InstanceProbe;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Durations;
 import io.kay.guard.Spelling;
 import io.kay.index.IndexView;
 import io.kay.inspect.TypeView.Counters;
+import io.kay.inspect.diagnosis.InstanceProbe;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.persistence.Snapshots;
 import io.kay.turn.Watch;
@@ -93,6 +93,22 @@ public final class Inspector {
     @Internal
     public boolean isDeferred() {
         return deferred;
+    }
+
+    /** {@return the memory of this process outside the heap} */
+    @Internal
+    public MemoryView memory() {
+        return shown.get().memory();
+    }
+
+    /**
+     * {@return whether one-way messages of a class are refused at present, as they would add to something that is full}
+     *
+     * @param message the class
+     */
+    @Internal
+    public boolean isBlocked(Class<?> message) {
+        return shown.get().overload().whyBlocked(message) != null;
     }
 
     /** {@return the number of timers that are set} */
@@ -213,7 +229,7 @@ public final class Inspector {
         List<PartitionView> partitions = shown.get().partitions(type);
         Counters sum = partitions.stream().map(PartitionView::counters).reduce(Counters.NONE, Counters::plus);
         return new TypeView(type.name(), type.type().getName(), type.traits().stream().map(Class::getName).toList(),
-                type.handled().stream().map(codec -> codec.type().getName()).toList(),
+                type.handled().stream().map(codec -> codec.name()).toList(),
                 type.layout().fields().stream().map(field -> field.name() + ": " + field.kind()).toList(),
                 key == null ? null : key.name(), type.layout().stride(), sum, partitions);
     }

@@ -18,7 +18,7 @@ record PartitionCounters(Workers workers, TimeSource time) {
     }
 
     TypeView.Counters of(Mailbox mailbox) {
-        long messages = mailbox.messages();
+        long messages = mailbox.shownMessages();
         long bytes = mailbox.user().bytes() + mailbox.essential().bytes();
         Counters counters = mailbox.counters();
         return new TypeView.Counters(counters.instances(), messages, bytes, Duration.ofNanos(oldestAge(mailbox)),

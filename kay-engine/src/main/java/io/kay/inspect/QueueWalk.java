@@ -16,7 +16,7 @@ import io.kay.inspect.QueueView.TypeCount;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageTypes;
-import io.kay.turn.QueuedMessages;
+import io.kay.turn.run.QueuedMessages;
 
 /** Counts the queued messages and decodes the first ones. */
 final class QueueWalk implements MessageVisitor {
@@ -112,7 +112,7 @@ final class QueueWalk implements MessageVisitor {
     }
 
     private String name(Kind kind, short tag) {
-        return kind == Kind.OPERATION ? "" : types.of(tag).codec().type().getName();
+        return kind == Kind.OPERATION ? "" : types.of(tag).codec().name();
     }
 
     private List<TypeCount> counts() {

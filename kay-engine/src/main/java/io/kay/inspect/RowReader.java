@@ -21,7 +21,7 @@ import io.kay.store.InstanceStore;
 import io.kay.store.KeyedRows;
 import io.kay.store.SlotCursor;
 import io.kay.store.SlotScan;
-import io.kay.turn.Backlog;
+import io.kay.turn.run.Backlog;
 
 /**
  * Reads the instances of one actor type by slot or by rank, between turns, also while the system is panicked. Any thread.

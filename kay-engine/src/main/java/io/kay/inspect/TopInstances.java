@@ -18,7 +18,7 @@ import io.kay.scan.HeapSize;
 import io.kay.scan.RowSink;
 import io.kay.state.StateReader;
 import io.kay.state.Tails;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /**
  * Keeps the instances with the highest or lowest values of a field. Equal values are ordered as in a page of instances:

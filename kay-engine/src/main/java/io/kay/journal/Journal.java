@@ -23,10 +23,10 @@ import io.kay.JournalStatistics;
 import io.kay.JournalSync;
 import io.kay.KayException;
 import io.kay.SnapshotException;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Invariants;
 import io.kay.message.Moment;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /**
  * The journal of messages from outside, open for writing. Any thread, unless a method says otherwise.

@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.JournalException;
 import io.kay.JournalSync;
-import io.kay.file.Disk;
-import io.kay.file.LogFile;
-import io.kay.file.SnapshotDirectory;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.LogFile;
+import io.kay.storage.file.SnapshotDirectory;
 
 /**
  * The records in a directory's journal files that continue a snapshot, all of them checked. One thread at a time.

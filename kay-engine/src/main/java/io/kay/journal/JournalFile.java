@@ -18,10 +18,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.JournalSync;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.message.Block;
 import io.kay.message.Moment;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /**
  * A journal file open for writing, mapped into memory. Appended records survive the process at once, and the machine

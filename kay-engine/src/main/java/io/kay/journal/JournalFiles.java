@@ -15,9 +15,9 @@ import org.slf4j.LoggerFactory;
 import io.kay.JournalException;
 import io.kay.JournalSettings;
 import io.kay.SnapshotException;
-import io.kay.file.Disk;
-import io.kay.file.LogFile;
-import io.kay.file.SnapshotDirectory;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.LogFile;
+import io.kay.storage.file.SnapshotDirectory;
 
 /**
  * Creates the files of a journal in advance and removes old ones. Any thread.

@@ -10,8 +10,8 @@ import java.util.zip.CRC32C;
 
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
-import io.kay.file.FileFormat;
-import io.kay.file.LogFile;
+import io.kay.storage.file.FileFormat;
+import io.kay.storage.file.LogFile;
 
 /**
  * The bytes of a journal file, in the native byte order of the machine.

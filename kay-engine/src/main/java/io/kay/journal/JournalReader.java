@@ -18,8 +18,8 @@ import java.nio.file.StandardOpenOption;
 import io.kay.JournalException;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
-import io.kay.file.Disk;
-import io.kay.file.LogFile;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.LogFile;
 
 /** A journal file open for reading. One thread at a time. */
 final class JournalReader implements AutoCloseable {

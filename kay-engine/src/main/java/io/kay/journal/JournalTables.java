@@ -29,7 +29,7 @@ public record JournalTables(int domain, SortedMap<Integer, String> types, List<M
     public static final int TIMED = 3;
     /**
      * The version that is written. A tick may end with a grace period, which a reader of {@link #TIMED} would pass over.
-     * The number between them is {@link io.kay.file.LogFile#WITH_COMMITS}.
+     * The number between them is {@link io.kay.storage.file.LogFile#WITH_COMMITS}.
      */
     public static final int VERSION = 5;
 

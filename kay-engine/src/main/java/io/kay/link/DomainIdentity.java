@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.Set;
 
 import io.kay.api.Internal;
-import io.kay.file.FileChecksum;
 
 /**
  * What makes a system one domain of a cluster.

@@ -41,7 +41,7 @@ public final class PeerMessages {
         for (short tag = 0; tag < tags.length; tag++) {
             tags[tag] = tag;
         }
-        return new PeerMessages(tags, messages.all().stream().map(type -> type.codec().type().getName()).toList(),
+        return new PeerMessages(tags, messages.all().stream().map(type -> type.codec().name()).toList(),
                 Map.of());
     }
 

@@ -325,6 +325,11 @@ public final class Envelope {
         block.putLong(offset + RECIPIENT, recipient);
     }
 
+    /** Gives a message another tag. */
+    public static void tag(Block block, int offset, short tag) {
+        block.putShort(offset + TAG, tag);
+    }
+
     /** Sets the asker of a question or an answer. */
     public static void asker(Block block, int offset, int asker) {
         block.putInt(offset + (kind(block, offset) == ANSWER ? ANSWERED_ASKER : ASKER), asker);

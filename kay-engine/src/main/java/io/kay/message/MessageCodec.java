@@ -8,6 +8,8 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.StoredName;
+
 /**
  * Writes one record class into blocks and reads it back. Generated, stateless, usable by any thread.
  *
@@ -24,6 +26,7 @@ public abstract class MessageCodec<M> {
     }
 
     private final Class<M> type;
+    private final String name;
     private final Kind kind;
     private final boolean essential;
     private final int size;
@@ -42,12 +45,18 @@ public abstract class MessageCodec<M> {
         this.essential = essential;
         this.size = size;
         this.schema = schema;
-        this.nameHash = AnswerHandles.hash(type.getName());
+        this.name = StoredName.of(type);
+        this.nameHash = AnswerHandles.hash(name);
     }
 
     /** The record class. */
     public final Class<M> type() {
         return type;
+    }
+
+    /** The name of its class in files, between machines and for operators. */
+    public final String name() {
+        return name;
     }
 
     /** The role of the record for the actor that handles it. */

@@ -53,7 +53,7 @@ public record MessageType(short tag, MessageCodec<?> codec, boolean essential, i
 
     private int checked(String what, int bound) {
         if (bound > MAX_BYTES) {
-            throw new MessageTooLargeException(what + codec.type().getName() + " takes up to "
+            throw new MessageTooLargeException(what + codec.name() + " takes up to "
                     + (bound >= Block.BOUNDLESS ? "2 GiB or more" : bound + " bytes") + "; at most " + MAX_BYTES
                     + " (64 MiB) are possible: send it in parts, or store the data elsewhere and send its location");
         }

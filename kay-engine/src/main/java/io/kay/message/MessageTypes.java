@@ -42,7 +42,7 @@ public final class MessageTypes {
         codecs.forEach(codec -> distinct.put(codec.type(), codec));
         List<MessageCodec<?>> sorted = distinct.values()
                 .stream()
-                .sorted(Comparator.comparing(codec -> codec.type().getName()))
+                .sorted(Comparator.comparing(codec -> codec.name()))
                 .toList();
         if (sorted.size() > Short.MAX_VALUE) {
             throw new IllegalArgumentException(

@@ -67,4 +67,9 @@ public abstract class QuestionCodec<Q, R> extends MessageCodec<Q> {
         }
         return from + answerSize;
     }
+
+    /** Whether the answer is {@code Void}. The engine carries it as {@code true}, and {@link #readAnswer} returns null. */
+    public boolean answersNothing() {
+        return false;
+    }
 }

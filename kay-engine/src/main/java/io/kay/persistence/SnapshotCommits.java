@@ -2,8 +2,8 @@ package io.kay.persistence;
 
 import java.util.function.Consumer;
 
-import io.kay.commit.run.Committer;
-import io.kay.snapshot.SnapshotWriter;
+import io.kay.storage.commit.Committer;
+import io.kay.storage.snapshot.SnapshotWriter;
 
 /**
  * What the commit log does at each step of a snapshot, whose cut is then a commit too. The default methods are for a

@@ -3,9 +3,9 @@ package io.kay.persistence;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
-import io.kay.commit.run.Committer;
-import io.kay.file.Disk;
 import io.kay.guard.UserCode;
+import io.kay.storage.commit.Committer;
+import io.kay.storage.file.Disk;
 
 /** The threads that take the snapshots of a system. */
 public interface SnapshotExecution {

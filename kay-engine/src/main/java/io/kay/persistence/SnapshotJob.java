@@ -18,18 +18,18 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
-import io.kay.image.AtCut;
-import io.kay.image.Cut;
-import io.kay.image.EngineImage;
-import io.kay.image.ImageWriter;
 import io.kay.inbox.BlockPool;
-import io.kay.snapshot.Manifest;
-import io.kay.snapshot.SnapshotWriter;
+import io.kay.storage.image.AtCut;
+import io.kay.storage.image.Cut;
+import io.kay.storage.image.EngineImage;
+import io.kay.storage.image.ImageWriter;
+import io.kay.storage.snapshot.Manifest;
+import io.kay.storage.snapshot.SnapshotWriter;
 import io.kay.store.ChunkPart;
 import io.kay.store.ChunkSink;
 import io.kay.store.ChunkStorage;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /**
  * One snapshot, from the cut to the last byte. Partition owners copy their chunks between turns, or just before they

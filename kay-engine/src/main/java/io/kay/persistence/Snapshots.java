@@ -28,26 +28,26 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.api.Internal;
 import io.kay.commit.CommitPart;
-import io.kay.commit.run.Committer;
-import io.kay.directory.CopyRetention;
-import io.kay.directory.Persistence;
-import io.kay.file.Rollback;
-import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Interrupts;
-import io.kay.image.AtCut;
-import io.kay.image.Cut;
-import io.kay.image.ImageWriter;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
-import io.kay.snapshot.SnapshotReader;
-import io.kay.snapshot.SnapshotWriter;
-import io.kay.snapshot.SpareFiles;
+import io.kay.storage.commit.Committer;
+import io.kay.storage.file.Rollback;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.image.AtCut;
+import io.kay.storage.image.Cut;
+import io.kay.storage.image.ImageWriter;
+import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.storage.snapshot.SnapshotWriter;
+import io.kay.storage.snapshot.SpareFiles;
+import io.kay.storage.start.CopyRetention;
+import io.kay.storage.start.Persistence;
 import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
-import io.kay.turn.Partitions;
+import io.kay.turn.run.Partitions;
 
 /** Takes the snapshots of one system, one after another, and reports their outcome. Any thread. */
 public final class Snapshots {

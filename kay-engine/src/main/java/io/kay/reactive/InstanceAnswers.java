@@ -1,5 +1,7 @@
 package io.kay.reactive;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -113,8 +115,10 @@ record InstanceAnswers<A, R>(ActorSystem system, Id<A> to, Question<? super A, R
                 fail(e);
                 return;
             }
+            // A question for Void is answered with null, which a stream must not carry.
+            List<R> values = answers.answers().stream().filter(Objects::nonNull).toList();
             Throwable thrown = UserCode.attempt(() -> {
-                for (R answer : answers.answers()) {
+                for (R answer : values) {
                     if (over) {
                         return;
                     }
@@ -126,7 +130,7 @@ record InstanceAnswers<A, R>(ActorSystem system, Id<A> to, Question<? super A, R
                 UserCode.report("Subscriber.onNext", subscriber, thrown);
                 return;
             }
-            requested.accumulateAndGet(answers.answers().size(),
+            requested.accumulateAndGet(values.size(),
                     (now, emitted) -> now == Long.MAX_VALUE ? now : now - emitted);
             cursor = answers.next();
             leftOut += answers.leftOut();

@@ -27,6 +27,7 @@ import io.kay.IdMap;
 import io.kay.LongMap;
 import io.kay.RecordList;
 import io.kay.TextMap;
+import io.kay.guard.ActorClasses;
 import io.kay.guard.HiddenComponents;
 import io.kay.guard.UserCode;
 import io.kay.hidden.Hidden;
@@ -51,6 +52,15 @@ public final class HiddenFields {
             try {
                 Map<String, HiddenFields> fields = new HashMap<>();
                 addAccessors(type, Map.of(), fields);
+                Class<?> generated = ActorClasses.withAccessors(type);
+                if (generated != type) {
+                    addAccessors(generated, Map.of(), fields);
+                    // A superclass may have hidden a field since this class was compiled.
+                    ActorClasses.fields(type)
+                            .stream()
+                            .filter(field -> field.isAnnotationPresent(Hidden.class))
+                            .forEach(field -> fields.put(field.getName(), WHOLE));
+                }
                 return ofParts(fields);
             } catch (LinkageError | TypeNotPresentException e) {
                 return withoutReflection(type, e);

@@ -5,6 +5,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,8 +45,21 @@ public final class HiddenValues {
     /** The text of a refusal without the hidden components of its record. */
     public static String textOf(RefusedException refusal) {
         HiddenValues values = new HiddenValues();
-        values.addRecord(refusal.reason());
-        return values.blank(String.valueOf(refusal.getMessage()));
+        Record reason = refusal.reason();
+        String text = String.valueOf(refusal.getMessage());
+        if (reason != null && text.startsWith(reason.getClass().getSimpleName() + "[") && text.endsWith("]")) {
+            return titleOf(reason); // the record has no text of its own
+        }
+        values.addRecord(reason);
+        return values.blank(text);
+    }
+
+    /** The name of a record's class as words, such as {@code Not your vip order}. */
+    public static String titleOf(Record reason) {
+        String words = reason.getClass()
+                .getSimpleName()
+                .replaceAll("(?<=[\\p{Ll}\\d])(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})", " ");
+        return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1).toLowerCase(Locale.ROOT);
     }
 
     /** An exception for a log or a trace: itself, or a stand-in if it or one of its causes quotes a hidden value. */

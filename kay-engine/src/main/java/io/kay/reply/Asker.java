@@ -35,9 +35,9 @@ public interface Asker {
     /** Whether only essential messages are handled. */
     boolean isPaused();
 
-    /** The function that makes a message from a reply threw: as if a handler of the asking instance had thrown. */
-    void panicked(Throwable thrown, long instance, String reply);
+    /** The function of a reply's {@code thenSend} has thrown. Returns whether its {@code orElseSend} is to get the exception. */
+    boolean thenSendThrew(Throwable thrown, long instance, String reply);
 
-    /** The function given to {@code thenSend} threw, in a type with the policy undo. Nothing is paused. */
-    void failed(Throwable thrown, long instance, String reply);
+    /** The function of a reply's {@code orElseSend} has thrown. */
+    void orElseSendThrew(Throwable thrown, long instance, String reply);
 }

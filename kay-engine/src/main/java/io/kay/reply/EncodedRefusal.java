@@ -71,7 +71,7 @@ public final class EncodedRefusal {
 
     private static byte[] typed(String text, Record reason) {
         MessageCodec<Object> codec = RefusalCodecs.of(reason.getClass());
-        String name = codec.type().getName();
+        String name = codec.name();
         int bound = codec.bound(reason);
         if (bound > MAX_BYTES) {
             throw new MessageTooLargeException(name + " takes up to " + bound + " bytes, and a refusal at most "

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.InboxFullException;
 import io.kay.KayException;
 import io.kay.Panic;
 import io.kay.PanicScope;
@@ -46,6 +47,17 @@ public final class FailureSummary {
                 new Id<>(instance), message, new LinkedHashMap<>(), new LinkedHashMap<>(), cause, 0, 0, ""));
     }
 
+    /** What an asker gets for a failure. A call that was {@link Throttled} is nobody's fault, and can be repeated later. */
+    public static KayException forAsker(HandlerFailedException failure) {
+        return !failure.mayTakeEffect() && classOfCause(failure.panic()).equals(Throttled.class.getName())
+                ? new InboxFullException(String.valueOf(failure.getMessage()))
+                : failure;
+    }
+
+    private static String classOfCause(Panic where) {
+        return where.cause() instanceof ClassOfCause known ? known.name : where.cause().getClass().getName();
+    }
+
     /** The first byte of the answer that brings a failure. */
     public static byte outcome(HandlerFailedException failure) {
         return failure.mayTakeEffect() ? Envelope.UNKNOWN : Envelope.REFUSED;
@@ -55,7 +67,7 @@ public final class FailureSummary {
     public static byte[] of(HandlerFailedException failure) {
         Panic where = failure.panic();
         String[] texts = {String.valueOf(failure.getMessage()), where.type(), where.subject(),
-                where.cause() instanceof ClassOfCause named ? named.name : where.cause().getClass().getName()};
+                classOfCause(where)};
         byte[] bytes = new byte[3 * Long.BYTES + 1 + Block.stringBound(FOR_OLDER_BUILDS)
                 + Arrays.stream(texts).mapToInt(Block::stringBound).sum()];
         Block block = EncodedMessage.open(bytes);

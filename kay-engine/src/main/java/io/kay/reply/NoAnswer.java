@@ -6,6 +6,7 @@ import io.kay.KayException;
 import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
 import io.kay.UnknownMessageException;
+import io.kay.failure.HandlerFailedException;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.panic.PanicSummary;
@@ -33,9 +34,9 @@ public final class NoAnswer {
         int outcome = offset + Envelope.size(Envelope.ANSWER);
         byte[] description = new byte[offset + Envelope.length(block, offset) - outcome - 1];
         block.copyTo(outcome + 1, description, 0, description.length);
-        KayException failure = FailureSummary.read(description);
+        HandlerFailedException failure = FailureSummary.read(description);
         if (failure != null) {
-            return failure;
+            return FailureSummary.forAsker(failure);
         }
         return switch (block.getByte(outcome)) {
             case Envelope.PANICKED -> PanicSummary.read(Id.domain(askedOf), description);

@@ -269,25 +269,18 @@ public final class PendingReplies {
             reply.trace = null;
         }
         try {
-            if (failure == null && mailbox.type().undoes()) {
-                reply.succeedOrFail(value, partition.world());
-            } else if (failure == null) {
+            if (failure == null) {
                 reply.succeed(value, partition.world());
             } else {
                 reply.fail(failure, partition.world());
             }
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
-            panic(reply, thrown);
+            partition.orElseSendThrew(thrown, reply.asker(), "reply to " + reply.what());
         } finally {
             if (scope != null) {
                 scope.close(null);
             }
         }
-    }
-
-    /** The function that makes the message threw: treated as if a handler of the asking instance had thrown. */
-    private void panic(PendingReply<Object> reply, Throwable thrown) {
-        partition.panicked(thrown, reply.asker(), "reply to " + reply.what());
     }
 
     /** Fails expired replies. */

@@ -13,6 +13,7 @@ import io.kay.KeyAddress;
 import io.kay.Message;
 import io.kay.Reply;
 import io.kay.World;
+import io.kay.guard.StoredName;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.message.Envelope;
@@ -101,7 +102,7 @@ public final class PendingReply<R> implements Reply<R> {
 
     /** As {@link #what}, with the full name of the class. */
     public String subject() {
-        return question == null ? what() : question.getName();
+        return question == null ? what() : StoredName.of(question);
     }
 
     /** The class of the question of a reply that an answer completes. */
@@ -234,23 +235,17 @@ public final class PendingReply<R> implements Reply<R> {
     /** Sends the message for the value. This object may then be reused for another reply. */
     void succeed(@Nullable R value, World world) {
         Function<? super R, ?> function = onValue;
-        forget();
-        if (function != null && valueKey != null) { // apart, as this message becomes an object
-            sendByKey(valueKey, message(function, value), world);
-        } else if (function != null) {
-            send(valueRecipient, message(function, value), world);
-        }
-    }
-
-    /** As {@link #succeed}. If the function throws, the reply fails with what it threw. */
-    void succeedOrFail(@Nullable R value, World world) {
         Function<? super Throwable, ?> otherwise = onFailure;
+        forget();
         try {
-            succeed(value, world);
+            if (function != null && valueKey != null) { // apart, as this message becomes an object
+                sendByKey(valueKey, message(function, value), world);
+            } else if (function != null) {
+                send(valueRecipient, message(function, value), world);
+            }
         } catch (Throwable thrown) { // any of them: JVM errors are failures too
-            partition.failed(thrown, asker, "reply to " + what());
-            onFailure = otherwise;
-            if (otherwise != null) {
+            if (partition.thenSendThrew(thrown, asker, "reply to " + what()) && otherwise != null) {
+                onFailure = otherwise;
                 fail(thrown, world);
             }
         }

@@ -34,6 +34,12 @@ public final class BirthPair {
                         next + Envelope.length(block, next));
     }
 
+    /** Whether a pair begins at an offset, and its follower is a question. */
+    public static boolean isAsked(Block block, int offset) {
+        return isAt(block, offset)
+                && Envelope.kind(block, offset + Envelope.length(block, offset)) == Envelope.QUESTION;
+    }
+
     /** The bytes of the message at an offset, and of its follower if it has one. */
     public static int span(Block block, int offset) {
         int length = Envelope.length(block, offset);

@@ -209,7 +209,7 @@ public final class EncodedMessage {
     }
 
     private static String unreadable(MessageType type) {
-        return "an unreadable " + type.codec().type().getName();
+        return "an unreadable " + type.codec().name();
     }
 
     /** The message with its envelope, laid out as in a block. */

@@ -26,7 +26,7 @@ public final class HandlerLists {
         for (ActorTypeDefinition<?> type : types) {
             entries.put(PREFIX + type.name(), type.handled()
                     .stream()
-                    .map(codec -> codec.type().getName())
+                    .map(codec -> codec.name())
                     .sorted()
                     .collect(Collectors.joining(" ", " ", " ")));
         }

@@ -34,6 +34,8 @@ public final class Mailbox {
     private final AtomicLong oldest = new AtomicLong();
     /** Messages deferred by panics. Set by the owner; opaque, as a thread waiting for idleness polls it repeatedly. */
     private final AtomicLong deferred = new AtomicLong();
+    /** Volatile: written by the owner, read by the inspector. */
+    private volatile long deferredBirths;
 
     Mailbox(RegisteredType<?> type, int index, int lane, PendingOutboxes pending, Scheduler scheduler,
             TimeSource time) {
@@ -165,9 +167,17 @@ public final class Mailbox {
      * @param since when the oldest message was written, 0 if there is none
      * @param deferredMessages how many messages wait for a panic to be resolved
      */
-    public void left(long since, long deferredMessages) {
+    public void left(long since, long deferredMessages, long pairedBirths) {
         oldest.setOpaque(since);
         deferred.setOpaque(deferredMessages);
+        if (deferredBirths != pairedBirths) {
+            deferredBirths = pairedBirths;
+        }
+    }
+
+    /** As {@link #messages}, but a message to a paused instance and the birth that was sent with it count as one. */
+    public long shownMessages() {
+        return Math.max(0, messages() - deferredBirths);
     }
 
     /** Sets the partition to idle; after this, another worker may own it. Pairs with {@link #isToBeRun}. */

@@ -8,7 +8,7 @@ import io.kay.Answer;
 import io.kay.message.LateAnswer;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
-import io.kay.schema.HandleFinder;
+import io.kay.message.schema.HandleFinder;
 
 /** Knows which messages of a system carry answer handles, and finds them. Immutable; any thread. */
 public final class MessageHandles {

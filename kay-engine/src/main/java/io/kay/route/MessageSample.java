@@ -19,7 +19,7 @@ public record MessageSample(String type, @Nullable EncodedMessage copy) {
     /** The message whose envelope starts at an offset. */
     public static MessageSample at(MessageType type, Block block, int offset) {
         boolean kept = Envelope.isFromUser(Envelope.kind(block, offset)) && Envelope.length(block, offset) <= MAX_BYTES;
-        return new MessageSample(type.codec().type().getName(), kept ? EncodedMessage.at(type, block, offset) : null);
+        return new MessageSample(type.codec().name(), kept ? EncodedMessage.at(type, block, offset) : null);
     }
 
     /** The record, or a text if it is unreadable; null if it is not kept. Also after the system has stopped. */

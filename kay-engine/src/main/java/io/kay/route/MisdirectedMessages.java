@@ -1,12 +1,8 @@
 package io.kay.route;
 
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 import org.slf4j.Logger;
@@ -15,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
-import io.kay.lifecycle.TimeSource;
+import io.kay.lifecycle.LogLimit;
 import io.kay.message.MessageType;
 
 /**
@@ -25,7 +21,7 @@ import io.kay.message.MessageType;
 public final class MisdirectedMessages {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetter.class);
-    private static final long PAUSE_NANOS = 10_000_000_000L;
+    private static final LogLimit.Rule MISDIRECTED = new LogLimit.Rule(1, Duration.ofSeconds(10), LOG::warn);
 
     /** What is wrong with an address. Warnings are limited for each reason separately. */
     private enum Reason {
@@ -37,26 +33,24 @@ public final class MisdirectedMessages {
         BUILD("comes from another build; this one does not know it, or has another version of it");
 
         private final String text;
+        private final String summary;
 
         Reason(String text) {
             this.text = text;
+            this.summary = "{} more dead letters were like the one that " + text.replace(": ", "");
         }
     }
 
     private final Registry registry;
     private final DeadLetters deadLetters;
-    private final TimeSource time;
+    private final LogLimit logLimit;
     private final MessageHandles handles;
-    private final Map<Reason, Warnings> warnings = new EnumMap<>(Reason.class);
 
-    public MisdirectedMessages(Registry registry, DeadLetters deadLetters, TimeSource time) {
+    public MisdirectedMessages(Registry registry, DeadLetters deadLetters, LogLimit logLimit) {
         this.registry = registry;
         this.deadLetters = deadLetters;
-        this.time = time;
+        this.logLimit = logLimit;
         this.handles = new MessageHandles(registry.messages());
-        for (Reason reason : Reason.values()) {
-            warnings.put(reason, new Warnings());
-        }
     }
 
     /** Finds the handles that a dead letter takes with it. */
@@ -64,27 +58,9 @@ public final class MisdirectedMessages {
         return handles;
     }
 
-    /** Limits the warnings for one reason. */
-    private static final class Warnings {
-
-        /** When the last warning was written, 0 for never. Read plainly, as it orders nothing else. */
-        private final AtomicLong last = new AtomicLong();
-        private final LongAdder suppressed = new LongAdder();
-
-        /** Whether a warning may be written now. */
-        boolean isDue(long now) {
-            long before = last.getPlain();
-            if ((before != 0 && now - before < PAUSE_NANOS) || !last.compareAndSet(before, now == 0 ? 1 : now)) {
-                suppressed.increment();
-                return false;
-            }
-            return true;
-        }
-    }
-
     /** A message to an address that does not belong to this system, or of which no actor type understands it. */
     public void unrouted(long to, MessageType type, Supplier<?> message) {
-        count(to, type.codec().type().getName(), message);
+        count(to, type.codec().name(), message);
         warn(to, type);
         Object carrier = handles.mayBeIn(type.tag()) ? message.get() : null;
         if (carrier != null && carrier.getClass() == type.codec().type()) { // else its constructor has rejected it
@@ -94,7 +70,7 @@ public final class MisdirectedMessages {
 
     /** A message to several actor types, of which this one does not understand it. */
     void unrouted(RegisteredType<?> recipient, long to, MessageType type, Supplier<?> message) {
-        count(recipient, to, type.codec().type().getName(), message);
+        count(recipient, to, type.codec().name(), message);
         warn(to, type);
     }
 
@@ -124,7 +100,7 @@ public final class MisdirectedMessages {
     /** A question to such an address. Returns the reason why it has no answer. */
     public NoSuchInstanceException refuse(long to, MessageType type, Object question) {
         registry.calls().whenKept(() -> {
-            count(to, type.codec().type().getName(), () -> question);
+            count(to, type.codec().name(), () -> question);
             warn(to, type);
         });
         return new NoSuchInstanceException("No instance answers " + name(type) + ": " + why(to, type));
@@ -175,9 +151,6 @@ public final class MisdirectedMessages {
     }
 
     private void warn(Reason reason, Supplier<String> text) {
-        Warnings limit = Objects.requireNonNull(warnings.get(reason));
-        if (limit.isDue(time.nanoTime())) {
-            LOG.warn("{}; {} more since the last warning of this kind", text.get(), limit.suppressed.sumThenReset());
-        }
+        logLimit.write(MISDIRECTED, reason.summary, () -> LOG.warn("{}", text.get()));
     }
 }

@@ -481,7 +481,7 @@ public final class Registry {
     public RegisteredType<?> spawned(MessageType spawning) {
         RegisteredType<?> type = spawned[spawning.tag()];
         if (type == null) {
-            throw new IllegalArgumentException(spawning.codec().type().getName() + " spawns no actor type");
+            throw new IllegalArgumentException(spawning.codec().name() + " spawns no actor type");
         }
         return type;
     }

@@ -3,6 +3,7 @@ package io.kay.route;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.inbox.BlockPool;
+import io.kay.lifecycle.LogLimit;
 import io.kay.sample.Sampling;
 
 /**
@@ -15,6 +16,7 @@ import io.kay.sample.Sampling;
  * @param sampling gets samples while somebody looks
  * @param tracing null unless contexts travel with messages
  * @param refusals converts the records of remembered refusals
+ * @param logLimit bounds the log lines of the whole system about failures
  */
 public record Routing(Registry registry, BlockPool blocks, Operations operations, MisdirectedMessages unrouted,
-        Sampling sampling, @Nullable Tracing tracing, PayloadConverter refusals) {}
+        Sampling sampling, @Nullable Tracing tracing, PayloadConverter refusals, LogLimit logLimit) {}

@@ -1,6 +1,6 @@
 package io.kay.scan;
 
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /** Takes the matches that one reader of a {@link Pass} finds. One thread at a time. */
 abstract class BatchSink {

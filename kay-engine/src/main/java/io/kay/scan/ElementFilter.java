@@ -19,6 +19,8 @@ final class ElementFilter extends Filter {
 
     private final FieldPath field;
     private final StateField stored;
+    /** Whether the compared key or value is nothing but a text without a bound. */
+    private final boolean wholeText;
     private final Filter comparison;
     /** Finds the only entry that counts; null if all do. */
     private final @Nullable Filter hasKey;
@@ -28,6 +30,7 @@ final class ElementFilter extends Filter {
     ElementFilter(FieldPath field, Filter comparison, @Nullable Filter hasKey) {
         this.field = field;
         this.stored = field.stored();
+        this.wholeText = field.kind() == FieldKind.STRING && !TextView.isComponent(field);
         this.comparison = comparison;
         this.hasKey = hasKey;
     }
@@ -95,7 +98,7 @@ final class ElementFilter extends Filter {
     }
 
     private long part(long element) {
-        return part(element, field.part() == FieldPath.Part.KEYS, field.kind() == FieldKind.STRING);
+        return part(element, field.part() == FieldPath.Part.KEYS, wholeText);
     }
 
     /** Where the key or value of an element begins. A text without a bound needs the header of its entry. */

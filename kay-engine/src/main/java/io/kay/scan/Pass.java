@@ -21,7 +21,7 @@ import io.kay.route.Operation;
 import io.kay.route.RegisteredType;
 import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /**
  * Runs a plan over the partitions of this domain.

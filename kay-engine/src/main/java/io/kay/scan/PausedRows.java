@@ -14,7 +14,7 @@ import io.kay.state.RowAccess;
 import io.kay.state.StateBefore;
 import io.kay.state.StateLayout;
 import io.kay.store.InstanceStore;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /**
  * Shows a query the paused instances of a partition as they were before the handler that threw: the row itself may be

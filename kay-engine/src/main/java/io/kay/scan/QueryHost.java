@@ -22,7 +22,7 @@ import io.kay.reply.Results;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.timer.Timers;
-import io.kay.turn.Partitions;
+import io.kay.turn.run.Partitions;
 
 /** What queries use of their domain. It ends those that take too long, or outlive the system. Any thread. */
 public final class QueryHost {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.InspectionException;
 import io.kay.guard.UserCode;
+import io.kay.lifecycle.Pauses;
 import io.kay.reply.Joiner;
 import io.kay.route.RegisteredType;
 import io.kay.scan.HeapBudget.Lease;
@@ -20,8 +21,7 @@ import io.kay.scan.HeapBudget.Lease;
  */
 final class QueryRun<T> {
 
-    private static final long FIRST_PAUSE_MILLIS = 50;
-    private static final long LONGEST_PAUSE_MILLIS = 2000;
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(50), Duration.ofSeconds(2));
 
     /** What is attempted. One attempt at a time. */
     interface Work<T> {
@@ -46,7 +46,7 @@ final class QueryRun<T> {
     private volatile Attempt attempt;
     // An attempt begins after the one before it has failed, which orders the accesses.
     private Duration waited = Duration.ZERO;
-    private long pauseMillis = FIRST_PAUSE_MILLIS;
+    private int shortages;
 
     /**
      * Runs nothing yet.
@@ -128,8 +128,8 @@ final class QueryRun<T> {
             UserCode.whenDone(queued.granted, (_, _) -> host.callbacks.complete(turn, true));
         } else {
             // The pause is random, as two machines may each have a query that needs the heap of the other.
-            long millis = new SplittableRandom(host.time.nanoTime() + host.registry.domain()).nextLong(pauseMillis);
-            pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+            long millis = new SplittableRandom(host.time.nanoTime() + host.registry.domain())
+                    .nextLong(PAUSES.after(++shortages).toMillis());
             CompletableFuture<Boolean> turn = await(host.budget.open(), last.serial, shortage);
             host.timers.after(Duration.ofMillis(1 + millis), () -> host.callbacks.complete(turn, true));
         }

@@ -14,7 +14,7 @@ import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
 import io.kay.route.RegisteredType;
 import io.kay.store.InstanceStore;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /**
  * Runs a plan whose {@link Lookup} finds few rows, at a fraction of the cost of a {@link Pass}: all partitions read theirs

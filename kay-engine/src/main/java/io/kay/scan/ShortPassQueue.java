@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.kay.route.Operation;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /**
  * The {@linkplain ShortPass short passes} that wait for one partition. A partition runs one task of queries in each turn,

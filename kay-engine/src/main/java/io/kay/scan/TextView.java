@@ -3,6 +3,7 @@ package io.kay.scan;
 import java.lang.foreign.MemorySegment;
 
 import io.kay.query.FieldPath;
+import io.kay.state.ElementTexts;
 import io.kay.state.FieldAccess;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -14,6 +15,7 @@ final class TextView {
     private final FieldPath field;
     private final StateLayout layout;
     private final boolean bounded;
+    private final boolean component;
 
     private MemorySegment memory = MemorySegment.NULL;
     private long start;
@@ -24,6 +26,12 @@ final class TextView {
         this.field = field;
         this.layout = layout;
         this.bounded = field.kind() == FieldKind.TEXT;
+        this.component = isComponent(field);
+    }
+
+    /** Whether the field is part of a record in a list or map. */
+    static boolean isComponent(FieldPath field) {
+        return field.part() == FieldPath.Part.VALUES && !field.stored().holdsPlainValues();
     }
 
     /** Moves to a row, an element, or the entry of a slotted page, and returns the length of the text. */
@@ -32,6 +40,9 @@ final class TextView {
         if (bounded) {
             open(chunk, row);
             length = chunk.get(RowAccess.INT, row + layout.distance(field.value().offset()));
+        } else if (component) {
+            open(chunk, ElementTexts.start(chunk, row, field.value().offset()));
+            decode(ElementTexts.size(chunk, row, field.value().offset()));
         } else if (field.isOfElements()) {
             boolean key = field.part() == FieldPath.Part.KEYS;
             open(chunk, FieldAccess.partStart(chunk, row, key));

@@ -30,11 +30,11 @@ public enum FieldKind {
     LONG_MAP(8),
     /** Records sorted by the bits of the {@code Id} stored before each. */
     ID_MAP(8),
-    /** Texts in a {@link SlottedPage}. */
+    /** Texts, or records with {@link ElementTexts}, in a {@link SlottedPage}. */
     TEXT_LIST(8),
     /** Values in a {@link SlottedPage}, sorted by a text; the field describes them. */
     TEXT_MAP(8),
-    /** Texts in a {@link SlottedPage}, sorted by a {@code long} or by the bits of an {@code Id}. */
+    /** Values as in a {@link #TEXT_LIST}, sorted by a {@code long} or by the bits of an {@code Id}. */
     LONG_TEXT_MAP(8), ID_TEXT_MAP(8),
     /** An unbounded {@code String}. */
     STRING(8),
@@ -59,6 +59,11 @@ public enum FieldKind {
     /** Whether values are stored in a tail, unless {@link StateField#hasTail} says otherwise. */
     public boolean hasTail() {
         return compareTo(INT_LIST) >= 0 && this != EXTERNAL;
+    }
+
+    /** The kind that this list or map would have if its elements had a fixed size. */
+    public FieldKind withFixedElements() {
+        return this == TEXT_LIST ? RECORD_LIST : this == LONG_TEXT_MAP ? LONG_MAP : this == ID_TEXT_MAP ? ID_MAP : this;
     }
 
     /** Whether the tail is a {@link SlottedPage}. */

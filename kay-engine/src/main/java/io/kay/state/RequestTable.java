@@ -22,7 +22,13 @@ import io.kay.Answer;
  * REQUEST  key: the request id  | question: int | schema: int | content: long | ticket: int | outcome |
  * WAITER   key: a ticket        | the handle of an asker: 2 longs |
  * SETTLED  key: a ticket        | outcome |
+ * FORM     key: its number      | as a request, with only the head of the outcome |
+ * short    | next in the bucket: int | 1 bit set, length: 7 bits, form: 24 bits | expiry: long | request id: 2 longs |
+ *          | lower half of the content: int | rest of the outcome |
  * </pre>
+ *
+ * <p>Most requests of an instance have the same class and the same kind of outcome. A form keeps these once for all its
+ * short entries, and expires with the last of them. Both kinds exist since snapshot format 6.
  *
  * <p>A request that is answered later has a ticket instead of an outcome. A ticket has one or more waiters, or is settled.
  * An outcome that says only that the answer has not come may be {@linkplain #replace replaced}.
@@ -67,6 +73,16 @@ public final class RequestTable {
     private static final byte REQUEST = 0;
     private static final byte WAITER = 1;
     private static final byte SETTLED = 2;
+    private static final byte FORM = 3;
+    private static final int SHORT_CONTENT = KIND;
+    private static final int SHORT_OUTCOME = SHORT_CONTENT + Integer.BYTES;
+    private static final int FORM_BITS = 24;
+    private static final int FORM_MASK = (1 << FORM_BITS) - 1;
+    private static final int MAX_SHORT_LENGTH = 127;
+    /** The first bytes of an outcome, which say what kind of answer follows. */
+    private static final int OUTCOME_HEAD = 9;
+    /** A form saves nothing in a table with fewer entries. */
+    private static final int FEW_ENTRIES = 3;
 
     /** Instead of the offset of an entry. */
     private static final int NONE = 0;
@@ -130,10 +146,9 @@ public final class RequestTable {
             return null;
         }
         Log log = log();
-        int ticket = log.getInt(at + TICKET);
+        int ticket = log.getInt(log.form(at) + TICKET);
         int outcome = ticket == NO_TICKET ? at : first(SETTLED, 0, ticket);
-        return new Known(new Request(request.high, request.low, log.getInt(at + BODY), log.getInt(at + SCHEMA),
-                log.getLong(at + CONTENT)), log.getLong(at + EXPIRY), ticket,
+        return new Known(log.request(at), log.getLong(at + EXPIRY), ticket,
                 outcome == NONE ? null : log.outcome(outcome));
     }
 
@@ -166,12 +181,35 @@ public final class RequestTable {
     /** Remembers a request. If it has a ticket, add a waiter first. */
     public void add(Request request, long expiry, int ticket, byte[] outcome) {
         int at = append(REQUEST, request.high, request.low, expiry, OUTCOME + outcome.length);
+        log().setRequest(at, request, ticket, outcome);
+    }
+
+    /** Remembers a request without a ticket in a short entry. Returns false, and adds nothing, if none suits it. */
+    public boolean addShort(Request request, long expiry, byte[] outcome) {
+        byte[] head = Arrays.copyOf(outcome, Math.min(outcome.length, OUTCOME_HEAD));
+        int length = SHORT_OUTCOME + outcome.length - head.length;
+        if (length > MAX_SHORT_LENGTH || entries() < FEW_ENTRIES) {
+            return false;
+        }
+        int number = (int) KeyFormat.mixed(31L * (31L * request.question + request.schema) + Arrays.hashCode(head))
+                & FORM_MASK;
+        Request shared = new Request(0, number, request.question, request.schema, 0);
+        int form = log().formNumbered(number);
+        if (form == NONE) {
+            form = append(FORM, 0, number, expiry, OUTCOME + head.length);
+            log().setRequest(form, shared, NO_TICKET, head);
+        } else if (!log().request(form).equals(shared) || !Arrays.equals(log().outcome(form), head)) {
+            return false; // another form has the same hash
+        } else if (log().getLong(form + EXPIRY) < expiry) {
+            tails.beforeWrite(chunk, row, field, 1, form + EXPIRY, Long.BYTES);
+            log().setLong(form + EXPIRY, expiry);
+        }
+        int at = append(REQUEST, request.high, request.low, expiry, length);
         Log log = log();
-        log.setInt(at + BODY, request.question);
-        log.setInt(at + SCHEMA, request.schema);
-        log.setLong(at + CONTENT, request.content);
-        log.setInt(at + TICKET, ticket);
-        log.setBytes(at + OUTCOME, outcome);
+        log.setInt(at + LENGTH, Integer.MIN_VALUE | (length << FORM_BITS) | number);
+        log.setInt(at + SHORT_CONTENT, (int) request.content);
+        log.setBytes(at + SHORT_OUTCOME, Arrays.copyOfRange(outcome, head.length, outcome.length));
+        return true;
     }
 
     /** Remembers an asker. */
@@ -219,6 +257,13 @@ public final class RequestTable {
         for (int from = other.nextLive(NONE); from != NONE; from = other.nextLive(from)) {
             Log source = other.log();
             tails.enter();
+            if (source.isShort(from)) {
+                long expiry = source.getLong(from + EXPIRY);
+                if (!addShort(source.request(from), expiry, source.outcome(from))) {
+                    add(source.request(from), expiry, NO_TICKET, source.outcome(from));
+                }
+                continue;
+            }
             int at = append(source.kind(from), source.getLong(from + HIGH), source.getLong(from + LOW),
                     source.getLong(from + EXPIRY), source.length(from));
             Log log = log();
@@ -246,12 +291,12 @@ public final class RequestTable {
     public void count(Map<Integer, Long> counts) {
         for (int at = nextLive(NONE); at != NONE; at = nextLive(at)) {
             if (log().kind(at) == REQUEST) {
-                counts.merge(log().getInt(at + BODY), 1L, Long::sum);
+                counts.merge(log().request(at).question, 1L, Long::sum);
             }
         }
     }
 
-    /** The next entry that has not expired, in the order in which they were added. Begins and ends with {@link #NONE}. */
+    /** The next entry that is neither expired nor a form, in the order in which they were added. Begins and ends with {@link #NONE}. */
     private int nextLive(int entry) {
         int end = bytes();
         if (end == 0) {
@@ -259,7 +304,7 @@ public final class RequestTable {
         }
         Log log = log();
         int at = entry == NONE ? log.start() : entry + log.length(entry);
-        while (at < end && log.getLong(at + EXPIRY) <= now) {
+        while (at < end && (log.getLong(at + EXPIRY) <= now || log.kind(at) == FORM)) {
             at += log.length(at);
         }
         return at < end ? at : NONE;
@@ -333,12 +378,18 @@ public final class RequestTable {
             tails.rewrite(chunk, row, field, 0);
             return NOTHING_LEFT;
         }
-        int size = HEADER + live * Integer.BYTES + liveBytes;
-        tails.rewrite(chunk, row, field, Math.max(end, size)); // first: if there is no memory, nothing has changed
+        int buckets = live;
+        try {
+            tails.rewrite(chunk, row, field, Math.max(end, HEADER + buckets * Integer.BYTES + liveBytes));
+        } catch (OutOfMemoryError _) { // in a full memory, requests must still be found and forgotten
+            buckets = (end - HEADER - liveBytes) / Integer.BYTES;
+            tails.rewrite(chunk, row, field, end);
+        }
+        int size = HEADER + buckets * Integer.BYTES + liveBytes;
         log = log();
         log.dropExpired(end, now);
         log.move(log.start(), size - liveBytes, liveBytes);
-        log.index(live, size);
+        log.index(buckets, size);
         tails.rewrite(chunk, row, field, size);
         return earliest + (latest - earliest) / 4;
     }
@@ -352,17 +403,12 @@ public final class RequestTable {
         byte[] result = content.clone();
         int end = old.start();
         for (int at = old.start(); at < content.length; at += old.length(at)) {
-            byte[] before = old.kind(at) == WAITER ? new byte[0] : old.outcome(at);
-            byte[] outcome = before.length == 0 ? before : conversion.apply(before);
-            int head = old.length(at) - before.length;
-            int length = head + outcome.length;
-            if (end + length > result.length) {
-                result = Arrays.copyOf(result, end + end / 2 + length);
+            byte[] entry = old.converted(at, conversion);
+            if (end + entry.length > result.length) {
+                result = Arrays.copyOf(result, end + end / 2 + entry.length);
             }
-            System.arraycopy(content, at, result, end, head);
-            System.arraycopy(outcome, 0, result, end + head, outcome.length);
-            MemorySegment.ofArray(result).set(RowAccess.INT, (long) end + LENGTH, length);
-            end += length;
+            System.arraycopy(entry, 0, result, end, entry.length);
+            end += entry.length;
         }
         new Log(MemorySegment.ofArray(result), 0).index(old.getInt(BUCKETS), end);
         return Arrays.copyOf(result, end);
@@ -382,19 +428,82 @@ public final class RequestTable {
             return HEADER + getInt(BUCKETS) * Integer.BYTES;
         }
 
+        boolean isShort(int entry) {
+            return getInt(entry + LENGTH) < 0;
+        }
+
         int length(int entry) {
-            return getInt(entry + LENGTH);
+            int word = getInt(entry + LENGTH);
+            return word < 0 ? (word >>> FORM_BITS) & MAX_SHORT_LENGTH : word;
         }
 
         byte kind(int entry) {
-            return bytes.get(RowAccess.BYTE, base + entry + KIND);
+            return isShort(entry) ? REQUEST : bytes.get(RowAccess.BYTE, base + entry + KIND);
+        }
+
+        /** The form of a short entry; for another entry, that one itself. */
+        int form(int entry) {
+            return isShort(entry) ? formNumbered(getInt(entry + LENGTH) & FORM_MASK) : entry;
+        }
+
+        /** Also finds a form that has expired, so a table never has two with one number. */
+        int formNumbered(int number) {
+            int at = getInt(bucket(FORM, 0, number));
+            while (at != NONE && !(kind(at) == FORM && getLong(at + LOW) == number)) {
+                at = getInt(at + NEXT);
+            }
+            return at;
+        }
+
+        Request request(int entry) {
+            int form = form(entry);
+            return new Request(getLong(entry + HIGH), getLong(entry + LOW), getInt(form + BODY), getInt(form + SCHEMA),
+                    isShort(entry) ? getInt(entry + SHORT_CONTENT) : getLong(entry + CONTENT));
+        }
+
+        void setRequest(int entry, Request request, int ticket, byte[] outcome) {
+            setInt(entry + BODY, request.question);
+            setInt(entry + SCHEMA, request.schema);
+            setLong(entry + CONTENT, request.content);
+            setInt(entry + TICKET, ticket);
+            setBytes(entry + OUTCOME, outcome);
         }
 
         byte[] outcome(int entry) {
-            int head = kind(entry) == REQUEST ? OUTCOME : BODY;
-            byte[] outcome = new byte[length(entry) - head];
-            MemorySegment.copy(bytes, RowAccess.BYTE, base + entry + head, outcome, 0, outcome.length);
+            if (!isShort(entry)) {
+                return rest(entry, kind(entry) == SETTLED ? BODY : OUTCOME);
+            }
+            byte[] head = outcome(form(entry));
+            byte[] rest = rest(entry, SHORT_OUTCOME);
+            byte[] outcome = Arrays.copyOf(head, head.length + rest.length);
+            System.arraycopy(rest, 0, outcome, head.length, rest.length);
             return outcome;
+        }
+
+        private byte[] rest(int entry, int from) {
+            byte[] rest = new byte[length(entry) - from];
+            MemorySegment.copy(bytes, RowAccess.BYTE, base + entry + from, rest, 0, rest.length);
+            return rest;
+        }
+
+        /** The bytes of an entry with its outcome replaced. A short entry whose outcome changes becomes a full one. */
+        byte[] converted(int entry, Function<byte[], byte[]> conversion) {
+            byte kind = kind(entry);
+            byte[] before = kind == WAITER || kind == FORM ? new byte[0] : outcome(entry);
+            byte[] outcome = before.length == 0 ? before : conversion.apply(before);
+            if (Arrays.equals(before, outcome)) {
+                return rest(entry, 0);
+            }
+            byte[] changed = Arrays.copyOf(rest(entry, 0), (kind == SETTLED ? BODY : OUTCOME) + outcome.length);
+            changed[KIND] = kind;
+            Log alone = new Log(MemorySegment.ofArray(changed), 0);
+            alone.setInt(LENGTH, changed.length);
+            if (kind == SETTLED) {
+                alone.setBytes(BODY, outcome);
+            } else {
+                alone.setRequest(0, request(entry), getInt(form(entry) + TICKET), outcome);
+            }
+            return changed;
         }
 
         Waiter waiter(int entry) {

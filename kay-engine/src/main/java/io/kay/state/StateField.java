@@ -105,6 +105,11 @@ public record StateField(String name, FieldKind kind, int offset, int size, List
         return holdsPlainValues() && element.get(0).kind == FieldKind.STRING;
     }
 
+    /** Whether its elements are records with {@link ElementTexts}. */
+    public boolean holdsRecordsWithTexts() {
+        return !holdsPlainValues() && !element.stream().filter(StateField::hasTail).toList().isEmpty();
+    }
+
     /** Whether the engine keeps the value for itself. It is saved and migrated like others, but not shown. */
     public boolean isHidden() {
         return name.charAt(0) == '#';

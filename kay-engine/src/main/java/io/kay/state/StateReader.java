@@ -216,7 +216,7 @@ public final class StateReader {
     /** A map with text keys is a sorted map, which tells it from a record. */
     private static Object entries(StateField field, List<SlottedPage.Entry> entries) {
         if (field.kind() == FieldKind.TEXT_LIST) {
-            return entries.stream().map(entry -> TextBytes.decode(entry.value())).toList();
+            return entries.stream().map(entry -> valueOf(field, entry)).toList();
         }
         Map<Object, Object> map = field.kind() == FieldKind.TEXT_MAP ? new TreeMap<>() : new LinkedHashMap<>();
         for (SlottedPage.Entry entry : entries) {
@@ -225,16 +225,19 @@ public final class StateReader {
                 case ID_TEXT_MAP -> new Id<>(number(entry.key()));
                 default -> number(entry.key());
             };
-            map.put(key, field.holdsTexts() ? TextBytes.decode(entry.value())
-                    : element(field, MemorySegment.ofArray(entry.value()), 0));
+            map.put(key, valueOf(field, entry));
         }
         return map;
     }
 
+    private static Object valueOf(StateField field, SlottedPage.Entry entry) {
+        return field.holdsTexts() ? TextBytes.decode(entry.value())
+                : element(field, MemorySegment.ofArray(entry.value()), 0);
+    }
+
     private static Object element(StateField field, MemorySegment content, long at) {
-        Map<String, Object> values = read(field.element(), content, at, inner -> {
-            throw new IllegalArgumentException(inner.name() + " cannot grow inside " + field.name());
-        });
+        Map<String, Object> values =
+                read(field.element(), content, at, text -> ElementTexts.read(content, at, text.offset()));
         return values.getOrDefault(StateField.PLAIN, values);
     }
 

@@ -65,7 +65,7 @@ public final class ValuePieces {
         if (now.kind().isSlotted()) {
             return convertPage(conversion, memory);
         }
-        MemorySegment whole = memory.apply(value.byteSize() / field.elementBytes() * now.elementBytes());
+        MemorySegment whole = memory.apply((long) count() * now.elementBytes());
         for (long to = 0; hasNext();) {
             byte[] piece = conversion.apply(next());
             MemorySegment.copy(piece, 0, whole, RowAccess.BYTE, to, piece.length);
@@ -74,24 +74,27 @@ public final class ValuePieces {
         return whole;
     }
 
-    /** All values of such a page have one size, so the first piece tells the size of the result. */
+    private int count() {
+        return field.kind().isSlotted() ? value.get(RowAccess.INT, SlottedPage.COUNT)
+                : (int) (value.byteSize() / field.elementBytes());
+    }
+
+    /** Each entry may grow or shrink by another amount, so a first pass only measures the page. */
     private MemorySegment convertPage(UnaryOperator<byte[]> conversion, LongFunction<MemorySegment> memory) {
-        int count = value.get(RowAccess.INT, SlottedPage.COUNT);
-        List<SlottedPage.Entry> entries = SlottedPage.read(conversion.apply(next()));
-        long growth = count == 0 ? 0
-                : entries.getFirst().value().length
-                        - value.get(RowAccess.INT, SlottedPage.HEADER + SlottedPage.VALUE_BYTES);
-        MemorySegment page = memory.apply(end + count * (growth + SlottedPage.SLOT));
+        long bytes = SlottedPage.HEADER;
+        for (ValuePieces pieces = new ValuePieces(field, value); pieces.hasNext();) {
+            bytes += conversion.apply(pieces.next()).length - SlottedPage.HEADER;
+        }
+        MemorySegment page = memory.apply(bytes);
         int to = SlottedPage.HEADER;
-        for (int index = 0; !entries.isEmpty();) {
-            for (SlottedPage.Entry entry : entries) {
+        for (int index = 0; hasNext();) {
+            for (SlottedPage.Entry entry : SlottedPage.read(conversion.apply(next()))) {
                 entry.write(page, to);
                 page.set(RowAccess.INT, SlottedPage.slot((int) page.byteSize(), index++), to);
                 to += (int) entry.bytes();
             }
-            entries = hasNext() ? SlottedPage.read(conversion.apply(next())) : List.of();
         }
-        page.set(RowAccess.INT, SlottedPage.COUNT, count);
+        page.set(RowAccess.INT, SlottedPage.COUNT, count());
         page.set(RowAccess.INT, SlottedPage.END, to);
         return page;
     }

@@ -11,12 +11,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * The off-heap memory of one system. Released chunks are reused for the same size. Of the large ones only a reserve is
+ * The off-heap memory of one system. Released chunks are reused for the same size. Of the large ones only a few are
  * kept; the others return to the operating system. Any thread may use it.
  *
  * <p>Each large chunk has its own arena; small chunks share one. Closing an arena halts every thread of the process for
@@ -36,8 +37,10 @@ public final class ChunkStorage implements AutoCloseable {
     /** Default size of a full chunk, in bytes. */
     public static final int CHUNK_BYTES = 4 << 20;
 
-    /** Bytes of released large chunks kept for reuse. */
-    private static final long RESERVE_BYTES = CHUNK_BYTES;
+    /** The least default size of a full chunk. */
+    private static final int MIN_CHUNK_BYTES = 64 << 10;
+    /** A small limit gets smaller chunks, or a single one would take the whole way between two watermarks. */
+    private static final int CHUNKS_IN_LIMIT = 256;
     /** Number of full chunks kept while a snapshot copies one after the other. */
     private static final long COPIES = 16;
     /** Instances leave 1/4 of the limit to messages and copies. A system full of instances can so still save them. */
@@ -51,6 +54,13 @@ public final class ChunkStorage implements AutoCloseable {
     private static final BlankFile BLANK = new BlankFile();
 
     private final int chunkBytes;
+    /** From this size on, a chunk can return to the operating system. */
+    private final long largeBytes;
+    /** Bytes of released large chunks kept for reuse. */
+    private final long usualSpare;
+    private final MemoryWarning warning;
+    /** Volatile: set by the thread that builds the system. */
+    private volatile LongPredicate reserve = _ -> false;
     private final LongConsumer asked;
     private final LongSupplier limit;
     private final MemoryBudget.@Nullable Share share;
@@ -61,11 +71,11 @@ public final class ChunkStorage implements AutoCloseable {
     private final ConcurrentMap<Long, Arena> large = new ConcurrentHashMap<>(); // by address of the chunk
     private final AtomicLong allocatedBytes = new AtomicLong();
     /** Bytes of free large chunks. Only a limit, so two threads at once may exceed it. */
-    private final AtomicLong reservedBytes = new AtomicLong();
+    private final AtomicLong spareBytes = new AtomicLong();
     /** Bytes of the copies for a snapshot. */
     private final AtomicLong copyBytes = new AtomicLong();
     /** Volatile: written by the thread that takes snapshots, read when a chunk is released. */
-    private volatile long reserve = RESERVE_BYTES;
+    private volatile long maxSpare;
     /** Volatile: written by the thread that is refused, read by any thread. */
     private volatile long refusedTotal;
     private final ConcurrentMap<Long, Queue<MemorySegment>> freeBySize = new ConcurrentHashMap<>();
@@ -104,6 +114,10 @@ public final class ChunkStorage implements AutoCloseable {
         this.asked = asked;
         this.limit = limit;
         this.share = share;
+        this.usualSpare = chunkBytesFor(limit.getAsLong());
+        this.maxSpare = usualSpare;
+        this.largeBytes = usualSpare / (CHUNK_BYTES / LARGE_BYTES);
+        this.warning = share == null ? new MemoryWarning() : share.budget().warning;
         if (share != null) {
             share.open(account());
         }
@@ -124,14 +138,55 @@ public final class ChunkStorage implements AutoCloseable {
 
             @Override
             public long heldBytes() {
-                return Math.max(0, allocatedBytes.get() - reservedBytes.get() - copyBytes.get());
+                return held();
             }
 
             @Override
             public void trim() {
-                shrinkReserve(0);
+                shrinkSpare(0);
             }
         };
+    }
+
+    /** The default size of a full chunk under a limit. */
+    public static int chunkBytesFor(long limit) {
+        return Math.clamp(Long.highestOneBit(limit / CHUNKS_IN_LIMIT), MIN_CHUNK_BYTES, CHUNK_BYTES);
+    }
+
+    /** Sets who decides, on the allocating thread, whether so many bytes may be taken above {@link Watermark#NEW_WORK}. */
+    public void grantReserveBy(LongPredicate decision) {
+        reserve = decision;
+    }
+
+    /** The bytes that will not come free by themselves. */
+    private long held() {
+        return Math.max(0, allocatedBytes.get() - spareBytes.get() - copyBytes.get());
+    }
+
+    /** Whether so many more bytes would pass a mark. Copies do not count, as a snapshot must not fail a birth. */
+    public boolean exceeds(Watermark mark, long bytes) {
+        return exceedsOwn(mark, bytes) || (share != null && share.heldWithOthers() + bytes > mark.of(machineLimit()));
+    }
+
+    private boolean exceedsOwn(Watermark mark, long bytes) {
+        return (share == null || share.hasOwnLimit()) && held() + bytes > mark.of(limit());
+    }
+
+    /** The bytes that new work can still take. */
+    public long room() {
+        long own = share == null || share.hasOwnLimit() ? Watermark.NEW_WORK.of(limit()) - held() : Long.MAX_VALUE;
+        return Math.max(0,
+                share == null ? own : Math.min(own, Watermark.NEW_WORK.of(machineLimit()) - share.heldWithOthers()));
+    }
+
+    /** Whether new work would not get another full chunk. */
+    public boolean isFull() {
+        return room() < Math.min(chunkBytes, usualSpare);
+    }
+
+    /** The most memory that a pool should take in advance. */
+    public long slabBytes() {
+        return usualSpare;
     }
 
     /** Maximum size of a full chunk, in bytes. */
@@ -228,6 +283,9 @@ public final class ChunkStorage implements AutoCloseable {
                 throw refuse(share, bytes, "");
             }
         }
+        if (share == null && copyBytes.get() > 0 && held() + copyBytes.get() + bytes > limit() - limit() / LAST_PART) {
+            throw noRoom(bytes, allocatedBytes.get(), limit(), "");
+        }
         MemorySegment copy = allocate(bytes);
         copyBytes.addAndGet(bytes);
         return copy;
@@ -255,10 +313,10 @@ public final class ChunkStorage implements AutoCloseable {
      */
     MemorySegment allocateForIndex(long bytes) {
         if (free(bytes).isEmpty()) {
-            long needed = Math.max(bytes, LARGE_BYTES);
-            long held = allocatedBytes.get() - reservedBytes.get() - copyBytes.get();
+            long needed = Math.max(bytes, largeBytes);
+
             if (isBudgetNearlyFull(needed)
-                    || ((share == null || share.hasOwnLimit()) && held + needed > nearlyFull(limit()))) {
+                    || ((share == null || share.hasOwnLimit()) && held() + needed > nearlyFull(limit()))) {
                 throw noRoom(bytes, machineBytes(), machineLimit(), ", and indexes leave the last 28 % to others");
             }
         }
@@ -271,22 +329,28 @@ public final class ChunkStorage implements AutoCloseable {
 
     private MemorySegment allocate(long bytes, boolean sparing) {
         asked.accept(bytes);
+        if (sparing && bytes >= largeBytes) { // also for a spare chunk, which may have been a copy
+            requireRoomForState(bytes);
+        }
         MemorySegment recycled = free(bytes).poll();
         if (recycled != null) {
-            if (bytes >= LARGE_BYTES) {
-                reservedBytes.addAndGet(-bytes);
+            if (bytes >= largeBytes) {
+                spareBytes.addAndGet(-bytes);
             }
             return recycled;
         }
-        MemorySegment chunk = bytes >= LARGE_BYTES ? allocateLarge(bytes, sparing) : allocateSmall(bytes, sparing);
+        MemorySegment chunk = bytes >= largeBytes ? allocateLarge(bytes) : allocateSmall(bytes, sparing);
         allocatedBytes.addAndGet(bytes);
         return chunk;
     }
 
     private synchronized MemorySegment allocateSmall(long bytes, boolean sparing) {
         if (cut + bytes > uncut.byteSize()) {
-            requireRoom(LARGE_BYTES, sparing);
-            uncut = BLANK.allocate(LARGE_BYTES, small);
+            if (sparing) {
+                requireRoomForState(largeBytes);
+            }
+            requireRoom(largeBytes);
+            uncut = BLANK.allocate(largeBytes, small);
             cut = 0;
         }
         MemorySegment chunk = uncut.asSlice(cut, bytes);
@@ -295,8 +359,8 @@ public final class ChunkStorage implements AutoCloseable {
     }
 
     @SuppressWarnings("MustBeClosedChecker") // closed when the chunk is released
-    private MemorySegment allocateLarge(long bytes, boolean sparing) {
-        requireRoom(bytes, sparing);
+    private MemorySegment allocateLarge(long bytes) {
+        requireRoom(bytes);
         Arena own = Arena.ofShared();
         try {
             MemorySegment chunk = BLANK.allocate(bytes, own);
@@ -308,40 +372,36 @@ public final class ChunkStorage implements AutoCloseable {
         }
     }
 
-    /** Refuses what exceeds the limit. Two threads at once may exceed it by a chunk. */
-    private void requireRoom(long bytes, boolean sparing) {
-        if (share == null || share.hasOwnLimit()) {
-            requireOwnRoom(bytes, sparing);
-        }
-        if (share != null) {
-            requireSharedRoom(share, bytes, sparing);
+    private void requireRoomForState(long bytes) {
+        warning.check((share == null ? held() : share.heldWithOthers()) + bytes, machineLimit());
+        if (exceeds(Watermark.NEW_WORK, bytes) && !reserve.test(bytes)) {
+            throw share == null || exceedsOwn(Watermark.NEW_WORK, bytes) ? refuse(bytes, SPARED)
+                    : refuse(share, bytes, SPARED);
         }
     }
 
-    private void requireOwnRoom(long bytes, boolean sparing) {
-        long all = limit();
-        long usable = sparing ? all - all / SPARE_PART : all;
-        if (allocatedBytes.get() + bytes > usable) {
-            shrinkReserve(0); // of chunks of other sizes
-            long taken = allocatedBytes.get();
-            if (taken + bytes > usable) {
-                refusedTotal = taken + bytes;
-                throw noRoom(bytes, taken, all, sparing ? SPARED : "");
+    /** Refuses what exceeds the limit. Two threads at once may exceed it by a chunk. */
+    private void requireRoom(long bytes) {
+        if ((share == null || share.hasOwnLimit()) && allocatedBytes.get() + bytes > Watermark.NEW_WORK.of(limit())) {
+            shrinkSpare(0); // of chunks of other sizes
+            if (allocatedBytes.get() + bytes > limit()) {
+                throw refuse(bytes, "");
+            }
+        }
+        if (share != null) {
+            long all = machineLimit();
+            if (machineBytes() + bytes > all - all / LAST_PART) {
+                share.budget().trim();
+            }
+            if (machineBytes() + bytes > all) {
+                throw refuse(share, bytes, "");
             }
         }
     }
 
-    /** The snapshot or the dry run of another domain must not fail a birth, so instances ignore what these take. */
-    private void requireSharedRoom(MemoryBudget.Share own, long bytes, boolean sparing) {
-        MemoryBudget budget = own.budget();
-        long all = budget.limit();
-        if (budget.allocatedBytes() + bytes > all - all / LAST_PART) {
-            budget.trim();
-        }
-        if (budget.allocatedBytes() + bytes > all
-                || (sparing && own.heldWithOthers() + bytes > all - all / SPARE_PART)) {
-            throw refuse(own, bytes, sparing ? SPARED : "");
-        }
+    private OutOfMemoryError refuse(long bytes, String detail) {
+        refusedTotal = allocatedBytes.get() + bytes;
+        return noRoom(bytes, allocatedBytes.get(), limit(), detail);
     }
 
     private OutOfMemoryError refuse(MemoryBudget.Share own, long bytes, String detail) {
@@ -351,23 +411,28 @@ public final class ChunkStorage implements AutoCloseable {
     }
 
     private static OutOfMemoryError noRoom(long bytes, long taken, long all, String detail) {
-        return new OutOfMemoryError("No room for " + bytes + " more bytes outside the heap: " + taken + " of " + all
+        return NoRoom.error(bytes, taken + " of " + all
                 + " are taken" + detail + ADVICE);
     }
 
     /** Releases a chunk. The caller must not touch it afterwards. */
     public void release(MemorySegment chunk) {
         long bytes = chunk.byteSize();
-        if (bytes >= LARGE_BYTES && reservedBytes.addAndGet(bytes) > reserve) {
+        if (bytes < largeBytes && large.containsKey(chunk.address())) { // a small chunk that maps a snapshot's file
+            spareBytes.addAndGet(bytes);
+            giveUp(chunk);
+            return;
+        }
+        if (bytes >= largeBytes && spareBytes.addAndGet(bytes) > maxSpare) {
             giveUp(chunk);
             return;
         }
         free(bytes).add(chunk);
     }
 
-    /** Returns a large chunk from the reserve to the operating system. */
+    /** Returns a spare large chunk to the operating system. */
     private void giveUp(MemorySegment chunk) {
-        reservedBytes.addAndGet(-chunk.byteSize());
+        spareBytes.addAndGet(-chunk.byteSize());
         Arena own = large.remove(chunk.address());
         if (own != null) {
             own.close();
@@ -376,17 +441,17 @@ public final class ChunkStorage implements AutoCloseable {
     }
 
     /**
-     * Switches between a larger reserve and the usual one. Copies for a snapshot come and go, and fresh memory from the
+     * Switches between more spare chunks and the usual number. Copies for a snapshot come and go, and fresh memory from the
      * operating system costs more than the copying itself.
      */
     public void reserveForCopies(boolean wanted) {
-        reserve = wanted ? Math.max(RESERVE_BYTES, COPIES * chunkBytes) : RESERVE_BYTES;
-        shrinkReserve(reserve);
+        maxSpare = wanted ? Math.max(usualSpare, COPIES * chunkBytes) : usualSpare;
+        shrinkSpare(maxSpare);
     }
 
-    private void shrinkReserve(long kept) {
+    private void shrinkSpare(long kept) {
         freeBySize.forEach((bytes, chunks) -> {
-            while (bytes >= LARGE_BYTES && reservedBytes.get() > kept) {
+            while (bytes >= largeBytes && spareBytes.get() > kept) {
                 MemorySegment chunk = chunks.poll();
                 if (chunk == null) {
                     return;

@@ -31,6 +31,8 @@ final class Chunks {
     /** Takes the place of {@link #OPEN} while changes are tracked. */
     private static final byte TRACKED = 4;
 
+    /** Stored chunks are joined if a full one is now two to this power as large. */
+    private static final int OUTGROWN_BITS = 3;
     private static final long FIRST_BYTES = 1 << 10;
     private static final long SMALL_BYTES = 64 << 10;
 
@@ -233,6 +235,10 @@ final class Chunks {
 
     /** Takes over the chunks of a snapshot. Only while there are no chunks. */
     void restore(ChunkImage image, ChunkLoader loader) {
+        if (shift - image.shift() >= OUTGROWN_BITS) {
+            restoreIntoLarger(image, loader);
+            return;
+        }
         if (!image.parts().isEmpty()) {
             shift = image.shift();
             fullBytes = (long) elementBytes << shift;
@@ -243,6 +249,19 @@ final class Chunks {
                 guards[chunks.length - 1] = CLEAN;
                 parts[chunks.length - 1] = part;
             }
+        }
+    }
+
+    /** The small chunks of a former, lower memory limit would become too many files and mappings as the table grows. */
+    private void restoreIntoLarger(ChunkImage image, ChunkLoader loader) {
+        int first = 0;
+        for (ChunkPart part : image.parts()) {
+            int end = first + (int) (part.used() / elementBytes);
+            ensure(end, false);
+            MemorySegment stored = loader.load(part);
+            MemorySegment.copy(stored, 0, chunk(first), offset(first), part.used());
+            storage.release(stored);
+            first = end;
         }
     }
 

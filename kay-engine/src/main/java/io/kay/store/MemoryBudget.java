@@ -14,6 +14,7 @@ public final class MemoryBudget {
 
     private static final ScopedValue<Share> BUILDING = ScopedValue.newInstance();
 
+    final MemoryWarning warning = new MemoryWarning();
     private final int domains;
     /** Changed under the lock of this object, so that no storage is trimmed while it closes. */
     private final List<Share> shares = new CopyOnWriteArrayList<>();

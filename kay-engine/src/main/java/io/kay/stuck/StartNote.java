@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.guard.Text;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /**
  * The file that exists from a start until the stored messages are handled, so that the next start sees an early death.

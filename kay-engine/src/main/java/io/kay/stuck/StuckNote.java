@@ -14,10 +14,10 @@ import java.util.zip.CRC32C;
 
 import io.kay.Id;
 import io.kay.InvalidIdException;
-import io.kay.directory.DomainFiles;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.remote.ClaimedDomain;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.DomainFiles;
 
 /**
  * The file that names the calls for which a process has halted. A remote store keeps it for the domain's next owner.

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.dispatch.Dispatcher;
+import io.kay.dispatch.SingleCalls;
 import io.kay.parking.run.SetAside;
-import io.kay.parking.run.SingleCalls;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /** Shows which handler a partition runs: to other threads, and through a {@link StartNote} to the next process. */
 public final class WatchedCalls extends SingleCalls {

@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
+import io.kay.door.Overload;
 import io.kay.inbox.InboxReader;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -146,8 +147,14 @@ public final class DueTimers {
 
     /** Whether a repeating timer skips this time. In a replay, only the tick tells that there was a panic. */
     private boolean isPaused(TimerRows rows, int row, Tick tick) {
-        return rows.repeat(row) != Repeat.ONCE && (system.panics.reason(rows.to(row)) != null
-                || (tick.paused() && timers.mailbox.type().equals(registry.typeOf(rows.to(row)))));
+        return rows.repeat(row) != Repeat.ONCE
+                && (system.panics.reason(rows.to(row)) != null || isBlocked(rows.tag(row))
+                        || (tick.paused() && timers.mailbox.type().equals(registry.typeOf(rows.to(row)))));
+    }
+
+    private boolean isBlocked(short tag) {
+        Overload overload = system.ingress.overload();
+        return overload.isActive() && overload.whyBlocked(registry.messages().of(tag).codec().type()) != null;
     }
 
     private boolean isOwn(TimerRows rows, int row) {

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.message.Envelope;
 import io.kay.message.MessageTypes;
+import io.kay.message.schema.MessageValues;
 import io.kay.route.EncodedMessage;
-import io.kay.schema.MessageValues;
 
 /**
  * The arguments with which a timer was set.

@@ -26,7 +26,7 @@ import io.kay.timer.PartitionTime;
  */
 public final class Alarms implements AlarmClock {
     /** Rows of a broadcast between two updates of the index. */
-    static final int BROADCAST_ROWS = 1024;
+    public static final int BROADCAST_ROWS = 1024;
 
     /** Groups of loaded rows that are indexed between two turns. */
     private static final int INDEXED_AT_ONCE = 64;
@@ -72,7 +72,7 @@ public final class Alarms implements AlarmClock {
         }
     }
 
-    AlarmRules rules() {
+    public AlarmRules rules() {
         return rules;
     }
 
@@ -100,14 +100,14 @@ public final class Alarms implements AlarmClock {
     }
 
     /** Covers the alarms that handlers have set. Called before each batch, so that {@link #dueEarlier} finds room. */
-    void updateIndex() {
+    public void updateIndex() {
         for (; uncoveredCount > 0; uncoveredCount--) {
             include(uncovered[uncoveredCount - 1]);
         }
     }
 
     /** Covers the alarms of an instance, if it lives. Needed after a panic: they count again, or were rolled back. */
-    void include(long id) {
+    public void include(long id) {
         int row = store.find(id);
         if (row != InstanceStore.NONE) {
             index.include(row);
@@ -118,13 +118,13 @@ public final class Alarms implements AlarmClock {
      * When the next tick is needed; {@link RowAlarm#NEVER} if none is. None is until all loaded rows are indexed: it
      * would have to read them while messages wait behind it.
      */
-    long nextDue() {
+    public long nextDue() {
         updateIndex();
         return index.bound() == AlarmIndex.UNKNOWN ? RowAlarm.NEVER : index.bound();
     }
 
     /** Makes the bound of the group that begins with a row exact. */
-    void reindex(int first) {
+    public void reindex(int first) {
         long bound = RowAlarm.NEVER;
         for (int row = first, end = end(first); row < end; row++) {
             long due = index.earliest(row);
@@ -136,16 +136,16 @@ public final class Alarms implements AlarmClock {
     }
 
     /** The row after the last of the group that begins with a row. */
-    int end(int first) {
+    public int end(int first) {
         return Math.min(first + AlarmIndex.ROWS, store.count());
     }
 
-    boolean isPaused(int row) {
+    public boolean isPaused(int row) {
         return paused.reason(store.id(row)) != null;
     }
 
     /** Begins a part of a tick: catches up with the jumps of the clock. */
-    void followClock() {
+    public void followClock() {
         ClockEpoch epoch = time.epoch();
         index.expiryLag(epoch.lagMicros(), store.count());
         if (epoch != pulledBack && epoch.followsJumpBack()) {
@@ -176,7 +176,7 @@ public final class Alarms implements AlarmClock {
     }
 
     /** The alarm that the subject of a panic names; {@link AlarmRules#NONE} if this build has no such alarm. */
-    int named(String subject) {
+    public int named(String subject) {
         return IntStream.range(0, count)
                 .filter(alarm -> rules.subject(alarm).equals(subject))
                 .findFirst()
@@ -184,26 +184,26 @@ public final class Alarms implements AlarmClock {
     }
 
     /** Whether the subject of a panic is the alarm of idle expiry. */
-    boolean isIdle(String subject) {
+    public boolean isIdle(String subject) {
         return rules.expires() && rules.isIdle(named(subject));
     }
 
-    List<Long> retries() {
+    public List<Long> retries() {
         return retries.isEmpty() ? List.of() : List.copyOf(retries);
     }
 
-    boolean hasRetries() {
+    public boolean hasRetries() {
         return !retries.isEmpty();
     }
 
-    long nextRetry() {
+    public long nextRetry() {
         return retries.remove();
     }
 
     // Idle expiry
 
     /** The instance in a touched row is about to handle its birth, or a message or question to it alone. */
-    void renew(int row) {
+    public void renew(int row) {
         updateIndex();
         if (rules.expires()) {
             rules.renew(store.chunk(row), store.offset(row), time.expiryMicros());
@@ -211,19 +211,19 @@ public final class Alarms implements AlarmClock {
     }
 
     /** As {@link #renew(int)}, for a range of an array of rows. */
-    void renew(int[] rows, int from, int to) {
+    public void renew(int[] rows, int from, int to) {
         updateIndex();
         for (int i = from; rules.expires() && i < to; i++) {
             rules.renew(store.chunk(rows[i]), store.offset(rows[i]), time.expiryMicros());
         }
     }
 
-    void graceUntil(long wallTime) {
+    public void graceUntil(long wallTime) {
         graceUntil = wallTime;
     }
 
     /** Moves the passed idle deadline in a touched row to the end of the grace period. Returns whether there is one. */
-    boolean postponeExpiry(int row) {
+    public boolean postponeExpiry(int row) {
         if (graceUntil != 0) {
             store.chunk(row).set(RowAccess.LONG, store.offset(row) + idleDistance, graceUntil - expiryLag());
         }
@@ -235,7 +235,7 @@ public final class Alarms implements AlarmClock {
      *
      * @param resolved the journal's moment of the resolution, which may overtake the time of the partition
      */
-    void renewAfterPanic(long id, Moment resolved) {
+    public void renewAfterPanic(long id, Moment resolved) {
         int row = store.find(id);
         if (row != InstanceStore.NONE && rules.expires()) {
             store.settle();

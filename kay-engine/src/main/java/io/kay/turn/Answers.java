@@ -13,22 +13,25 @@ import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.UnknownMessageException;
 import io.kay.failure.HandlerFailedException;
+import io.kay.guard.StoredName;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.panic.PanicSummary;
 import io.kay.reply.FailureSummary;
 import io.kay.reply.InstanceOutcome;
 import io.kay.reply.PendingReplies;
+import io.kay.reply.Throttled;
 import io.kay.route.Operation;
 import io.kay.route.OtherDomains;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
+import io.kay.store.NoRoom;
 
 /**
  * Tells askers what became of their questions. An asker is an external thread, a partition of this system, or another
  * domain. Owner only.
  */
-final class Answers {
+public final class Answers {
 
     private static final byte[] NO_DESCRIPTION = {};
 
@@ -37,23 +40,23 @@ final class Answers {
     /** The replies that all partitions wait for, by lane. */
     private final List<PendingReplies> askers;
 
-    Answers(TurnState turn, Routing routing, List<PendingReplies> askers) {
+    public Answers(TurnState turn, Routing routing, List<PendingReplies> askers) {
         this.turn = turn;
         this.routing = routing;
         this.askers = askers;
     }
 
     /** What a handler has returned, which must not be null. */
-    static Object present(@Nullable Object answer, RegisteredType<?> type, Object question) {
+    public static Object present(@Nullable Object answer, RegisteredType<?> type, Object question) {
         if (answer == null) {
-            throw new NullPointerException(type.name() + " answered null to " + question.getClass().getName()
+            throw new NullPointerException(type.name() + " answered null to " + StoredName.of(question.getClass())
                     + "; an answer must not be null: use an empty text or list, Id.none(), or a record that says so");
         }
         return answer;
     }
 
     /** A handler has answered. */
-    void answer(MessageType question, int asker, long number, Object answer) {
+    public void answer(MessageType question, int asker, long number, Object answer) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions().answer(number, AnswerCopy.of(routing.blocks(), question, answer));
         } else {
@@ -62,7 +65,7 @@ final class Answers {
     }
 
     /** Who has a key, or was born: the answer to a question about an instance; 0 if nobody. */
-    void instance(MessageType question, int asker, long number, long id) {
+    public void instance(MessageType question, int asker, long number, long id) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions().answer(number, new Id<>(id));
         } else {
@@ -71,7 +74,7 @@ final class Answers {
     }
 
     /** An instance was not born, as another one has its key. */
-    void taken(MessageType birth, int asker, long number, long owner) {
+    public void taken(MessageType birth, int asker, long number, long owner) {
         String type = turn.type().name();
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions().fail(number, new KeyTakenException(type, new Id<>(owner)));
@@ -81,7 +84,7 @@ final class Answers {
     }
 
     /** A handler refused the birth or the answer that it was asked for. */
-    void refused(MessageType asked, int asker, long number, RefusedException refusal) {
+    public void refused(MessageType asked, int asker, long number, RefusedException refusal) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions().fail(number, refusal);
         } else {
@@ -90,7 +93,7 @@ final class Answers {
     }
 
     /** A request was handled, but this build cannot give its answer. */
-    void unreadable(MessageType asked, int asker, long number) {
+    public void unreadable(MessageType asked, int asker, long number) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions().fail(number, KayException.inDoubt(new UnknownMessageException(unreadable(asked))));
         } else {
@@ -98,7 +101,7 @@ final class Answers {
         }
     }
 
-    static String unreadable(MessageType asked) {
+    public static String unreadable(MessageType asked) {
         return "This " + asked.codec().type().getSimpleName()
                 + " was handled, but by a build that answers it in another"
                 + " way; ask the instance for its state";
@@ -117,7 +120,7 @@ final class Answers {
      *
      * @param reason says so to a person
      */
-    void noInstance(MessageType question, int asker, long number, String reason) {
+    public void noInstance(MessageType question, int asker, long number, String reason) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions()
                     .fail(number, new NoSuchInstanceException(reason));
@@ -127,7 +130,7 @@ final class Answers {
     }
 
     /** The handler threw at a question of a guest, and nothing is paused. */
-    void failed(MessageType question, int asker, long number) {
+    public void failed(MessageType question, int asker, long number) {
         if (Envelope.isAway(asker)) { // else the guest is gone since a restart
             noAnswer(question, asker, number, Envelope.PANICKED, NO_DESCRIPTION);
         }
@@ -137,18 +140,20 @@ final class Answers {
      * What askers are told if the handler of an instance threw, and its call is undone. For a question to many, pass it
      * through {@link KayException#inDoubt}.
      */
-    static HandlerFailedException failure(TurnState turn, long instance, MessageType handled, Throwable thrown) {
+    public static HandlerFailedException failure(TurnState turn, long instance, MessageType handled, Throwable thrown) {
         Class<?> message = handled.codec().type();
-        return FailureSummary.failure(
-                "The handler of " + turn.type().name() + " for " + message.getSimpleName() + " threw "
-                        + thrown.getClass().getName() + ", and that call is undone",
-                turn.time().micros() / 1000, turn.type().name(), instance, message.getName(), thrown);
+        String text = thrown instanceof Throttled || NoRoom.is(thrown)
+                ? message.getSimpleName() + " was not done. " + thrown.getMessage()
+                : "The handler of " + turn.type().name() + " for " + message.getSimpleName() + " threw "
+                        + thrown.getClass().getName() + ", and that call is undone";
+        return FailureSummary.failure(text,
+                turn.time().micros() / 1000, turn.type().name(), instance, StoredName.of(message), thrown);
     }
 
     /** A question or an awaited birth has {@linkplain #failure failed}, and nothing is paused. */
-    void failed(MessageType asked, int asker, long number, HandlerFailedException failure) {
+    public void failed(MessageType asked, int asker, long number, HandlerFailedException failure) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().fail(number, failure);
+            turn.completions().fail(number, FailureSummary.forAsker(failure));
         } else if (Envelope.isAway(asker) && OtherDomains.isGuest(Envelope.domain(asker))) {
             failed(asked, asker, number); // a page learns not even the class of the cause
         } else {
@@ -157,7 +162,7 @@ final class Answers {
     }
 
     /** A panic prevents the answer. */
-    void panicked(MessageType question, int asker, long number, boolean isEssential, PanickedException reason) {
+    public void panicked(MessageType question, int asker, long number, boolean isEssential, PanickedException reason) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions().fail(number, reason);
         } else if (Envelope.isAway(asker)) {

@@ -63,7 +63,7 @@ public final class BirthWaitlist {
         boolean haveEnded(long[] turnsUnderWay);
     }
 
-    BirthWaitlist(TurnState turn, OutboxFetcher gate, TurnsUnderWay turns, Ingress sender, BlockPool blocks,
+    public BirthWaitlist(TurnState turn, OutboxFetcher gate, TurnsUnderWay turns, Ingress sender, BlockPool blocks,
             TimeSource time) {
         this.turn = turn;
         this.user = turn.user();
@@ -80,7 +80,7 @@ public final class BirthWaitlist {
     }
 
     /** Keeps a copy of a message until its recipient is born. The message counts as unread again. */
-    void add(InboxReader from, long recipient, Block block, int offset) {
+    public void add(InboxReader from, long recipient, Block block, int offset) {
         GracePeriodMessages known = of(recipient);
         boolean begins = known == null && collected == null;
         (known == null ? collected() : known).add(from, recipient, block, offset, now());
@@ -90,7 +90,7 @@ public final class BirthWaitlist {
     }
 
     /** Whether messages wait for the birth of a recipient. */
-    boolean contains(long recipient) {
+    public boolean contains(long recipient) {
         return of(recipient) != null;
     }
 
@@ -118,7 +118,7 @@ public final class BirthWaitlist {
     }
 
     /** An instance was born, or its birth failed: messages waiting for it are read next. */
-    void born(long id) {
+    public void born(long id) {
         GracePeriodMessages messages = of(id);
         if (messages != null) {
             messages.born(id, user, essential, now());
@@ -126,7 +126,7 @@ public final class BirthWaitlist {
     }
 
     /** A turn ends: unless earlier messages do, the collected ones now wait for the turns under way. */
-    void endTurn() {
+    public void endTurn() {
         if (collected == null && inGrace == null) {
             return;
         }
@@ -149,7 +149,7 @@ public final class BirthWaitlist {
     }
 
     /** Starts to detect ids without a birth: enqueues a mark after everything, once every producer has published. */
-    void fence() {
+    public void fence() {
         GracePeriodMessages next = inGrace;
         if (marked != null || next == null || !turns.haveEnded(turnsUnderWay)) {
             return;
@@ -166,12 +166,12 @@ public final class BirthWaitlist {
     }
 
     /** Whether any message may be waiting. */
-    boolean isInUse() {
+    public boolean isInUse() {
         return collected != null || inGrace != null || marked != null;
     }
 
     /** Whether the partition must run again for some messages to make progress. */
-    boolean needsFence() {
+    public boolean needsFence() {
         return marked == null && (inGrace != null || collected != null);
     }
 
@@ -187,12 +187,12 @@ public final class BirthWaitlist {
     }
 
     /** Retains waiting messages for a snapshot. At a safepoint. */
-    void retain(List<RetainedBlock> ofUsers, List<RetainedBlock> ofEssential) {
+    public void retain(List<RetainedBlock> ofUsers, List<RetainedBlock> ofEssential) {
         all().forEach(messages -> messages.retain(ofUsers, ofEssential));
     }
 
     /** Writes the changes since the last cut. Without edits, begins anew. */
-    void commit(@Nullable Edits edits) {
+    public void commit(@Nullable Edits edits) {
         if (edits == null) {
             commits.reset(rooms());
         } else {
@@ -201,7 +201,7 @@ public final class BirthWaitlist {
     }
 
     /** The committed bytes of each queue of a lane, in the order of {@link #retain}. */
-    Map<Long, Long> extents(boolean ofEssential) {
+    public Map<Long, Long> extents(boolean ofEssential) {
         return commits.extents(rooms(), ofEssential);
     }
 
@@ -210,7 +210,7 @@ public final class BirthWaitlist {
     }
 
     /** Shows the waiting messages of a lane. Returns false if the visitor has stopped. */
-    boolean walk(boolean ofEssential, MessageVisitor visitor) {
+    public boolean walk(boolean ofEssential, MessageVisitor visitor) {
         for (CommittedWaitlist.Room room : rooms()) {
             Block block = room.block;
             int end = room.lane.essential == ofEssential && room.waiting > 0 ? block.end() : 0;
@@ -224,12 +224,12 @@ public final class BirthWaitlist {
     }
 
     /** Number of messages waiting, of one of the two lanes. */
-    long count(boolean ofEssential) {
+    public long count(boolean ofEssential) {
         return all().stream().mapToLong(messages -> messages.count(ofEssential)).sum();
     }
 
     /** The time since which the oldest message of a lane has waited, 0 if there is none. */
-    long oldest(InboxReader lane) {
+    public long oldest(InboxReader lane) {
         return InboxReader.earlier(oldest(marked, lane),
                 InboxReader.earlier(oldest(inGrace, lane), oldest(collected, lane)));
     }

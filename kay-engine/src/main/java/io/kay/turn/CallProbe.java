@@ -62,7 +62,7 @@ public final class CallProbe {
 
     /** Null unless contexts travel with messages. */
     @Nullable
-    TurnTrace trace() {
+    public TurnTrace trace() {
         return trace;
     }
 
@@ -82,19 +82,19 @@ public final class CallProbe {
         worker.outbox().origin(runner == null ? Origin.UNKNOWN : ownOrigin);
     }
 
-    boolean isOn() {
+    public boolean isOn() {
         return runner != null;
     }
 
     /** Says whether timers or handlers send from now on. */
-    void timersSend(boolean timers) {
+    public void timersSend(boolean timers) {
         if (runner != null) {
             runner.outbox().origin(timers ? Origin.TIMER : ownOrigin);
         }
     }
 
     /** The next message of a block is read. */
-    void reads(Block block) {
+    public void reads(Block block) {
         if (runner != null) {
             sender = Origin.of(block, block.readOffset());
             queuedSince = block.filledSince();
@@ -106,7 +106,7 @@ public final class CallProbe {
     }
 
     /** No inbox is read any longer. */
-    void endReading() {
+    public void endReading() {
         if (runner != null) {
             sender = Origin.UNKNOWN;
             queuedSince = 0;
@@ -117,7 +117,7 @@ public final class CallProbe {
     }
 
     /** Counts a collect for the flow. Within a domain it travels as an operation, which no block describes. */
-    void collects(short tag) {
+    public void collects(short tag) {
         Second second = sampling.current();
         if (second != null && mailbox.index() == 0 && sender != Origin.UNKNOWN) {
             second.of(new Second.Edge(sender, ownOrigin, mailbox.type().number(), MessageKind.COLLECT, tag))
@@ -126,13 +126,13 @@ public final class CallProbe {
     }
 
     /** The calls that follow are for the messages of a batch from one on. Only {@link #after} tells how many. */
-    void receives(MessageBatch messages, int from) {
+    public void receives(MessageBatch messages, int from) {
         batch = messages;
         first = from;
     }
 
     /** Counts a message or a question to one instance. */
-    void called(long recipient) {
+    public void called(long recipient) {
         Second second = sampling.current();
         if (second != null) {
             recipients().called(second, recipient);
@@ -187,7 +187,7 @@ public final class CallProbe {
     }
 
     /** The running call has thrown; {@link #after} follows. */
-    void failed(Throwable thrown) {
+    public void failed(Throwable thrown) {
         if (trace != null) {
             trace.afterCall(thrown);
         }
@@ -230,7 +230,7 @@ public final class CallProbe {
     }
 
     /** What the last call has sent, if it was watched. */
-    SentMessages takeSent() {
+    public SentMessages takeSent() {
         SentMessages taken = sent == null ? new SentMessages() : sent;
         sent = null;
         return taken;

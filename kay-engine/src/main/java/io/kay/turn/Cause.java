@@ -86,7 +86,7 @@ public final class Cause {
      * A turn has handled messages. Returns whether the partition needs a tick to learn the time: handlers that only send
      * to each other would see it stand still for ever.
      */
-    boolean needsTime(Runner runner) {
+    public boolean needsTime(Runner runner) {
         if (current == null || ++standingTurns < STALE_TURNS || runner.now() - standingSince < STALE_NANOS) {
             return false;
         }

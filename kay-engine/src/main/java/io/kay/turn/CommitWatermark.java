@@ -31,7 +31,7 @@ public final class CommitWatermark {
     }
 
     /** Follows the turns from here on. Until then the watermark stays at {@link OutputGate#NO_COMMIT}. */
-    void track() {
+    public void track() {
         tracker = new Tracking();
     }
 
@@ -41,7 +41,7 @@ public final class CommitWatermark {
     }
 
     /** The turn does something on which the answers of other partitions depend too. */
-    void raiseAll() {
+    public void raiseAll() {
         tracker.raiseAll();
     }
 
@@ -62,12 +62,12 @@ public final class CommitWatermark {
         tracker.beginTurn(runner);
     }
 
-    void endTurn(Runner runner) {
+    public void endTurn(Runner runner) {
         tracker.endTurn(runner);
     }
 
     /** A cut may fall within a turn, and makes the store forget what that has changed. */
-    void cut(boolean passUnderWay) {
+    public void cut(boolean passUnderWay) {
         if (outbox != null && takeChange(outbox)) {
             commit = gate.open();
         }

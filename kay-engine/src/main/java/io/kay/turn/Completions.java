@@ -107,7 +107,7 @@ public final class Completions {
     }
 
     /** Runs an action after the turn, before any answer is delivered. */
-    void announce(Runnable action) {
+    public void announce(Runnable action) {
         if (running) {
             actions.add(action);
         } else {

@@ -3,6 +3,7 @@ package io.kay.turn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ public final class DeferredMessages {
     private final InboxReader user;
     private final InboxReader essential;
     private final Map<Long, PackedMessages> byId = new LinkedHashMap<>();
+    /** By recipient, how many of its messages are births that were sent with another message. */
+    private final Map<Long, Long> pairedBirths = new HashMap<>();
     /** Recipients whose committed messages were released since the last cut. */
     private final List<Long> released = new ArrayList<>();
 
@@ -46,7 +49,7 @@ public final class DeferredMessages {
     }
 
     /** Keeps a copy of a message from a block. It keeps its age. */
-    void add(long recipient, Block block, int offset) {
+    public void add(long recipient, Block block, int offset) {
         long since = InboxReader.earlier(block.filledSince(), time.nanoTime());
         int span = BirthPair.span(block, offset);
         if (!BirthPair.isFollower(Envelope.kind(block, offset), Envelope.recipient(block, offset))) {
@@ -55,10 +58,22 @@ public final class DeferredMessages {
         waiting(recipient).room(span);
         waiting(recipient).add(block, offset, since);
         user.inbox.handled(-1, -Envelope.length(block, offset));
+        countIfPaired(recipient, block, offset);
+    }
+
+    private void countIfPaired(long recipient, Block block, int offset) {
+        if (BirthPair.isAt(block, offset)) {
+            pairedBirths.merge(recipient, 1L, Long::sum);
+        }
+    }
+
+    /** The births that only come with a message. Their instances live, so to an operator they are no messages. */
+    public long pairedBirths() {
+        return pairedBirths.isEmpty() ? 0 : pairedBirths.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Keeps a broadcast message for one recipient. */
-    void add(long recipient, EncodedMessage message) {
+    public void add(long recipient, EncodedMessage message) {
         Block block = block(Envelope.MESSAGE, recipient, message);
         try {
             add(recipient, block, 0);
@@ -68,7 +83,7 @@ public final class DeferredMessages {
     }
 
     /** A new block with one message. */
-    Block block(byte kind, long recipient, EncodedMessage message) {
+    public Block block(byte kind, long recipient, EncodedMessage message) {
         int start = Envelope.size(kind);
         int end = Math.addExact(start, message.size());
         Block block = pool.acquireFitting(end);
@@ -111,7 +126,8 @@ public final class DeferredMessages {
     }
 
     /** Messages deferred for this recipient are read next. */
-    void release(long recipient) {
+    public void release(long recipient) {
+        pairedBirths.remove(recipient);
         PackedMessages waiting = byId.remove(recipient);
         if (waiting != null) {
             user.readFirst(waiting.take());
@@ -122,12 +138,12 @@ public final class DeferredMessages {
     }
 
     /** Retains deferred messages for a snapshot. At a safepoint. */
-    void retain(List<RetainedBlock> ofUsers) {
+    public void retain(List<RetainedBlock> ofUsers) {
         byId.values().forEach(waiting -> waiting.retain(ofUsers));
     }
 
     /** Writes the changes since the last cut, a queue for each recipient. Without edits, begins anew. */
-    void commit(@Nullable Edits edits) {
+    public void commit(@Nullable Edits edits) {
         if (edits != null) {
             released.forEach(edits::clear);
         }
@@ -136,7 +152,7 @@ public final class DeferredMessages {
     }
 
     /** The committed bytes of each queue, in the order of {@link #retain}. */
-    Map<Long, Long> extents() {
+    public Map<Long, Long> extents() {
         Map<Long, Long> extents = new LinkedHashMap<>();
         byId.forEach((recipient, waiting) -> extents.put(recipient, waiting.committedBytes()));
         return extents;
@@ -150,13 +166,17 @@ public final class DeferredMessages {
     public void restore(long recipient, List<Block> blocks, Instant paused) {
         blocks.forEach(block -> user.inbox.bypassed(block.messages(), block.end()));
         addFirst(recipient, blocks);
+        walk(recipient, (block, offset) -> {
+            countIfPaired(recipient, block, offset);
+            return true;
+        });
         if (!blocks.isEmpty() && paused.isBefore(time.now())) {
             waiting(recipient).backdate(time.nanoTime() - Durations.nanos(Duration.between(paused, time.now())));
         }
     }
 
     /** The time since which the oldest deferred message has waited, 0 if there is none. */
-    long oldest() {
+    public long oldest() {
         long oldest = 0;
         if (!byId.isEmpty()) { // spares each turn an iterator
             for (PackedMessages waiting : byId.values()) {
@@ -167,7 +187,7 @@ public final class DeferredMessages {
     }
 
     /** Shows the messages deferred for a recipient until the visitor stops. */
-    void walk(long recipient, MessageVisitor visitor) {
+    public void walk(long recipient, MessageVisitor visitor) {
         PackedMessages waiting = byId.get(recipient);
         if (waiting != null) {
             waiting.walk(visitor);
@@ -175,22 +195,22 @@ public final class DeferredMessages {
     }
 
     /** Number of messages deferred for this recipient. */
-    long count(long recipient) {
+    public long count(long recipient) {
         PackedMessages waiting = byId.get(recipient);
         return waiting == null ? 0 : waiting.messages();
     }
 
     /** Shows the deferred messages of each recipient. They must not be changed. */
-    void forEach(BiConsumer<Long, PackedMessages> visitor) {
+    public void forEach(BiConsumer<Long, PackedMessages> visitor) {
         byId.forEach(visitor);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return byId.isEmpty();
     }
 
     /** Number of deferred messages. */
-    long count() {
+    public long count() {
         return byId.values().stream().mapToLong(PackedMessages::messages).sum();
     }
 }

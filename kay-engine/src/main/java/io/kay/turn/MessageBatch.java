@@ -12,9 +12,9 @@ import io.kay.store.InstanceStore;
  * looked up together, so the processor waits for memory once and not for each message. Measured with random recipients:
  * half the time. Owner only.
  */
-final class MessageBatch {
+public final class MessageBatch {
 
-    static final int MAX = 64;
+    public static final int MAX = 64;
     /** Differs from every head, as no message has length 0. */
     private static final long NO_HEAD = 0;
 
@@ -26,15 +26,15 @@ final class MessageBatch {
     private final int[] handlers = new int[MAX];
     private final int[] offsets = new int[MAX];
     /** Offsets of the messages' payloads in the block. */
-    final int[] payloads = new int[MAX];
+    public final int[] payloads = new int[MAX];
     /** The recipients' rows, {@link InstanceStore#NONE} for those not alive. */
-    final int[] rows = new int[MAX];
+    public final int[] rows = new int[MAX];
     private int count;
     private int end;
     /** What {@link #sameHandler} has found last. Each death asks again, so it must not search again. */
     private int runEnd;
 
-    MessageBatch(RegisteredType<?> type, InstanceStore store, NamedRecipients named) {
+    public MessageBatch(RegisteredType<?> type, InstanceStore store, NamedRecipients named) {
         this.type = type;
         this.store = store;
         this.named = named;
@@ -46,7 +46,7 @@ final class MessageBatch {
     }
 
     /** Whether the row of a single recipient must be touched for a handler. */
-    boolean writes(int handler) {
+    public boolean writes(int handler) {
         return handler == RegisteredType.NO_HANDLER || !readOnly[handler];
     }
 
@@ -56,7 +56,7 @@ final class MessageBatch {
      *
      * @return the number of messages decoded
      */
-    int decode(Block block, int offset, int atMost) {
+    public int decode(Block block, int offset, int atMost) {
         store.settle();
         runEnd = 0;
         count = 0;
@@ -164,30 +164,30 @@ final class MessageBatch {
     }
 
     /** Whether the last {@link #decode} found no message to one instance. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return count == 0;
     }
 
     /** The offset at which a message begins in the block. */
-    int offset(int message) {
+    public int offset(int message) {
         return offsets[message];
     }
 
     /** The offset at which a message ends in the block. */
-    int end(int message) {
+    public int end(int message) {
         return message + 1 < count ? offsets[message + 1] : end;
     }
 
-    long recipient(int message) {
+    public long recipient(int message) {
         return recipients[message];
     }
 
-    int handler(int message) {
+    public int handler(int message) {
         return handlers[message];
     }
 
     /** The first message after this one with another handler or no live recipient, or the end. Ask in rising order. */
-    int sameHandler(int message) {
+    public int sameHandler(int message) {
         if (message < runEnd) {
             return runEnd;
         }
@@ -201,7 +201,7 @@ final class MessageBatch {
     }
 
     /** The recipient of a message has died, and the last row was moved into its row. */
-    void died(int message, int lastRow) {
+    public void died(int message, int lastRow) {
         int row = rows[message];
         for (int i = message + 1; i < count; i++) {
             if (rows[i] == row) {

@@ -11,13 +11,13 @@ import io.kay.store.InstanceStore;
 import io.kay.store.KeyedRows;
 
 /** Finds the recipients of messages in one partition, whether an id or a key names them. Owner only. */
-final class NamedRecipients {
+public final class NamedRecipients {
 
     private final InstanceStore store;
     private final @Nullable KeyedRows keys;
     private long[] hashes = {};
 
-    NamedRecipients(InstanceStore store) {
+    public NamedRecipients(InstanceStore store) {
         this.store = store;
         this.keys = store.keys();
     }
@@ -40,19 +40,19 @@ final class NamedRecipients {
     }
 
     /** The row of the recipient of the message at an offset, {@link InstanceStore#NONE} if it is not alive. */
-    int row(Block block, int offset) {
+    public int row(Block block, int offset) {
         int row = store.find(Envelope.recipient(block, offset));
         return row == InstanceStore.NONE ? rowByKey(block, offset) : row;
     }
 
     /** As {@link #row}, for a recipient that no id names. */
-    int rowByKey(Block block, int offset) {
+    public int rowByKey(Block block, int offset) {
         KeyedRows known = keysFor(block, offset);
         return known == null ? InstanceStore.NONE : owner(known, block, offset);
     }
 
     /** Whether a key names the recipient of the message at an offset. */
-    boolean isByKey(Block block, int offset) {
+    public boolean isByKey(Block block, int offset) {
         return keysFor(block, offset) != null;
     }
 
@@ -64,7 +64,7 @@ final class NamedRecipients {
     }
 
     /** The row of the instance that has the key behind the payload of a message. */
-    static int owner(KeyedRows keys, Block block, int offset) {
+    public static int owner(KeyedRows keys, Block block, int offset) {
         MemorySegment bytes = block.bytes();
         int end = offset + Envelope.length(block, offset);
         return keys.find(bytes, KeySuffix.start(bytes, end), KeySuffix.length(bytes, end), KeySuffix.hash(bytes, end));
@@ -72,14 +72,14 @@ final class NamedRecipients {
 
     /** The key that names the recipient of a message, as people write it; null if an id does. */
     @Nullable
-    String key(Block block, int offset) {
+    public String key(Block block, int offset) {
         KeyedRows known = keysFor(block, offset);
         return known == null ? null
                 : known.show(KeySuffix.key(block.bytes(), offset + Envelope.length(block, offset)));
     }
 
     /** The id of the recipient. If nobody has the key that names it, that is the recipient as in the envelope. */
-    long id(Block block, int offset) {
+    public long id(Block block, int offset) {
         int row = rowByKey(block, offset);
         return row == InstanceStore.NONE ? Envelope.recipient(block, offset) : store.id(row);
     }

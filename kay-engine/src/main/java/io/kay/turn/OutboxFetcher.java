@@ -22,7 +22,7 @@ public final class OutboxFetcher {
     /** Whether messages come so fast that they gather: the last turn with messages handled several. */
     private boolean crowded;
 
-    OutboxFetcher(Mailbox mailbox, Ingress ingress) {
+    public OutboxFetcher(Mailbox mailbox, Ingress ingress) {
         this.mailbox = mailbox;
         this.pending = ingress.routing().registry().pending();
         this.ingress = ingress;
@@ -33,19 +33,19 @@ public final class OutboxFetcher {
      *
      * @param awaited its results for which threads wait. They send nothing meanwhile, so nothing would gather
      */
-    void handled(long messages, Completions awaited) {
+    public void handled(long messages, Completions awaited) {
         if (messages > 0) { // a turn that only lets messages gather says nothing about their pace
             crowded = messages > 1 && awaited.isEmpty();
         }
     }
 
     /** Whether there may be more messages, so that the partition must run again. */
-    boolean isUnderWay() {
+    public boolean isUnderWay() {
         return underWay;
     }
 
     /** Does the work of one turn. Messages that gather are left alone for now. */
-    void fetch(Runner runner) {
+    public void fetch(Runner runner) {
         if (underWay && crowded && runner.gathers(since)) {
             return;
         }
@@ -64,7 +64,7 @@ public final class OutboxFetcher {
      *
      * @param patient whether to wait for threads that are writing to an outbox now
      */
-    void fetch(boolean patient) {
+    public void fetch(boolean patient) {
         long waiting = pending.take(mailbox.lane()) | asked;
         if (waiting != 0) {
             asked = ingress.publish(mailbox, waiting, patient);

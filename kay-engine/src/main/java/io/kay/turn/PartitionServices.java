@@ -14,7 +14,7 @@ import io.kay.store.ChunkStorage;
 import io.kay.timer.Timers;
 
 /**
- * The parts of a system that its partitions use. Only {@link Partition} names it, and hands each of its own parts what
+ * The parts of a system that its partitions use. Only {@code Partition} names it, and hands each of its own parts what
  * that part needs.
  *
  * @param storage memory for instances

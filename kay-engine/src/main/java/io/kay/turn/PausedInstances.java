@@ -19,12 +19,12 @@ public final class PausedInstances {
     /** Lists are never empty. A paused instance can panic again, on an essential message. */
     private final Map<Long, List<PanickedException>> byId = new HashMap<>();
 
-    void add(long id, PanickedException reason) {
+    public void add(long id, PanickedException reason) {
         byId.computeIfAbsent(id, _ -> new ArrayList<>()).add(reason);
     }
 
     /** Removes a resolved panic of an instance. */
-    void remove(long id, Panic panic) {
+    public void remove(long id, Panic panic) {
         List<PanickedException> reasons = byId.get(id);
         if (reasons != null) {
             reasons.removeIf(reason -> reason.panic().number() == panic.number());
@@ -35,12 +35,12 @@ public final class PausedInstances {
     }
 
     /** Number of messages deferred for them. */
-    long messages(DeferredMessages deferred) {
+    public long messages(DeferredMessages deferred) {
         return byId.isEmpty() ? 0 : byId.keySet().stream().mapToLong(deferred::count).sum();
     }
 
     /** The ids of the paused instances. */
-    Set<Long> ids() {
+    public Set<Long> ids() {
         return byId.keySet();
     }
 
@@ -56,18 +56,18 @@ public final class PausedInstances {
     }
 
     /** Whether an instance is paused only by panics that are being resolved. */
-    boolean isBeingResumed(long id, Panics panics) {
+    public boolean isBeingResumed(long id, Panics panics) {
         List<PanickedException> reasons = byId.isEmpty() ? null : byId.get(id);
         return reasons != null && reasons.stream().noneMatch(reason -> panics.isOpen(reason.panic()));
     }
 
     /** Whether this holds for any instance. */
-    boolean isAnyBeingResumed(Panics panics) {
+    public boolean isAnyBeingResumed(Panics panics) {
         return !byId.isEmpty() && byId.keySet().stream().anyMatch(id -> isBeingResumed(id, panics));
     }
 
     /** The first row at or after {@code from} whose instance is paused, {@link Integer#MAX_VALUE} if none is. */
-    int nextRow(InstanceStore store, int from) {
+    public int nextRow(InstanceStore store, int from) {
         return store.nextRow(byId.keySet(), from);
     }
 }

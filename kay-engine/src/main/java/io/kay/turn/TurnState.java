@@ -42,6 +42,7 @@ public final class TurnState {
     private final DeferredMessages deferred;
     private final PartitionTime clock;
     private final Alarms alarms;
+    public final GuardedDeaths deaths;
     private final PausedInstances paused = new PausedInstances();
     private final Watches watches = new Watches(this);
     private final Cause cause;
@@ -58,7 +59,7 @@ public final class TurnState {
     private int timedMessage;
     private long timedInstance;
 
-    TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
+    public TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
             OutputGate gate) {
         this.watermark = new CommitWatermark(gate, store);
         this.probe = new CallProbe(mailbox, routing, time);
@@ -69,6 +70,7 @@ public final class TurnState {
         this.undoes = type.undoes();
         this.counters = mailbox.counters();
         this.store = store;
+        this.deaths = new GuardedDeaths(type.definition(), store);
         this.alarms = new Alarms(type.definition(), store, paused, clock);
         this.user = new InboxReader(mailbox.user(), false);
         this.essential = new InboxReader(mailbox.essential(), true);
@@ -76,14 +78,14 @@ public final class TurnState {
     }
 
     /** Sets the dispatcher, which calls the handlers. Called before the first turn. */
-    void begin(Dispatcher handlers) {
+    public void begin(Dispatcher handlers) {
         dispatcher = handlers;
         handlers.alarmClock(alarms());
     }
 
     /** A turn begins. */
     @SuppressWarnings("ReferenceEquality") // a worker equals only itself
-    void enter(Runner worker) {
+    public void enter(Runner worker) {
         if (runner != worker) { // storing a reference costs the barriers of the garbage collector
             runner = worker;
             dispatcher().runBy(worker.safepoint());
@@ -135,7 +137,7 @@ public final class TurnState {
         return cause;
     }
 
-    Mailbox mailbox() {
+    public Mailbox mailbox() {
         return mailbox;
     }
 
@@ -151,16 +153,16 @@ public final class TurnState {
         return store;
     }
 
-    InboxReader user() {
+    public InboxReader user() {
         return user;
     }
 
-    InboxReader essential() {
+    public InboxReader essential() {
         return essential;
     }
 
     /** The reader of the inbox for essential messages, or of the other one. */
-    InboxReader reader(boolean ofEssential) {
+    public InboxReader reader(boolean ofEssential) {
         return ofEssential ? essential : user;
     }
 
@@ -203,7 +205,7 @@ public final class TurnState {
     }
 
     /** As {@link #beginCall}, for the calls of one message on consecutive rows. */
-    void beginCallsOnRows() {
+    public void beginCallsOnRows() {
         if (undoes) {
             runner().call().begin(dispatcher(), true);
         }
@@ -221,7 +223,7 @@ public final class TurnState {
      *
      * @return false if the type lacks the policy, or if the engine has failed outside a call
      */
-    boolean undoEffects() {
+    public boolean undoEffects() {
         return undoes && runner().call().undo();
     }
 
@@ -263,12 +265,12 @@ public final class TurnState {
     }
 
     /** Whether only essential messages are handled. */
-    boolean isPaused() {
+    public boolean isPaused() {
         return type.isPaused();
     }
 
     /** Whether tasks that may change something are to run between two turns. */
-    boolean hasTasks() {
+    public boolean hasTasks() {
         return mailbox.tasks().hasChanges();
     }
 
@@ -280,7 +282,7 @@ public final class TurnState {
     }
 
     /** The row last asked for a page of answers. */
-    int askedRow() {
+    public int askedRow() {
         return row;
     }
 
@@ -292,13 +294,13 @@ public final class TurnState {
     }
 
     /** The state of the instance in a row before the current or last handler call, which must be on this row. */
-    RowView viewBefore(int changed) {
+    public RowView viewBefore(int changed) {
         return RowView.before(store.layout(), rowBefore(changed), store.chunk(changed), store.offset(changed),
                 store.tails());
     }
 
     /** The state of the instance in a row. */
-    RowView view(int shown) {
+    public RowView view(int shown) {
         return RowView.of(store.layout(), store.chunk(shown), store.offset(shown), store.tails());
     }
 
@@ -306,12 +308,12 @@ public final class TurnState {
      * The exact state of the instance in a row before the current or last handler call, which must be on this row. Takes
      * over memory that a view of it reads.
      */
-    StateBefore keepBefore(int changed) {
+    public StateBefore keepBefore(int changed) {
         return store.tails().keepBefore(rowBefore(changed), store.chunk(changed), store.offset(changed));
     }
 
     /** Rolls the instance in a row back to its state before the current or last handler call, on this row. */
-    void undo(int changed) {
+    public void undo(int changed) {
         if (changed != InstanceStore.NONE && changed < store.count()) {
             Tails tails = store.tails();
             StateBefore before = keepBefore(changed);
@@ -322,20 +324,20 @@ public final class TurnState {
     }
 
     /** Discards the state before a panic. */
-    void forget(PanicEvidence evidence) {
+    public void forget(PanicEvidence evidence) {
         if (evidence.state() != null) {
             store.tails().forget(evidence.state());
         }
     }
 
     /** The image of an instance, empty if it is not alive. */
-    <A> Optional<Instance<A>> image(Id<A> id) {
+    public <A> Optional<Instance<A>> image(Id<A> id) {
         int found = store.find(id.bits());
         return found == InstanceStore.NONE ? Optional.empty() : Optional.of(image(found));
     }
 
     /** The image of the instance in a row. */
-    <A> Instance<A> image(int shown) {
+    public <A> Instance<A> image(int shown) {
         return new Instance<>(new Id<>(store.id(shown)), HiddenFields.of(type.definition().type())
                 .maskedInPrint(StateReader.excerpt(type.definition().layout(), store.chunk(shown), store.offset(shown),
                         store.tails())));

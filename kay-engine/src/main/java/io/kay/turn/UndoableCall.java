@@ -184,7 +184,7 @@ public final class UndoableCall implements RunningCalls.Call {
 
     /** Why an action of a call that had ended could not be run, such as a lack of memory; null if all were. */
     @Nullable
-    Throwable takeLost() {
+    public Throwable takeLost() {
         Throwable cause = lost;
         if (cause != null) {
             lost = null;

@@ -61,7 +61,7 @@ public final class Watches {
     }
 
     /** Ends all watches, as the system has stopped. */
-    void stopped() {
+    public void stopped() {
         List.copyOf(byId.values())
                 .stream()
                 .flatMap(List::stream)
@@ -70,7 +70,7 @@ public final class Watches {
     }
 
     /** Whether no instance is watched. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return byId.isEmpty();
     }
 
@@ -80,7 +80,7 @@ public final class Watches {
     }
 
     /** The first row at or after {@code from} whose instance is watched, {@link Integer#MAX_VALUE} if none is. */
-    int nextRow(int from) {
+    public int nextRow(int from) {
         return byId.isEmpty() ? Integer.MAX_VALUE : turn.store().nextRow(byId.keySet(), from);
     }
 
@@ -96,7 +96,7 @@ public final class Watches {
     }
 
     /** Records that an instance's handler threw. */
-    void panicked(long id, Object message, Throwable thrown, RowView before, RowView after) {
+    public void panicked(long id, Object message, Throwable thrown, RowView before, RowView after) {
         if (contains(id)) {
             seen(id, message, false, thrown, before, after);
         }

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Gives a new state property, or a new component of a record, its initial value in all that was stored without it:
  * instances, elements of their lists and maps, messages and answers. Without this annotation it starts as zero or empty.
- * It has no effect on instances that are born later; their {@code @Spawn} handler sets their state.
+ * It has no effect on instances that are born later; their {@code @Spawn} handler sets their state. In a plain class, it goes on a field or a parameter.
  *
  * <pre>{@code
  * @Backfill("EUR") abstract Currency currency();
@@ -20,7 +20,7 @@ import java.lang.annotation.Target;
  * <p>A property has it on its getter.
  */
 @Documented
-@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT})
+@Target({ElementType.METHOD, ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Backfill {
 

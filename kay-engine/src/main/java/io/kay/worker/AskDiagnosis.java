@@ -21,9 +21,9 @@ import io.kay.reply.Diagnosis;
 import io.kay.route.Mailbox;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
-import io.kay.turn.BroadcastPass;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
+import io.kay.turn.run.BroadcastPass;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /**
  * Explains why an answer has not arrived: which instance was asked, whether it is alive, and what its partition is

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.message.Block;
 import io.kay.route.Mailbox;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
 import io.kay.turn.TurnPublisher;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /**
  * Chooses the partition that a worker runs next: the first one to which the last turn sent something, else one from the

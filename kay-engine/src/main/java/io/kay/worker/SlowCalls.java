@@ -19,9 +19,9 @@ import io.kay.guard.CodeLocation;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.TimeSource;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
 import io.kay.turn.TurnState;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /**
  * Finds handlers, and callbacks after a turn, that run for too long. A dedicated thread samples the workers several

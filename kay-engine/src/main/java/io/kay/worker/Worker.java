@@ -20,19 +20,18 @@ import io.kay.lifecycle.Outputs;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
-import io.kay.pool.SharedThreads;
 import io.kay.reply.PendingAsks;
 import io.kay.route.Mailbox;
 import io.kay.route.Outbox;
 import io.kay.route.Routing;
 import io.kay.route.SendProbe;
 import io.kay.turn.Completions;
-import io.kay.turn.ExitDetector;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
 import io.kay.turn.Runner;
 import io.kay.turn.TurnPublisher;
 import io.kay.turn.UndoableCall;
+import io.kay.turn.failure.ExitDetector;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 import io.kay.world.TurnWorld;
 
 /**
@@ -403,6 +402,11 @@ public class Worker implements Runnable, Runner {
                 LockSupport.parkNanos(FULL_HEAP_PAUSE_NANOS);
             }
         }
+    }
+
+    /** As {@link TurnWorld#grantsReserve}. */
+    public final boolean grantsReserve(long bytes) {
+        return world.grantsReserve(bytes);
     }
 
     /** The first part of a turn: handles messages. */

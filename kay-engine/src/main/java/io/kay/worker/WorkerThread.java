@@ -5,8 +5,6 @@ import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 
-import io.kay.pool.SharedThreads;
-
 /** What runs a worker: a thread of its own, or those that the domains of a pod share. Any thread. */
 sealed interface WorkerThread {
 

@@ -16,7 +16,7 @@ import io.kay.guard.UserCode;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator.Scope;
 import io.kay.route.Tracing;
-import io.kay.turn.ExitDetector;
+import io.kay.turn.failure.ExitDetector;
 
 /** Blocking work offloaded by handlers. Any thread. */
 public final class BlockingTasks {

@@ -19,8 +19,8 @@ import io.kay.reply.Results;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Operation;
 import io.kay.route.Outbox;
-import io.kay.turn.BroadcastPass;
-import io.kay.turn.Partition;
+import io.kay.turn.run.BroadcastPass;
+import io.kay.turn.run.Partition;
 
 /**
  * A question to all instances of an address. Each partition folds the answers of its instances into a container of its

@@ -23,8 +23,8 @@ import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Operation;
 import io.kay.route.Outbox;
-import io.kay.turn.BroadcastPass;
-import io.kay.turn.Partition;
+import io.kay.turn.run.BroadcastPass;
+import io.kay.turn.run.Partition;
 
 /**
  * Asks all instances of an address on behalf of another domain, which gets each answer as a message, and after the last

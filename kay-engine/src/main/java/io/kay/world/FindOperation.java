@@ -7,7 +7,7 @@ import io.kay.guard.UserCode;
 import io.kay.reply.Results;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Operation;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /**
  * Looks for the instance with a key, in order with the messages of its partition.

@@ -19,8 +19,8 @@ import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.store.SlotScan;
 import io.kay.turn.AnswerCopy;
-import io.kay.turn.Partition;
 import io.kay.turn.TurnState;
+import io.kay.turn.run.Partition;
 
 /**
  * Asks the next instances of one partition, in slot order. Other threads than the asker's may ask for the pages after the

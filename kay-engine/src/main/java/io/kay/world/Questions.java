@@ -37,9 +37,9 @@ import io.kay.route.Outbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.store.SlotCursor;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
-import io.kay.turn.Requests;
+import io.kay.turn.request.Requests;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /** Writes questions to an outbox whose answers are futures. By the owner of the outbox. */
 public final class Questions {

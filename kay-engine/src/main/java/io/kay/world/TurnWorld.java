@@ -22,15 +22,17 @@ import io.kay.Question;
 import io.kay.Reply;
 import io.kay.Spawning;
 import io.kay.Timer;
-import io.kay.World;
+import io.kay.api.UsesReserve;
 import io.kay.door.Ingress;
+import io.kay.door.Overload;
+import io.kay.extension.EventSink;
+import io.kay.extension.Publisher;
 import io.kay.guard.Durations;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
-import io.kay.publish.EventSink;
-import io.kay.publish.Publisher;
+import io.kay.plain.CallingWorld;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.AskFuture;
 import io.kay.reply.CaptureCheck;
@@ -43,17 +45,18 @@ import io.kay.route.Mailbox;
 import io.kay.route.Outbox;
 import io.kay.route.Registry;
 import io.kay.timer.Repeat;
-import io.kay.turn.Partition;
 import io.kay.turn.Runner;
 import io.kay.turn.UndoableCall;
+import io.kay.turn.run.Partition;
 
 /** The world of the handlers that one worker runs. */
-public final class TurnWorld implements World {
+public final class TurnWorld extends CallingWorld {
 
     private final Runner worker;
     private final Outbox outbox;
     private final UndoableCall call;
     private final Services services;
+    private final Overload overload;
     private @Nullable Partition partition;
 
     /**
@@ -72,6 +75,7 @@ public final class TurnWorld implements World {
         this.outbox = outbox;
         this.call = worker.call();
         this.services = services;
+        this.overload = services.sender.overload();
     }
 
     /** A turn of this partition begins. */
@@ -82,6 +86,18 @@ public final class TurnWorld implements World {
     /** The turn has ended: nothing can be sent until the next one begins. */
     public void leave() {
         partition = null;
+    }
+
+    /** Whether the turn that runs, if any, may take so many bytes from the memory's reserve. */
+    public boolean grantsReserve(long bytes) {
+        return partition != null && partition.admission().grantsReserve(bytes);
+    }
+
+    /** Lets a limit act on the running call, which sends a message that its recipient cannot refuse. */
+    private void admit(Object message) {
+        if (overload.isActive()) {
+            here().admission().sends(message.getClass());
+        }
     }
 
     private Partition here() {
@@ -98,12 +114,14 @@ public final class TurnWorld implements World {
     @Override
     public <A> void send(Id<A> to, Message<? super A> message) {
         here();
+        admit(message);
         outbox.send(to.bits(), outbox.find(message), message);
     }
 
     @Override
     public <A> Id<A> spawn(Spawning<A> spawning) {
         here();
+        admit(spawning);
         return new Id<>(outbox.spawn(spawning));
     }
 
@@ -122,6 +140,7 @@ public final class TurnWorld implements World {
     @Override
     public <A> void send(KeyAddress<A> to, Message<? super A> message) {
         here();
+        admit(message);
         KeyedRecipient key = services.registry.recipient(to);
         outbox.send(key.to(), encoded(key, message));
     }
@@ -133,6 +152,8 @@ public final class TurnWorld implements World {
     @Override
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
         here();
+        admit(birth);
+        admit(message);
         KeyedRecipient key = keyOf(birth);
         EncodedMessage follower = encoded(key, message);
         outbox.send(outbox.spawnBefore(encoded(key, birth), key, follower), follower);
@@ -173,6 +194,9 @@ public final class TurnWorld implements World {
     public <A, R> Reply<R> ask(Id<A> to, Question<? super A, R> question, Duration timeout) {
         Partition asker = here();
         MessageType type = outbox.find(question);
+        if (overload.isActive() && question.getClass().isAnnotationPresent(UsesReserve.class)) {
+            admit(question);
+        }
         long nanos = Durations.nanos(timeout);
         Throwable refused = services.questions.refusal(to, type, question);
         if (refused != null) {
@@ -310,7 +334,8 @@ public final class TurnWorld implements World {
                     + ", which needs the failure policy undo. Annotate it with @OnFailure(FailurePolicy.UNDO)");
         }
         services.events.accept(event,
-                new Publisher(this, type, new Id<>(running.turn().dispatcher().id()), running.turn().identity()));
+                new Publisher(this, type, new Id<>(running.turn().dispatcher().id()), running.turn().identity(),
+                        running.admission()));
     }
 
     @Override

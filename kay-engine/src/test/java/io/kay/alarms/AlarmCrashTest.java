@@ -28,7 +28,7 @@ import io.kay.fixtures.Tier;
 
 /** A real process with a journal ends during or after the handler of an alarm. */
 @Timeout(120)
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class AlarmCrashTest {
     @TempDir private Path directory;
     private final List<String> replayed = new CopyOnWriteArrayList<>();

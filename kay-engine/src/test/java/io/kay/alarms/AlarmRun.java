@@ -25,10 +25,10 @@ import io.kay.alarms.Sleeper.InRows;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
-import io.kay.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.FastDisk;
 
 /**
  * One seeded run of sleepers, on one thread. Time passes, panics are resolved, and snapshots are taken in the midst of

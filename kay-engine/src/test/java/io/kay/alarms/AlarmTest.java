@@ -46,11 +46,11 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.FastDisk;
 import io.kay.test.ActorTestKit;
 
 /** Alarms and idle expiry, in virtual time. */

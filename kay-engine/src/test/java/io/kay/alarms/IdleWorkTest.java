@@ -49,11 +49,11 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.FastDisk;
 import io.kay.test.ActorTestKit;
 
 /** Instances whose idle time is over while they wait for something, or owe an answer. */

@@ -37,13 +37,13 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** Time in which calls are refused is not idle time. The systems take their simulated clock for a real one. */
 @FromTier(Tier.CI)

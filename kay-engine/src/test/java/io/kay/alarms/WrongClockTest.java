@@ -38,12 +38,12 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.FastDisk;
 
 /** What a wall clock that is wrong for a while leaves behind. */
 @FromTier(Tier.CI)

@@ -9,9 +9,9 @@ enum Fault {
     /** Outputs do not wait for their commits. */
     OPEN_GATE("passes", "door.OutputGate", "guest.GatedInbox"),
     /** A commit counts once it is written. */
-    NO_FLUSH("forceData", "commit.log.CommitFile"),
+    NO_FLUSH("forceData", "storage.log.CommitFile"),
     /** The name of a snapshot may be lost. */
-    NO_DIRECTORY_SYNC("syncDirectory", "file.SnapshotDirectory"),
+    NO_DIRECTORY_SYNC("syncDirectory", "storage.file.SnapshotDirectory"),
     /** A partition does not note its changes, so its answers leave as if it had only read. */
     STALE_WATERMARK("change", "turn.CommitWatermark$Tracking");
 

@@ -1,6 +1,7 @@
 package io.kay.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -20,14 +22,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.kay.Id;
 import io.kay.JournalException;
-import io.kay.file.Disk;
+import io.kay.SnapshotSettings;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.simulation.CrashingSystem;
+import io.kay.simulation.Simulation;
+import io.kay.storage.file.Disk;
 
 /** A simulated system with commits loses its power and meets a failing disk. */
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class PowerCutsTest {
 
     /** Fixed seeds, so that what they cover and find is the same for each commit that changes no behaviour. */
@@ -89,6 +95,22 @@ class PowerCutsTest {
                 runWithFaultAt(moment, fault.equals("crash"), seed);
             }
         });
+    }
+
+    /** A failed flush does harm only if the power fails before its page is written again, which few seeds meet. */
+    @Test
+    void nothingIsAcknowledgedWhileFlushesFail() {
+        Wallet.Outside outside = new Wallet.Outside(1, new SplittableRandom(1), _ -> {});
+        try (CrashingSystem system = new CrashingSystem(Simulation.inOrder(),
+                directory -> Wallet.builder(outside).snapshots(SnapshotSettings.in(directory)))) {
+            Id<Wallet> wallet = system.engine().findOrSpawn(new Wallet.Open(0)).join();
+            system.engine().send(wallet, new Wallet.Stamp(1));
+
+            system.inject(() -> false, Disk.Call.FORCE::equals);
+
+            assertThatThrownBy(() -> system.engine().send(wallet, new Wallet.Stamp(2)))
+                    .hasMessageContaining("commits cannot be written");
+        }
     }
 
     /** Returns the number of moments that the run had. */

@@ -29,11 +29,11 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.file.FastDisk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.FastDisk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** Commits on real threads, beside what could hold them up. */
 @FromTier(Tier.CI)

@@ -32,12 +32,12 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.file.Copies;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.Copies;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** A directory with commits through starts, stops, switches and failures. A copy between two steps stands for a kill. */
 @FromTier(Tier.CI)

@@ -23,11 +23,11 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Copies;
-import io.kay.file.FaultyDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.Copies;
+import io.kay.storage.file.FaultyDisk;
 
 /**
  * Every call to the file system fails once, one after the other: while the system starts, writes its journal, takes
@@ -35,7 +35,7 @@ import io.kay.fixtures.Tier;
  *
  * <p>The soak tier lets each call fail; the others a share that changes with the commit.
  */
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class DiskFaultsTest {
 
     private static final String SYSTEM = "faults";

@@ -28,10 +28,10 @@ import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Copies;
-import io.kay.file.SmallDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.Copies;
+import io.kay.storage.file.SmallDisk;
 
 /** What a system finds that is started on a copy of the directory of one that runs, as if that had been killed. */
 @FromTier(Tier.CI)

@@ -21,10 +21,10 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.QuietProbe;
-import io.kay.file.Copies;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.WorkerView;
+import io.kay.storage.file.Copies;
 
 /**
  * Accounts refuse to pay more than they have. So their balances tell whether a replay handles messages in the order in

@@ -22,10 +22,10 @@ import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Copies;
-import io.kay.file.SmallDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.Copies;
+import io.kay.storage.file.SmallDisk;
 
 /** A system whose journal has the disk to itself, and fills it. */
 @FromTier(Tier.CI)

@@ -19,7 +19,7 @@ class ActorTypeDefinitionsTest {
     @Test
     void aClassThatIsNoActorTypeIsNotTakenForOneThatWasCompiledWithoutTheProcessor() {
         assertThatIllegalArgumentException().isThrownBy(() -> ActorTypeDefinitions.of(String.class))
-                .withMessage("java.lang.String is not an actor type; give an abstract class that is annotated"
+                .withMessage("java.lang.String is not an actor type; give a class that is annotated"
                         + " @ActorType");
     }
 

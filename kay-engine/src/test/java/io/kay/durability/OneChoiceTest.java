@@ -65,7 +65,7 @@ class OneChoiceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"io.kay.engine.Settings, commits", "io.kay.directory.Persistence, journalSettings"})
+    @CsvSource({"io.kay.engine.Settings, commits", "io.kay.storage.start.Persistence, journalSettings"})
     void onlyTheAssemblyReadsTheSettingsThatChoose(String owner, String member) {
         Set<String> readers = usersOf(owner, member);
         readers.remove("ActorSystemBuilder"); // it makes them

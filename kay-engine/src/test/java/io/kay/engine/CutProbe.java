@@ -1,7 +1,7 @@
 package io.kay.engine;
 
-import io.kay.image.AtCut;
-import io.kay.turn.Partition;
+import io.kay.storage.image.AtCut;
+import io.kay.turn.run.Partition;
 
 /** Lets tests of other packages know the moment of a cut. */
 public final class CutProbe {

@@ -45,7 +45,7 @@ import io.kay.engine.Counter.StartTicking;
 import io.kay.engine.Counter.Total;
 import io.kay.engine.Counter.Vital;
 import io.kay.engine.Counter.Words;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 class EngineTest {
 

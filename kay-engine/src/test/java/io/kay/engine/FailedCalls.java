@@ -38,10 +38,10 @@ import io.kay.PanicScope;
 import io.kay.Question;
 import io.kay.SnapshotSettings;
 import io.kay.failure.FailurePolicy;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.link.DomainIdentity;
 import io.kay.reactive.ReactiveActorSystem;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** Makes each row of the manual's table of failed calls happen, in each way that it can. */
 final class FailedCalls {

@@ -33,11 +33,11 @@ import io.kay.engine.Purse.Open;
 import io.kay.engine.Purse.Put;
 import io.kay.engine.Purse.Take;
 import io.kay.engine.Purse.TakeOnce;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** With {@code sync=interval}, callers do not wait for commits that keep up, and a crash loses a bounded time. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

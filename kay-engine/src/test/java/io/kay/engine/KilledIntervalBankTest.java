@@ -31,7 +31,7 @@ import io.kay.fixtures.Tier;
  * long as it says is left to {@link IntervalCommitsTest}.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class KilledIntervalBankTest {
 
     private static final int KILLS = Integer.getInteger("test.kills", Tier.count(2, 10, 50));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.Id;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 import io.kay.worker.Worker;
 
 class RelayTest {

@@ -10,7 +10,7 @@ import io.kay.simulation.BetweenSteps;
 import io.kay.store.StoreReplica;
 import io.kay.timer.PartitionTimers;
 import io.kay.timer.TimerReplica;
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 
 /**
  * Keeps a replica of a partition from commits alone, and compares it with the memory while a random program runs. That

@@ -37,12 +37,12 @@ import io.kay.engine.Clerk.Office;
 import io.kay.engine.Clerk.Perform;
 import io.kay.engine.Clerk.Take;
 import io.kay.engine.Clerk.Total;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.image.AtCut;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.image.AtCut;
 
 /** Whoever stops a system, from which thread, in which state: the last snapshot is taken, and everything ends. */
 @Timeout(120)

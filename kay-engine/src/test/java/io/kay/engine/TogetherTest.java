@@ -18,7 +18,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Counter.Add;
 import io.kay.engine.Counter.Start;
 import io.kay.engine.Counter.Total;
-import io.kay.file.Copies;
+import io.kay.storage.file.Copies;
 
 /** Many messages that are kept together. */
 class TogetherTest {

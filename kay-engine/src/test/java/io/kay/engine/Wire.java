@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-import io.kay.ingress.LocalEndpoint;
+import io.kay.door.outside.LocalEndpoint;
 import io.kay.link.Arrival;
 import io.kay.link.Channel;
 import io.kay.link.PeerMessages;

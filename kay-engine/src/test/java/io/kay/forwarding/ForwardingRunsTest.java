@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.FastDisk;
 
 /** Runs seeds of {@link ForwardingRun}. */
 @FromTier(Tier.CI)

@@ -21,21 +21,21 @@ import io.kay.Id;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
+import io.kay.door.outside.SeenStamps;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.file.Copies;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.forwarding.Ledger.Content;
 import io.kay.forwarding.Ledger.Enter;
 import io.kay.forwarding.Ledger.Invite;
 import io.kay.forwarding.Ledger.Open;
-import io.kay.ingress.SeenStamps;
 import io.kay.link.Channel;
 import io.kay.link.StreamId;
+import io.kay.storage.file.Copies;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** The cases that {@link ForwardingRunsTest} does not reach. */
 class ForwardingTest {

@@ -28,11 +28,11 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.FastDisk;
 
 /**
  * As {@link GrowingRunsTest}, but snapshots are taken at random moments, while what was sent is handled and while more

@@ -17,9 +17,9 @@ import io.kay.annotation.FromBrowser;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
+import io.kay.extension.EventSink;
+import io.kay.extension.Publisher;
 import io.kay.failure.FailurePolicy;
-import io.kay.publish.EventSink;
-import io.kay.publish.Publisher;
 import io.kay.test.ActorTestKit;
 
 /** The message of a page takes a path of its own when it fails: it is skipped, not parked. */

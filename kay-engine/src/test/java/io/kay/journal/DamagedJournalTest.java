@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.JournalException;
 import io.kay.JournalSync;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** Files that are not as they were written. */
 class DamagedJournalTest {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.JournalException;
 import io.kay.JournalSync;
-import io.kay.file.SmallDisk;
+import io.kay.storage.file.SmallDisk;
 
 class FullDiskJournalTest {
 

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** Where the records of journal files lie, for tests that damage them. */
 public final class JournalRecords {

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import io.kay.JournalException;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.SnapshotDirectory;
 
 class JournalTest {
 

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
-import io.kay.file.Disk;
 import io.kay.journal.JournalTables.MessageSchema;
+import io.kay.storage.file.Disk;
 
 /** Journals of texts. */
 final class Journals {

@@ -28,7 +28,6 @@ import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.keys.Seats.Equivalent;
@@ -41,11 +40,12 @@ import io.kay.keys.Seats.Pokable;
 import io.kay.keys.Seats.Reordered;
 import io.kay.link.DomainIdentity;
 import io.kay.route.KeySchema;
-import io.kay.snapshot.Manifest;
-import io.kay.snapshot.SnapshotReader;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.snapshot.Manifest;
+import io.kay.storage.snapshot.SnapshotReader;
 
 /** A version in which the bytes of a key mean something else rebuilds the index or refuses, like its dry run. */
 @FromTier(Tier.CI)

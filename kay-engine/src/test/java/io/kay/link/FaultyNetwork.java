@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.ingress.LocalEndpoint;
+import io.kay.door.outside.LocalEndpoint;
 import io.kay.message.Block;
 import io.kay.simulation.SteppedLinks;
 

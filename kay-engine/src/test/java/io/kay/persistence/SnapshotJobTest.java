@@ -30,9 +30,9 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
-import io.kay.snapshot.SnapshotReader;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.snapshot.SnapshotReader;
 
 /** Which snapshots borrow chunks. {@code SnapshotRunsTest} checks what snapshots contain while handlers change the chunks. */
 class SnapshotJobTest {

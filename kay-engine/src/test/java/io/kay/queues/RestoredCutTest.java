@@ -22,7 +22,6 @@ import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.file.Disk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
@@ -32,6 +31,7 @@ import io.kay.queues.Courier.Hire;
 import io.kay.queues.Courier.Last;
 import io.kay.queues.Courier.Rush;
 import io.kay.state.KeyFormat;
+import io.kay.storage.file.Disk;
 
 /** Random handlers spawn, ask, broadcast, die and panic, between commits, snapshots and crashes. */
 @FromTier(Tier.CI)

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import io.kay.Fate;
 import io.kay.Id;
 import io.kay.SnapshotSettings;
-import io.kay.commit.run.Committer;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.FastDisk;
 import io.kay.simulation.Simulation;
+import io.kay.storage.commit.Committer;
+import io.kay.storage.file.FastDisk;
 
 /** A simulated system of couriers with commits, which crashes right after a commit. */
 final class Station implements AutoCloseable {

@@ -17,12 +17,12 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
-import io.kay.file.FastDisk;
 import io.kay.inspect.Inspector;
 import io.kay.link.DomainIdentity;
 import io.kay.random.ExternalSender.Awaited;
 import io.kay.simulation.SimulatedNetwork;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.FastDisk;
 
 /** One run of several machines on one thread: random programs on all of them, disturbances between them, then checks. */
 final class ClusterRun {

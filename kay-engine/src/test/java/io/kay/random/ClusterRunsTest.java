@@ -8,11 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.random.ClusterRun.Connector;
+import io.kay.storage.file.FastDisk;
 
 /**
  * Runs seeds of three machines each, with a network that a seed disturbs. In a quarter of them, domains stop and

@@ -24,11 +24,11 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
-import io.kay.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.random.Twin.Add;
 import io.kay.random.Twin.Begin;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.FastDisk;
 
 /**
  * One run of up to three machines on one thread, some of which join later. All of them give birth to the same few instances

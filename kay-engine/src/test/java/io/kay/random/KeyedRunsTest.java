@@ -20,11 +20,11 @@ import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
-import io.kay.file.Copies;
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.Copies;
+import io.kay.storage.file.FastDisk;
 
 /** Compares random runs with a plain map, also over restarts and over a crash. */
 @FromTier(Tier.CI)

@@ -38,9 +38,9 @@ class RequestRunsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"a refusal is not kept, turn.Requests, rememberRefusal, ONE_OUTCOME",
-            "a kept refusal undoes nothing, turn.Requests, undo, ONE_EFFECT",
-            "each start numbers its asks from zero, engine.Assembly, ofStart, OWN_ANSWER"})
+    @CsvSource({"a refusal is not kept, turn.request.Requests, rememberRefusal, ONE_OUTCOME",
+            "a kept refusal undoes nothing, turn.request.Requests, undo, ONE_EFFECT",
+            "each start numbers its asks from zero, engine.Past, ofStart, OWN_ANSWER"})
     void aPlantedFaultIsFound(String fault, String caller, String omitted, Invariant broken) throws Exception {
         FaultyClasses classes = new FaultyClasses("io.kay.", omitted, List.of(caller));
         Method violations =

@@ -27,9 +27,9 @@ import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
 import io.kay.engine.QuietProbe;
 import io.kay.engine.ReplicaCheck;
-import io.kay.file.FastDisk;
 import io.kay.inspect.Inspector;
 import io.kay.random.ExternalSender.Awaited;
+import io.kay.storage.file.FastDisk;
 
 /**
  * One run that is interrupted: a snapshot is taken while all senders continue. Later the system is thrown away, and

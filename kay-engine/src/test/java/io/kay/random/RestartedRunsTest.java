@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.FastDisk;
 
 /**
  * Interrupts runs, a third each with 1, 2 and 4 workers, and lets them go on from a snapshot that was taken while

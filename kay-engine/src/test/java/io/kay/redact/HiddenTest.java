@@ -26,11 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Actor;
 import io.kay.Id;
 import io.kay.Panic;
+import io.kay.RefusedException;
 import io.kay.SnapshotSettings;
 import io.kay.annotation.ActorType;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.failure.Refusal;
 import io.kay.guard.Text;
 import io.kay.hidden.Hidden;
 import io.kay.message.TraceContext;
@@ -255,5 +257,13 @@ class HiddenTest {
     void aMarkIsInheritedFromAnInterfaceAndFoundInAGenericRecord() {
         assertThat(Text.of(new Box<>(new Session[] {new Session("SECRET", 1)})))
                 .isEqualTo("Box[content=[Session[token=******, user=1]]]");
+    }
+
+    @Refusal
+    record NotYours() {}
+
+    @Test
+    void aRefusalWithoutATextOfItsOwnIsNamedInWords() {
+        assertThat(HiddenValues.textOf(new RefusedException(new NotYours()))).isEqualTo("Not yours");
     }
 }

@@ -43,9 +43,9 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.QuietProbe;
-import io.kay.file.Copies;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.Copies;
 
 /** A replay ends where the run did. Without a last snapshot, a stop leaves the directory as a crash does. */
 @FromTier(Tier.SOAK)
@@ -382,10 +382,10 @@ class ReplayTest {
     }
 
     @Test
-    void theDispatcherOfAReplayPassesOnEveryCall() {
-        assertThat(Stream.of(ReplayDispatcher.class.getMethods())
+    void theDispatcherOfAReplayPassesOnEveryCall() throws ClassNotFoundException {
+        assertThat(Stream.of(Class.forName("io.kay.journal.replay.ReplayDispatcher").getMethods())
                 .filter(method -> method.getDeclaringClass() == Dispatcher.class
                         && (method.getModifiers() & (Modifier.FINAL | Modifier.STATIC)) == 0)
-                .map(Method::getName)).containsExactly("alarmClock"); // called before the replay
+                .map(Method::getName)).isEmpty();
     }
 }

@@ -16,7 +16,7 @@ import io.kay.Id;
 import io.kay.Message;
 import io.kay.NamedTimer;
 import io.kay.engine.Engine;
-import io.kay.file.Copies;
+import io.kay.storage.file.Copies;
 
 /** A stored journal with each kind of record gives the log that its run had, with the same times. */
 class StoredEventsTest {

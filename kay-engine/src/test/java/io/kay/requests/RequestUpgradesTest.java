@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 
 import org.junit.jupiter.api.Test;
@@ -173,6 +174,7 @@ class RequestUpgradesTest {
     /** With a journal it takes no snapshot, so the next start replays everything. */
     private ActorSystemBuilder builder(Class<?> version, boolean journal) {
         return new ActorSystemBuilder().actorType(version)
+                .discardFields(Set.of("Desk.requests"))
                 .workers(1)
                 .askTimeout(Duration.ofMinutes(1))
                 .snapshots(SnapshotSettings.in(directory).onShutdown(!journal))
@@ -209,6 +211,8 @@ class RequestUpgradesTest {
                 ".*1 requests .*Longer, whose keep was PT1H and is now PT2H.*",
                 ".*1 requests .*Renamed, which it no longer handles.*@Formerly.*");
 
+        assertThatThrownBy(builder(After.class, false).discardFields(Set.of())::start)
+                .hasMessageContaining("kay.snapshot.discard-fields=Desk.requests");
         List<String> dryRun = builder(After.class, false).dryRun();
         List<String> warnings = warnings(After.class, false);
 

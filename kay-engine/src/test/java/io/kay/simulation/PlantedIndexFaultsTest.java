@@ -36,10 +36,11 @@ class PlantedIndexFaultsTest {
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
 
-        NO_MARK_IN_A_ROLLBACK(PANICS, "turn.PanicResolution", "touchForRollback", "store.IndexFaults#touchWithoutMark"),
+        NO_MARK_IN_A_ROLLBACK(PANICS, "turn.run.PanicResolution", "touchForRollback",
+                "store.IndexFaults#touchWithoutMark"),
         NO_MARK_IN_A_BROADCAST(IN_MEMORY, "store.TailStore", "markWritten", "store.IndexFaults#markUnlessInBroadcast"),
         NO_MARK_AT_A_BIRTH(IN_MEMORY, "store.InstanceStore", "markBorn", ""),
-        NO_MARK_WHEN_A_BIRTH_IS_RETRIED(PANICS, "turn.Births", "touchForRollback",
+        NO_MARK_WHEN_A_BIRTH_IS_RETRIED(PANICS, "turn.run.Births", "touchForRollback",
                 "store.IndexFaults#touchWithoutMark"),
         NO_MARK_FOR_THE_ROW_THAT_A_DEATH_MOVES(IN_MEMORY, "store.InstanceStore", "markMoved", ""),
         PAUSED_INSTANCES_ARE_NO_CANDIDATES(PANICS, "scan.Pass$Reader", "ids", "scan.LookupFaults#nobody"),

@@ -27,7 +27,8 @@ class PlantedRoundFaultsTest {
     enum Fault {
 
         A_PUBLICATION_BEFORE_THE_STATEMENT_HAS_RETURNED(Tier.CI,
-                new Change("commit.run.Committer#appendInRound", "store", "commit.run.RoundFaults#storeAndPublish")),
+                new Change("storage.commit.Committer#appendInRound", "store",
+                        "storage.commit.RoundFaults#storeAndPublish")),
         A_READ_IS_PUBLISHED_WITHOUT_THE_CONFIRMATION(Tier.CI, without("appendInRound", "confirmAtFlush")),
         A_DOMAIN_IS_LEFT_BEHIND_FOR_EVER(Tier.CI, without("cutInRound", "wake")),
         NOBODY_PUBLISHES_A_REPEATED_STATEMENT(Tier.SOAK, without("publishInRound", "wake")),
@@ -42,7 +43,7 @@ class PlantedRoundFaultsTest {
         }
 
         private static Change without(String caller, String method) {
-            return new Change("commit.run.Committer#" + caller, method, "");
+            return new Change("storage.commit.Committer#" + caller, method, "");
         }
     }
 

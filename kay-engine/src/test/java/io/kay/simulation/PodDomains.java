@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
 import io.kay.link.DomainIdentity;
+import io.kay.storage.file.Disk;
 
 /** Simulated domains of {@link Purse}s on two pods, which commit in rounds to one database. */
 final class PodDomains implements AutoCloseable {

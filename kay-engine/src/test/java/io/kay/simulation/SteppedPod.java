@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.commit.Commits;
-import io.kay.commit.run.CommitRound;
-import io.kay.commit.run.Committer;
+import io.kay.storage.commit.CommitRound;
+import io.kay.storage.commit.Committer;
 
 /** The commits of one pod as steps: those of its {@link CommitRound}, of its store, and of each domain's own thread. */
 final class SteppedPod implements StepSource {
@@ -84,7 +84,7 @@ final class SteppedPod implements StepSource {
         schedule.add(this);
     }
 
-    /** As {@link io.kay.commit.run.PodCommits#add}, and the start of the domain's own thread. */
+    /** As {@link io.kay.storage.commit.PodCommits#add}, and the start of the domain's own thread. */
     Member add(SteppedExecution execution, Committer committer, Commits commits) {
         Member member = new Member(execution, committer, commits);
         committer.joinRounds(rounds::wake);

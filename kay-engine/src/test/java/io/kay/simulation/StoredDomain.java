@@ -11,10 +11,10 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.commit.log.CommitLogCopy;
-import io.kay.directory.DomainFiles;
-import io.kay.file.CacheDisk;
-import io.kay.file.IdFile;
+import io.kay.storage.file.CacheDisk;
+import io.kay.storage.file.IdFile;
+import io.kay.storage.log.CommitLogCopy;
+import io.kay.storage.start.DomainFiles;
 
 /** What a simulated database has of one domain. It outlives all pods. */
 final class StoredDomain {

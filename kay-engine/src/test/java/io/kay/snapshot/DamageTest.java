@@ -24,7 +24,6 @@ import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
@@ -32,6 +31,10 @@ import io.kay.snapshot.Account.Close;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
 import io.kay.snapshot.Account.PayIfGood;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.snapshot.Manifest;
+import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.storage.snapshot.SnapshotWriter;
 
 /**
  * Bytes are flipped and files are cut off: the damage is found, or it is where nothing is and the state is what it was.

@@ -30,16 +30,16 @@ import io.kay.JournalSync;
 import io.kay.SnapshotException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Copies;
-import io.kay.file.Disk;
-import io.kay.file.FastDisk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.journal.JournalRecords;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
+import io.kay.storage.file.Copies;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.FastDisk;
+import io.kay.storage.file.SnapshotDirectory;
 
 /**
  * Directories in which something is not as it was left: flipped bits, noise, holes, files that are shorter, longer,

@@ -24,9 +24,9 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.FastDisk;
 
 /** A snapshot of 16 MB is restored under several memory limits. */
 class MemoryFitTest {

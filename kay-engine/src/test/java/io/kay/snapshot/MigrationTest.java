@@ -238,9 +238,9 @@ class MigrationTest {
                 .hasMessageContaining("was taken by domain 0")
                 .hasMessageContaining("this is domain 7");
 
-        Tampering.manifest(directory, "kay-snapshot 5", "kay-snapshot 6");
+        Tampering.manifest(directory, "kay-snapshot 6", "kay-snapshot 7");
         assertThatThrownBy(() -> builder(OldCar.class, Other.class).start()).isInstanceOf(SnapshotException.class)
-                .hasMessageContaining("it has snapshot format 6, but this version reads up to format 5");
+                .hasMessageContaining("it has snapshot format 7, but this version reads up to format 6");
     }
 
     /** An actor type whose name comes before those in the snapshot. */

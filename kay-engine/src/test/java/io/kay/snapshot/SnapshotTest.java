@@ -29,7 +29,6 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.snapshot.Account.Close;
@@ -44,6 +43,7 @@ import io.kay.snapshot.Account.PayAsMuchAs;
 import io.kay.snapshot.Account.PayIfGood;
 import io.kay.snapshot.Account.Teller;
 import io.kay.snapshot.Account.Wait;
+import io.kay.storage.file.Disk;
 
 @FromTier(Tier.CI)
 class SnapshotTest {

@@ -17,15 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.file.FaultyDisk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.image.AtCut;
 import io.kay.persistence.Snapshots;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.FaultyDisk;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.image.AtCut;
+import io.kay.storage.snapshot.SpareFiles;
 import io.kay.store.ChunkPart;
 
 class SpareFilesTest {

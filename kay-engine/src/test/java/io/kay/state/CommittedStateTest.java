@@ -24,10 +24,10 @@ import io.kay.SnapshotSettings;
 import io.kay.Timer;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.FastDisk;
 
 /** Instances and timers come back from commits. No system here takes a snapshot when it stops. */
 class CommittedStateTest {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.file.SmallDisk;
+import io.kay.storage.file.SmallDisk;
 
 class BlankFileTest {
 

@@ -1,6 +1,6 @@
 package io.kay.store;
 
-import io.kay.turn.BroadcastPass;
+import io.kay.turn.run.BroadcastPass;
 
 /** What {@code PlantedIndexFaultsTest} has the engine call instead of its own methods. */
 public final class IndexFaults {

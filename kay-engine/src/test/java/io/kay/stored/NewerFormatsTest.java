@@ -27,12 +27,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.ActorSystem;
 import io.kay.JournalException;
 import io.kay.SnapshotException;
-import io.kay.file.Checksum;
-import io.kay.file.FileFormat;
-import io.kay.file.IdFile;
-import io.kay.file.SnapshotDirectory;
 import io.kay.journal.JournalContents;
-import io.kay.snapshot.SnapshotReader;
+import io.kay.storage.file.Checksum;
+import io.kay.storage.file.FileFormat;
+import io.kay.storage.file.IdFile;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.snapshot.SnapshotReader;
 
 /** What a newer version of kay stored is refused as newer, and the directory stays as it is. */
 class NewerFormatsTest {
@@ -94,7 +94,7 @@ class NewerFormatsTest {
 
     private void assertRefusedAsNewer(Class<?> exception, Path file, String format) throws IOException {
         assertRefused(exception, file.toString(), format + " format " + NEWER,
-                "reads up to format " + (format.equals("ids") ? 1 : 5));
+                "reads up to format " + (format.equals("ids") ? 1 : format.equals("snapshot") ? 6 : 5));
     }
 
     @Test

@@ -25,16 +25,16 @@ import io.kay.Id;
 import io.kay.Message;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.SnapshotDirectory;
 import io.kay.stuck.Report.Fault;
 import io.kay.stuck.Report.Render;
 import io.kay.test.ActorTestKit;
 
 /** Handlers that never return, or that end the process. */
 @Timeout(300)
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class StuckTest {
 
     private static final Path STORED = Path.of("src", "test", "resources", "stored", "notes", "format-1");

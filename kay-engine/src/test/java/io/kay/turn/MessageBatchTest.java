@@ -19,6 +19,7 @@ import io.kay.message.Block;
 import io.kay.store.ChunkPart;
 import io.kay.store.ChunkSink;
 import io.kay.store.InstanceStore;
+import io.kay.turn.run.Partition;
 
 class MessageBatchTest {
 

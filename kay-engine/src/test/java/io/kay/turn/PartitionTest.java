@@ -10,6 +10,7 @@ import io.kay.Id;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
+import io.kay.turn.run.Partition;
 
 class PartitionTest {
 

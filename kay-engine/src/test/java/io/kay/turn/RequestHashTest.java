@@ -20,6 +20,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageTypes;
 import io.kay.state.RequestTable.Request;
+import io.kay.turn.request.RequestHash;
 
 class RequestHashTest {
 

@@ -9,6 +9,7 @@ import io.kay.RefusedException;
 import io.kay.World;
 import io.kay.dispatch.Dispatcher;
 import io.kay.failure.HandlerFailedException;
+import io.kay.message.Block;
 import io.kay.message.MessageType;
 import io.kay.reply.KeptOutcome;
 import io.kay.route.Outbox;
@@ -16,6 +17,7 @@ import io.kay.route.OutboxSavepoint;
 import io.kay.state.RowView;
 import io.kay.store.SlotRange;
 import io.kay.store.SlotReservations;
+import io.kay.turn.failure.FailedCalls;
 
 /** What the engine calls in the place of its own methods, when a fault is planted in the policy undo. */
 public final class UndoFaults {
@@ -41,11 +43,14 @@ public final class UndoFaults {
     }
 
     /** Keeps the effects of a handler that has returned: only its answer throws a {@link NullPointerException}. */
-    public static boolean isUndoneUnlessReturned(TurnState turn, Throwable thrown) {
+    public static boolean keepEffectsIfReturned(FailedCalls failures, Throwable thrown, long instance, Block block,
+            int offset, boolean essential) throws ReflectiveOperationException {
         if (thrown instanceof NullPointerException) {
-            turn.beginCall();
+            var turn = FailedCalls.class.getDeclaredField("turn");
+            turn.setAccessible(true);
+            ((TurnState) turn.get(failures)).beginCall();
         }
-        return FailedCalls.isUndone(turn, thrown);
+        return failures.message(thrown, instance, block, offset, essential);
     }
 
     public static void runAtOnce(UndoableCall call, Runnable action) {

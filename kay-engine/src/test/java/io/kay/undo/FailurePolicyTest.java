@@ -27,9 +27,9 @@ import io.kay.engine.Engine;
 import io.kay.engine.UnknownActorTypeException;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.FastDisk;
 
 /** How a type gets its policy, and what the policy cannot be combined with. */
 class FailurePolicyTest {

@@ -32,11 +32,11 @@ import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
-import io.kay.file.FastDisk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator;
+import io.kay.storage.file.FastDisk;
 
 /** With real workers, where generated loops handle whole batches and cuts fall within turns. */
 @FromTier(Tier.CI)

@@ -26,7 +26,7 @@ import io.kay.annotation.ActorTrait;
 import io.kay.annotation.Formerly;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
-import io.kay.migration.SchemaMigration;
+import io.kay.storage.migration.SchemaMigration;
 
 /** What one generated codec writes, another one reads after the conversion. */
 class SchemaMigrationTest {

@@ -21,9 +21,9 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Copies;
-import io.kay.file.SnapshotDirectory;
 import io.kay.simulation.Simulation;
+import io.kay.storage.file.Copies;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** Directories of killed systems, with decimals in every place where kay stores them. */
 class StoredValuesTest {
@@ -94,7 +94,7 @@ class StoredValuesTest {
             } while (simulation.moveToTimer(end));
         }
         assertThat(SnapshotDirectory.snapshots(directory).getLast().resolve("manifest")).content()
-                .startsWith("kay-snapshot 5");
+                .startsWith("kay-snapshot 6");
         try (Engine system = start(directory, commits)) {
             assertThat(system.collect(system.all(Purse.class), new Purse.Show(), Collectors.toList()).join())
                     .containsExactlyInAnyOrder("10.50 0 [1, -20, -20]", "-12345678901234567890.125 0 [2, 3]");

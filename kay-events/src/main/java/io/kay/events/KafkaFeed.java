@@ -49,7 +49,8 @@ public interface KafkaFeed {
      * @throws org.springframework.kafka.listener.BatchListenerFailedException for the first record that could not be
      *     deserialized, for which a function throws, or whose message cannot be sent. Those before it are durable
      * @throws IllegalStateException if the thread is not that of a batch listener which is {@linkplain #attach attached}, or
-     *     if its container stops while kay is unavailable
+     *     if its container stops while kay is unavailable. Also if the records are out of order, or a second call has
+     *     other messages for them. After a mistake of the listener, its container is stopped
      */
     <R extends ConsumerRecord<?, ?>> void sendOnce(List<R> records, Function<? super R, ?> recipient,
             Function<? super R, ? extends Message<?>> message);

@@ -18,11 +18,11 @@ import java.lang.annotation.Target;
  * </pre>
  *
  * <p>It gets each event at least once, after the publisher's change is committed, and the events of one instance in their
- * order. It may block, and is called by up to four threads at a time. If it throws, the event comes again, and those behind
- * it wait.
+ * order. It may block, and is called by up to five threads at a time. If it throws, the event comes again, and the later
+ * events of its instance wait.
  *
  * <p>If the method or its class is {@code @Transactional}, what it writes in that transaction takes effect exactly once.
- * Several events share one transaction, and any exception rolls it back, whatever {@code noRollbackFor} says.
+ * Several events may share one transaction, and any exception rolls it back, whatever {@code noRollbackFor} says.
  *
  * <h2>Delivery</h2>
  *
@@ -32,10 +32,10 @@ import java.lang.annotation.Target;
  * <p>Each listener has four queues, its lanes. All events of an instance take the same lane. The lanes are delivered at
  * the same time, each by the pod that holds it.
  *
- * <p>When the method throws, its batch is repeated event by event. The lane stays at the bad event, and tries it after
- * pauses that grow from 100 ms to 30 seconds. Other lanes and listeners go on. The log gets the stack trace once a
- * minute for each lane. An event that cannot be read, or whose listener this version lacks, holds up its lane in the
- * same way.
+ * <p>When the method throws, its batch is repeated event by event. The bad event is tried after pauses that grow from
+ * 100 ms to 30 seconds. After three attempts it is set aside with the later events of its instance, and the lane goes on.
+ * The log gets the stack trace once a minute for each lane. An event that cannot be read counts as a bad one. If this
+ * version lacks the listener, its lanes wait.
  *
  * <h2>In a transaction</h2>
  *
@@ -52,7 +52,9 @@ import java.lang.annotation.Target;
  * <li>Lanes that update the same rows can deadlock. The batch is then repeated, and the listener's lanes take turns for
  *     five minutes. Taking turns needs the isolation {@code READ COMMITTED}; with a stricter one, the lanes only try
  *     again.
- * <li>With JPA, the persistence context is flushed and cleared after each call. To batch inserts, take a {@code List}.
+ * <li>With JPA, each call has a transaction of its own. To save commits, take a {@code List}.
+ * <li>A call that registers a callback, such as {@code afterCommit}, is the last of its transaction. If that throws after
+ *     the commit, the exception is logged, and the event is not repeated.
  * <li>The application does not start with {@code readOnly}, a propagation that does not join, or a manager without a
  *     {@code DataSource}.
  * <li>Each transactional listener uses only its share of a HikariCP pool, so that one which hangs leaves connections

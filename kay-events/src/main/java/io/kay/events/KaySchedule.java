@@ -32,8 +32,9 @@ import java.lang.annotation.Target;
  *     Berlin at 3:00. Several such times make one run. A time that clocks repeat runs once, the first time.
  * <li>If the hour field matches every hour, as in {@code 0 30 * * * *}, a time that clocks skip does not exist, and a
  *     time that they repeat runs both times.
- * <li>No time runs again if a machine's clock goes back. After a clock that was ahead, the schedule waits until the
- *     real time has caught up.
+ * <li>No time runs again if a machine's clock goes back. After a clock that was ahead, the schedule goes on by itself
+ *     if it has left out the times in between. Otherwise it is stuck until an operator retries it. Either way, the times
+ *     that ran too early run again when they are due, with the same id.
  * </ul>
  *
  * <h2>Changing a schedule</h2>
@@ -98,6 +99,9 @@ public @interface KaySchedule {
     /** {@return after what time an attempt is interrupted and counts as failed, or a placeholder} */
     String timeout() default "1h";
 
-    /** {@return exceptions after which no further attempt is made} Their subclasses count, also as a cause. */
+    /**
+     * {@return exceptions after which no further attempt is made} Their subclasses count, also as a cause. A
+     * {@link io.kay.RefusedException} always counts.
+     */
     Class<? extends Throwable>[] noRetryFor() default {};
 }

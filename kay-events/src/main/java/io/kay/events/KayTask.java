@@ -34,8 +34,9 @@ import java.lang.annotation.Target;
  * the method is called at most once. A task that waits for one of the {@link #concurrency} permits uses no attempt,
  * whatever happens to its pod. Up to a thousand such tasks share one thread.
  *
- * <p>A stopping application begins no further call, and waits up to {@code kay.shutdown.drain-timeout} for the running
- * ones.
+ * <p>Calls begin when the application has started. A stopping application begins no further call, and waits up to
+ * {@code kay.shutdown.drain-timeout} for the running ones, before any bean stops. Then it interrupts them. A call that
+ * throws during the stop does not count as an attempt, unless {@code attempts} is 1.
  *
  * <h2>Failures</h2>
  *
@@ -89,6 +90,9 @@ public @interface KayTask {
     /** {@return after what time an attempt is interrupted and counts as failed, or a placeholder} */
     String timeout() default "10m";
 
-    /** {@return exceptions after which no further attempt is made} Their subclasses count, also as a cause. */
+    /**
+     * {@return exceptions after which no further attempt is made} Their subclasses count, also as a cause. A
+     * {@link io.kay.RefusedException} always counts.
+     */
     Class<? extends Throwable>[] noRetryFor() default {};
 }

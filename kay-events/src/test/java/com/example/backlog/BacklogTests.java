@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -119,25 +120,55 @@ class BacklogTests {
 
     @Test
     @FromTier(Tier.CI)
-    void aboveTheLimitChangesAreRefusedButNotReadsRepairsOrTheListenersOwnCalls(CapturedOutput log) {
+    void aboveTheLimitOnlyWhatPublishesIsRefusedUnlessTheListenerNeedsIt(CapturedOutput log) {
         with(First.class).withPropertyValues("kay.events.limit=10").run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);
+            KeyAddress<First> meter = new KeyAddress<>(First.class, "a");
             tick(context, "a", 11);
 
             Throwable refused =
-                    await().until(() -> catchThrowable(() -> tick(context, "a", 0)), thrown -> thrown != null);
-
+                    await().until(() -> catchThrowable(() -> tick(context, "a", 1)), thrown -> thrown != null);
             assertThat(NestedExceptionUtils.getMostSpecificCause(refused)).isInstanceOf(InboxFullException.class)
-                    .hasMessageContainingAll("Tick was not sent", "\"billing\"", "kay.events.limit");
-            KeyAddress<First> meter = new KeyAddress<>(First.class, "a");
+                    .hasMessageContainingAll("Tick was not done", "\"billing\"", "kay.events.limit");
+            assertThat(context.getBean(Lanes.class).whyRefusing(backlog(context))).isPresent();
+            int count = tick(context, "a", 0);
+            system.send(meter, new First.Tick(1, "")); // it is acknowledged, so it is handled, and blocks its class
+            assertThat(system.ask(meter, new First.Read()).join()).isEqualTo(count + 1);
             assertThatThrownBy(() -> system.send(meter, new First.Tick(1, ""))).isInstanceOf(InboxFullException.class);
-            assertThat(system.ask(meter, new First.Read()).join()).isEqualTo(11);
 
-            billing.action = _ -> tick(context, "b", 0);
+            billing.action = event -> {
+                if (event.number() == 1) {
+                    CompletableFuture.runAsync(() -> tick(context, "a", 1)).join();
+                }
+            };
             retry(context);
-            await().until(() -> billing.taken.size() == 11);
-            await().until(() -> log.getAll().contains("Changes are taken again")); // although nobody has called
-            assertThat(tick(context, "a", 0)).isEqualTo(11);
+            await().until(() -> billing.taken.size() == count + 2);
+            await().until(() -> log.getAll().contains("takes events again")); // although nobody has called
+            system.send(meter, new First.Tick(1, ""));
+        });
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void eventsThatAreSetAsideCanBeSkippedAndBeyondTheLimitOnlyTheirInstanceIsRefused() {
+        billing.action = event -> {
+            if (event.number() == 2) {
+                throw new IllegalStateException("Bad");
+            }
+        };
+        with(First.class).withPropertyValues("kay.events.limit=100").run(context -> {
+            tick(context, "bad", 3);
+            IntStream.range(0, 20).forEach(other -> tick(context, "good" + other, 1));
+            await().until(() -> billing.taken.size() == 21);
+
+            await().until(() -> catchThrowable(() -> tick(context, "bad", 10)) != null);
+            await().ignoreExceptions().until(() -> tick(context, "another", 1) == 1);
+
+            assertThat(context.getBean(Lanes.class)
+                    .repair("billing", backlog(context).failures().getFirst().id(), Repair.SKIP)).isTrue();
+            await().until(() -> backlog(context).waiting() == 0);
+            assertThat(billing.taken.stream().map(Event::number).filter(number -> number > 1))
+                    .containsExactlyElementsOf(IntStream.rangeClosed(3, tick(context, "bad", 0)).boxed().toList());
         });
     }
 
@@ -169,7 +200,9 @@ class BacklogTests {
         billing.mend();
         with(Forgetful.class).run(context -> {
             retry(context);
-            await().until(() -> backlog(context).failures().getFirst().reason().contains("has no class"));
+            await().until(() -> backlog(context).failures()
+                    .stream()
+                    .anyMatch(failure -> failure.reason().contains("has no class")));
             assertThat(backlog(context).waiting()).isEqualTo(EVENTS);
         });
         assertThat(billing.taken).isEmpty();

@@ -19,6 +19,7 @@ import com.example.intake.Ledger.Label;
 import com.example.intake.Ledger.Note;
 import com.example.intake.Ledger.Open;
 import org.junit.jupiter.api.Test;
+import org.mockito.Mockito;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -195,5 +196,17 @@ class H2SenderTests extends SenderContract {
                 .filter(type -> type.name().equals("KayIntake"))
                 .mapToLong(type -> type.counters().handled())
                 .sum();
+    }
+
+    @Test
+    void anotherKindOfDatabaseRefusesTheStart() throws SQLException {
+        DataSource mysql = Mockito.mock(DataSource.class, Mockito.RETURNS_DEEP_STUBS);
+        Mockito.when(mysql.getConnection().getMetaData().getDatabaseProductName()).thenReturn("MySQL");
+        Ledgers.in(directory)
+                .withBean(DataSource.class, () -> mysql)
+                .withBean(Service.class)
+                .run(context -> assertThat(context).getFailure()
+                        .rootCause()
+                        .hasMessageContaining("DataSource is MySQL"));
     }
 }

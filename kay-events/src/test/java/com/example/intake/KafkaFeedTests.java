@@ -41,6 +41,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.logging.LogLevel;
@@ -57,6 +59,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.MessageListener;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.support.serializer.DelegatingByTypeSerializer;
 import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
@@ -74,7 +77,7 @@ import io.kay.fixtures.Tier;
 
 /** The feed with a real broker. Each test has a topic and a group of its own. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class KafkaFeedTests {
 
     private static final AtomicInteger TOPICS = new AtomicInteger();
@@ -364,5 +367,41 @@ class KafkaFeedTests {
 
     private static long commits(ApplicationContext context) {
         return context.getBean(Engine.class).snapshots().orElseThrow().commits().orElseThrow().commits();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"reversed, after 3", "halves, a second time", "twice, a second time",
+            "single, call it in a @KafkaListener"})
+    void aListenerThatMisusesTheFeedIsStoppedBeforeItsRecordsAreSkipped(String misuse, String error,
+            CapturedOutput output) throws Exception {
+        publish("a", 1, 4);
+        application("state").withPropertyValues("spring.kafka.listener.auto-startup=false",
+                "spring.kafka.consumer.properties.default.api.timeout.ms=15000").run(context -> {
+                    KafkaFeed feed = context.getBean(KafkaFeed.class);
+                    BatchMessageListener<String, Integer> right =
+                            records -> feed.sendOnce(records, _ -> new Open("a"), record -> new Add(record.value()));
+                    MessageListenerContainer container =
+                            context.getBean(ConcurrentKafkaListenerContainerFactory.class).createContainer(topic);
+                    if (misuse.equals("single")) {
+                        container.setupMessageListener(
+                                (MessageListener<String, Integer>) record -> right.onMessage(List.of(record)));
+                        context.getBeanFactory().registerSingleton("single", container);
+                    } else {
+                        container.setupMessageListener((BatchMessageListener<String, Integer>) records -> {
+                            right.onMessage(misuse.equals("reversed") ? records.reversed() : records.subList(2, 4));
+                            if (misuse.equals("halves")) {
+                                right.onMessage(records.subList(0, 2));
+                            } else {
+                                feed.sendOnce(records.subList(2, 4), _ -> new Open("b"),
+                                        record -> new Add(record.value()));
+                            }
+                        });
+                        feed.attach(container);
+                    }
+                    container.start();
+                    await().until(() -> !container.isRunning() && !container.isChildRunning());
+                });
+        assertThat(output).contains("so that its records wait in Kafka", error);
+        assertThat(committed()).isZero();
     }
 }

@@ -25,7 +25,7 @@ import io.kay.events.runtime.Operated.Repair;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class PostgresSenderTests extends SenderContract {
 
     private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
@@ -81,6 +81,28 @@ class PostgresSenderTests extends SenderContract {
             awaitEmptyTable();
             assertThat(read(context, "a").numbers()).isEqualTo(upTo(3));
             assertThat(backlog(context).failures()).isEmpty();
+        });
+    }
+
+    @Test
+    void insertsAndDeletesWaitForTheDiskAndReachTheTableFromAnotherSchema() {
+        admin.execute("alter user " + user + " set synchronous_commit = off");
+        application().run(context -> {
+            jdbc.execute(
+                    """
+                            create table seen (what text);
+                            create function note() returns trigger language plpgsql as $$ begin
+                                insert into %s.seen values (tg_op || ' ' || current_setting('synchronous_commit')); return null; end $$;
+                            create constraint trigger note after insert or delete on kay_outgoing initially deferred
+                                for each row execute function note()"""
+                            .formatted(user));
+            transaction.executeWithoutResult(_ -> {
+                jdbc.execute("set local search_path = public");
+                sender(context).send(new Ledger.Open("a"), new Ledger.Add(1));
+            });
+            awaitEmptyTable();
+            assertThat(jdbc.queryForList("select what from seen", String.class)).containsExactly("INSERT on",
+                    "DELETE on");
         });
     }
 }

@@ -5,9 +5,13 @@ import static com.example.intake.Ledgers.read;
 import static com.example.intake.Ledgers.upTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
@@ -24,6 +28,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -198,7 +203,9 @@ abstract class SenderContract {
             assertThat(newer.reason()).contains("format 2");
 
             assertThat(repair(context, unknown.id(), Repair.RETRY)).isTrue();
-            await().until(() -> backlog(context).failures().getFirst().attempts() == 2);
+            await().until(() -> backlog(context).failures()
+                    .stream()
+                    .anyMatch(one -> one.id().equals(unknown.id()) && one.attempts() == 2));
             assertThat(repair(context, "1 or 1=1", Repair.SKIP)).isFalse();
             assertThat(repair(context, newer.id(), Repair.SKIP)).isTrue();
             awaitNumbers(context, "b", upTo(1));
@@ -226,5 +233,35 @@ abstract class SenderContract {
                     .withMessageContaining("read-only");
             assertThat(rows()).isZero();
         });
+    }
+
+    @Test
+    void aReadInTheTransactionOfAnotherDatabaseIsNoTransactionOfThisOne() {
+        pool.setAutoCommit(false);
+        var other =
+                new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:other")));
+        application().run(context -> other.executeWithoutResult(_ -> {
+            assertThat(rows()).isZero();
+            assertThatThrownBy(() -> sender(context).send(new Open("a"), new Add(1)))
+                    .hasMessageContaining("does not include");
+        }));
+    }
+
+    @Test
+    void aSendInTheDatabaseOfATenantIsRefused() {
+        Thread ofTenant = Thread.currentThread();
+        DataSource routing = new DelegatingDataSource(pool) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                return Thread.currentThread().equals(ofTenant) ? DriverManager.getConnection("jdbc:h2:mem:tenant")
+                        : super.getConnection();
+            }
+        };
+        Ledgers.in(directory)
+                .withBean(DataSource.class, () -> routing)
+                .withBean(Service.class)
+                .run(context -> new TransactionTemplate(new JdbcTransactionManager(routing)).executeWithoutResult(
+                        _ -> assertThatThrownBy(() -> sender(context).send(new Open("a"), new Add(1)))
+                                .hasMessageContaining("another database")));
     }
 }

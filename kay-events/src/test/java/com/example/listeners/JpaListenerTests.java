@@ -14,7 +14,9 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
+import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.Version;
 import jakarta.transaction.Transactional;
 import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,7 @@ class JpaListenerTests {
 
         @Id @GeneratedValue Long id;
         @Column(unique = true) int version;
+        @Version int changes;
     }
 
     @Transactional
@@ -52,6 +55,7 @@ class JpaListenerTests {
         @KayListener("receipts")
         void on(Sold sold) {
             entitiesAtACall.add(entities.unwrap(Session.class).getStatistics().getEntityCount());
+            entities.find(Receipt.class, -2L, LockModeType.OPTIMISTIC_FORCE_INCREMENT);
             Receipt receipt = new Receipt();
             receipt.version = sold.version();
             entities.persist(receipt); // fails only when it is flushed
@@ -70,11 +74,11 @@ class JpaListenerTests {
                 .run(context -> {
                     Shop shop = new Shop(context);
                     JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
-                    jdbc.update("insert into receipt (id, version) values (-1, 20)");
+                    jdbc.update("insert into receipt (id, version, changes) values (-1, 20, 0), (-2, 0, 0)");
                     shop.sell("a", 40);
 
                     Failure failure = shop.awaitFailure("receipts");
-                    assertThat(failure.reason()).contains("ConstraintViolationException");
+                    assertThat(failure.reason()).contains("DataIntegrityViolationException");
                     assertThat(versions(jdbc)).isEqualTo(upTo(19));
                     assertThat(jdbc.queryForObject("select event_number from kay_position", Long.class)).isEqualTo(19);
 
@@ -82,6 +86,9 @@ class JpaListenerTests {
                     shop.repair("receipts", failure.id(), Repair.RETRY);
                     shop.awaitDelivered("receipts");
                     assertThat(versions(jdbc)).isEqualTo(upTo(40));
+                    assertThat(jdbc.queryForObject("select changes from receipt where id = -2", Integer.class))
+                            .as("optimistic locks")
+                            .isEqualTo(40);
                     assertThat(receipts.entitiesAtACall).containsExactly(0);
                 });
     }

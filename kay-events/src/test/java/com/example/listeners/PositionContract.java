@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -37,13 +38,17 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.FileSystemUtils;
 
 import io.kay.events.KayListener;
+import io.kay.events.lane.BacklogLimit;
 import io.kay.events.lane.Batch;
 import io.kay.events.lane.Delivery;
 import io.kay.events.lane.Position;
@@ -55,6 +60,8 @@ import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.events.stored.StoredEvent;
 import io.kay.fixtures.FaultyClasses;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** What a transactional listener promises in any database. Most tests play the lane, and so choose what it offers. */
 abstract class PositionContract {
@@ -163,7 +170,7 @@ abstract class PositionContract {
                         Sold.class.getName(),
                         "", "{\"till\":\"a\",\"version\":" + version + "}"))
                 .toList();
-        return new Batch("revenue", 0, position(history, first - 1), events, 0, recorded, accepted, false);
+        return new Batch("revenue", 0, position(history, first - 1), events, 0, recorded, accepted, false, false);
     }
 
     static Batch batch(int first, int last) {
@@ -178,7 +185,7 @@ abstract class PositionContract {
             return verdict;
         }
         Verdict rest = deliver(delivery, new Batch(batch.listener(), batch.lane(), batch.position(done),
-                batch.events().subList(done, batch.events().size()), 0, true, Optional.empty(), false));
+                batch.events().subList(done, batch.events().size()), 0, true, Optional.empty(), false, false));
         return new Verdict(done + rest.done(), rest.recorded(), rest.failure(), rest.place(), rest.found());
     }
 
@@ -274,7 +281,7 @@ abstract class PositionContract {
     }
 
     private static Batch inSecondLane(Batch batch) {
-        return new Batch(batch.listener(), 1, batch.after(), batch.events(), 0, false, Optional.empty(), false);
+        return new Batch(batch.listener(), 1, batch.after(), batch.events(), 0, false, Optional.empty(), false, false);
     }
 
     @Test
@@ -357,9 +364,11 @@ abstract class PositionContract {
     static Delivery pod(ConfigurableApplicationContext context, ClassLoader classes, Duration idleTimeout)
             throws ReflectiveOperationException {
         return (Delivery) classes.loadClass(Listeners.class.getName())
-                .getConstructor(ConfigurableListableBeanFactory.class, EventsRuntime.class, String.class,
+                .getConstructor(ConfigurableListableBeanFactory.class, EventsRuntime.class, BacklogLimit.class,
+                        String.class,
                         Duration.class)
-                .newInstance(context.getBeanFactory(), context.getBean(EventsRuntime.class), "kay", idleTimeout);
+                .newInstance(context.getBeanFactory(), context.getBean(EventsRuntime.class),
+                        context.getBean(BacklogLimit.class), "kay", idleTimeout);
     }
 
     @Test
@@ -500,5 +509,76 @@ abstract class PositionContract {
             shop.awaitDelivered("revenue");
             assertThat(jdbc.queryForObject("select count(*) from sale", Integer.class)).isEqualTo(40);
         });
+    }
+
+    @Test
+    void anEventThatIsSetAsideIsNotDeliveredByAFormerOwner() {
+        Batch first = batch(1, 3);
+        Batch last = new Batch("revenue", 0, first.after(), first.events(), 0, false, Optional.empty(), true, true);
+        play(delivery -> {
+            revenue.afterWrite = _ -> {
+                throw new IllegalStateException("Bad");
+            };
+            assertThat(delivery.deliver(last)).isEqualTo(Verdict.setAside(last, true));
+
+            revenue.afterWrite = _ -> {};
+            assertThat(delivery.deliver(first)).isEqualTo(Verdict.setAside(last, true));
+            assertThat(versions()).isEmpty();
+        });
+    }
+
+    @Test
+    void aCallbackThatThrowsAfterTheCommitCostsNoOtherEventItsOwn() {
+        List<Integer> called = new ArrayList<>();
+        revenue.afterWrite =
+                sold -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        called.add(sold.version());
+                        throw new IllegalStateException("No such mailbox");
+                    }
+                });
+        play(delivery -> assertThat(deliver(delivery, batch(1, 4)).failure()).isEmpty());
+
+        assertThat(called).isEqualTo(versions()).containsExactly(1, 2, 3, 4);
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void aRestoredLaneGoesOnBehindAPositionInOneOfItsPages() throws IOException {
+        for (int delivered : List.of(0, 1500)) {
+            revenue.afterWrite = sold -> {
+                if (sold.version() > delivered) {
+                    throw new IllegalStateException("Down");
+                }
+            };
+            shop("kay").run(context -> {
+                new Shop(context).sell("a", delivered == 0 ? 2500 : 0);
+                await().until(() -> new Shop(context).backlog("revenue").waiting() == 2500 - delivered);
+            });
+            if (delivered == 0) {
+                FileSystemUtils.copyRecursively(directory.resolve("kay"), directory.resolve("backup"));
+            }
+        }
+        revenue.afterWrite = _ -> {};
+        shop("backup").run(context -> new Shop(context).awaitDelivered("revenue"));
+
+        assertThat(versions()).isEqualTo(Shop.upTo(2500));
+    }
+
+    @Test
+    void aDataSourceThatChoosesADatabaseRefusesTheStart() {
+        var routing = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return "north";
+            }
+        };
+        Shop.in(directory)
+                .withUserConfiguration(Transactions.class)
+                .withBean(JdbcTransactionManager.class,
+                        () -> new JdbcTransactionManager(new DelegatingDataSource(routing)))
+                .withBean(Revenue.class, () -> revenue)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("may choose a database"));
     }
 }

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.logging.LogLevel;
@@ -42,6 +43,7 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
 import io.kay.fixtures.Tier;
@@ -51,14 +53,15 @@ import io.kay.fixtures.Tier;
  * {@link Step}s, taken in turn, and that has just charged an order. Their numbers are {@code -Dsoak.kills},
  * {@code -Dsoak.freezes} and {@code -Dsoak.moves}.
  */
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 @DisabledOnOs(OS.WINDOWS) // it cannot freeze a process
 @Timeout(2 * 3600)
+@ExtendWith(OneAtATime.class)
 class ThreePodsTests {
 
-    private static final int KILLS = Integer.getInteger("soak.kills", 5);
-    private static final int FREEZES = Integer.getInteger("soak.freezes", 3);
-    private static final int MOVES = Integer.getInteger("soak.moves", 3);
+    private static final int KILLS = Integer.getInteger("soak.kills", Tier.count(1, 1, 5));
+    private static final int FREEZES = Integer.getInteger("soak.freezes", Tier.count(0, 0, 3));
+    private static final int MOVES = Integer.getInteger("soak.moves", Tier.count(0, 0, 3));
     private static final int PODS = 3;
     private static final int DOMAINS = 6;
     private static final int PARTITIONS = 3;

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -23,10 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 import io.kay.ActorSystem;
+import io.kay.RefusedException;
 import io.kay.events.KayTask;
+import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Repair;
@@ -279,5 +283,58 @@ class TaskRestartTests {
             Apps.operated(context, Kind.TASK).repair("charge", id, Repair.RETRY);
             eventually(() -> assertThat(heard(context)).isEqualTo(List.of("charged a")));
         });
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void aStopLetsATaskAskKayAndDoesNotCountAnAttemptThatItCutsShort() {
+        for (int stops = 1; stops <= 3; stops++) {
+            int calls = stops;
+            provider.reaction = _ -> new CompletableFuture<Order.Result>().get();
+            app("state", "attempts=2", "kay.shutdown.drain-timeout=2s").run(context -> {
+                if (calls == 1) {
+                    pay(context, "a");
+                }
+                eventually(() -> assertThat(provider.calls).hasSize(calls));
+            });
+        }
+        CompletableFuture<ApplicationContext> started = new CompletableFuture<>();
+        provider.reaction = task -> {
+            EventsRuntime runtime = started.get().getBean(EventsRuntime.class);
+            await().pollDelay(Duration.ofMillis(500)).until(() -> !runtime.isRunning());
+            return new Order.Charged(task.invoice() + heard(started.get()));
+        };
+        app("state", "attempts=1").run(context -> {
+            started.complete(context);
+            eventually(() -> assertThat(provider.calls).hasSize(4));
+        });
+        app("state").run(context -> eventually(() -> assertThat(heard(context)).containsExactly("charged a[]")));
+    }
+
+    @Test
+    void noJobBeginsBeforeTheApplicationHasStartedAndARefusalIsNotRepeated() {
+        provider.reaction = _ -> {
+            throw new CompletionException(new RefusedException("No such card"));
+        };
+        List<Boolean> running = new ArrayList<>();
+        app("state")
+                .withInitializer(context -> context.getBeanFactory().registerSingleton("client", new SmartLifecycle() {
+                    @Override
+                    public void start() {
+                        running.add(context.getBean(EventsRuntime.class).isRunning());
+                        pay(context, "a");
+                    }
+
+                    @Override
+                    public void stop() {}
+
+                    @Override
+                    public boolean isRunning() {
+                        return false;
+                    }
+                }))
+                .run(context -> eventually(
+                        () -> assertThat(heard(context)).singleElement().asString().startsWith("failed a after 1")));
+        assertThat(running).containsExactly(false);
     }
 }

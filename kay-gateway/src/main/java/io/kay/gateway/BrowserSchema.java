@@ -35,7 +35,7 @@ record BrowserSchema(List<WireMessage> messages, long hash) {
     private static Stream<WireMessage> described(MessageType type) {
         BrowserCodec browser = type.codec().browser();
         return browser == null ? Stream.empty()
-                : Stream.of(new WireMessage(type.tag(), type.codec().type().getName(), browser.hash()));
+                : Stream.of(new WireMessage(type.tag(), type.codec().name(), browser.hash()));
     }
 
     /** Each message's hash covers its name, and tags follow the order of the names. */

@@ -11,6 +11,7 @@ import java.util.UUID;
 
 import io.kay.KeyAddress;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.guard.ActorClasses;
 import io.kay.guard.UserCode;
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
@@ -38,7 +39,7 @@ final class PageKey {
     PageKey(RegisteredType<?> type) {
         this.type = type;
         this.definition = Objects.requireNonNull(type.definition().key());
-        this.keyType = new GenericType(type.type()).withSupertypes()
+        this.keyType = new GenericType(ActorClasses.withAccessors(type.type())).withSupertypes()
                 .flatMap(owner -> Arrays.stream(owner.raw().getDeclaredMethods())
                         .filter(method -> method.getName().equals(definition.name()) && method.getParameterCount() == 0)
                         .map(getter -> owner.resolve(getter.getGenericReturnType())))

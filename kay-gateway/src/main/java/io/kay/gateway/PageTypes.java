@@ -151,6 +151,6 @@ final class PageTypes {
             return Optional.empty();
         }
         List<String> authorities = Stream.of(ofMessage, ofType).filter(name -> !name.isEmpty()).distinct().toList();
-        return Optional.of(new Permission(type.type().getName(), codec.type().getName(), authorities));
+        return Optional.of(new Permission(type.type().getName(), codec.name(), authorities));
     }
 }

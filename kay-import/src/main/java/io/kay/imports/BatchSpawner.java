@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystem;
 import io.kay.PanickedException;
+import io.kay.guard.StoredName;
 import io.kay.imports.Batch.Failure;
 import io.kay.imports.Batch.Status;
 import io.kay.imports.Batch.Taken;
@@ -55,7 +56,8 @@ final class BatchSpawner implements Spawner {
 
     /** What a piece takes besides its births. */
     static int overhead(BirthType type) {
-        return ENVELOPE_BYTES + Character.BYTES * (type.record().getName().length() + type.codec().schema().length());
+        return ENVELOPE_BYTES
+                + Character.BYTES * (StoredName.of(type.record()).length() + type.codec().schema().length());
     }
 
     @Override
@@ -123,7 +125,7 @@ final class BatchSpawner implements Spawner {
             rows.forEach(entry -> births.put(entry.birth()));
             BirthType type = plan.birth();
             return system.ask(new Batch.Open(new Batch.Place(type.actorType(), plan.name(), batch)),
-                    new Batch.Take(file, checked, type.record().getName(), type.codec().schema(),
+                    new Batch.Take(file, checked, StoredName.of(type.record()), type.codec().schema(),
                             rows.stream().mapToInt(Entry::row).toArray(), births.array()),
                     Ledger.TIMEOUT);
         }

@@ -19,7 +19,7 @@ final class BirthTypes {
             boolean ofKay = type.name().startsWith("Kay") && type.type().getName().startsWith("io.kay.");
             for (MessageCodec<?> codec : type.handled()) {
                 if (codec.kind() == MessageCodec.Kind.SPAWNING && !ofKay && type.inBrowser() == null) {
-                    byName.put(codec.type().getName(), new BirthType(type, codec));
+                    byName.put(codec.name(), new BirthType(type, codec));
                 }
             }
         }

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.StoredName;
 import io.kay.imports.read.ExpectedColumn;
 import io.kay.spring.boot.actuate.upload.Importer;
 
@@ -46,7 +47,7 @@ record EndpointImporter(Imports imports, Settings settings) implements Importer 
         String simple = birth.record().getSimpleName();
         return birthsOf(birth.actorType()).stream().filter(one -> one.record().getSimpleName().equals(simple)).count()
                 > 1
-                        ? birth.record().getName()
+                        ? StoredName.of(birth.record())
                         : simple;
     }
 

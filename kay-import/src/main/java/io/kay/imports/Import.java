@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.util.Objects;
 import java.util.function.Consumer;
 
+import io.kay.imports.read.CellOptions;
 import io.kay.imports.read.Shown;
 
 /**
@@ -40,7 +41,8 @@ import io.kay.imports.read.Shown;
  *     maps as JSON, and a {@code KeyAddress} as its key.
  * </ul>
  *
- * <p>Cells without quotes lose their padding. An empty cell is an empty text, list or {@code Optional}, or
+ * <p>Cells without quotes lose their padding, unless you {@link #keepBlanks}.
+ * An empty cell is an empty text, list or {@code Optional}, or
  * {@code Id.none()}. Only an {@code Optional} may lack its column. The result names unused columns; one that resembles
  * a missing column is a problem.
  *
@@ -152,6 +154,30 @@ public final class Import {
      */
     public Import dropApostrophes(boolean drop) {
         return new Import(plan.with(plan.reading().withDropApostrophes(drop)));
+    }
+
+    /**
+     * {@return an import that knows what a backslash means}
+     *
+     * @param escapes true for what psql's {@code \copy} or MySQL's {@code INTO OUTFILE} write, below a header: there
+     *     {@code \N} is an empty cell, {@code \t} a tab, and texts keep their blanks. False to keep all backslashes
+     */
+    public Import backslashEscapes(boolean escapes) {
+        return new Import(plan.with(plan.reading().withCells(cells -> cells.withBackslashEscapes(escapes))));
+    }
+
+    /**
+     * {@return an import that reads one more word as an empty cell} In quotes, the word stays a text.
+     *
+     * @param word such as {@code NA} or {@code NULL}. An empty one says that the file has no such word
+     */
+    public Import emptyWord(String word) {
+        return new Import(plan.with(plan.reading().withCells(cells -> cells.withEmptyWord(word))));
+    }
+
+    /** {@return an import in which texts without quotes keep the blanks around them} */
+    public Import keepBlanks() {
+        return new Import(plan.with(plan.reading().withCells(CellOptions::keepingBlanks)));
     }
 
     /**

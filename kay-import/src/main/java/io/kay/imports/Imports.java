@@ -2,8 +2,13 @@ package io.kay.imports;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
+import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
@@ -12,6 +17,8 @@ import io.kay.annotation.ActorType;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.guard.StoredName;
+import io.kay.message.MessageCodec;
 
 /**
  * Imports CSV and JSON Lines as births. A Spring application has it as a bean. Any thread may use it, but no handler.
@@ -85,10 +92,11 @@ public final class Imports {
      * @throws IllegalArgumentException if no actor type of the system is born from it
      */
     public Import of(Class<? extends Record> birth) {
-        BirthType type = births.obtain().named(birth.getName());
+        BirthType type = births.obtain().named(StoredName.of(birth));
         if (type == null) {
-            throw new IllegalArgumentException(birth.getName() + " spawns no actor type of this system; use one of "
-                    + births().stream().map(Class::getName).toList());
+            throw new IllegalArgumentException(
+                    StoredName.of(birth) + " spawns no actor type of this system; use one of "
+                            + births().stream().map(StoredName::of).toList());
         }
         return new Import(new Plan(system, limits, type));
     }
@@ -110,5 +118,43 @@ public final class Imports {
     /** {@return the largest file} */
     public ImportLimits limits() {
         return limits;
+    }
+
+    /**
+     * {@return an import whose rows are calls of the one {@code @Spawn} method of an actor type} Its columns are the key and the method's parameters.
+     *
+     * @param type the actor type
+     */
+    public Import into(Class<?> type) {
+        return of(birthOf(type, _ -> true));
+    }
+
+    /**
+     * {@return an import as from {@link #into(Class)}, for a type with several {@code @Spawn} methods}
+     *
+     * @param type a plain actor class
+     * @param method the name of one of them
+     */
+    public Import into(Class<?> type, String method) {
+        return of(birthOf(type, method::equals));
+    }
+
+    private static Class<? extends Record> birthOf(Class<?> type, Predicate<String> named) {
+        Map<String, Class<?>> all = new TreeMap<>();
+        ActorTypeDefinitions.of(type)
+                .handled()
+                .stream()
+                .filter(codec -> codec.kind() == MessageCodec.Kind.SPAWNING)
+                .forEach(codec -> all.put(StringUtils.uncapitalize(codec.type().getSimpleName()), codec.type()));
+        List<Class<?>> found = all.entrySet()
+                .stream()
+                .filter(birth -> named.test(birth.getKey()))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toList());
+        if (found.size() != 1) {
+            throw new IllegalArgumentException(
+                    type.getSimpleName() + " has the @Spawn methods " + all.keySet() + "; name one of them");
+        }
+        return found.getFirst().asSubclass(Record.class);
     }
 }

@@ -17,7 +17,8 @@ import io.kay.imports.read.Shown;
 record RequestOptions(Map<String, List<String>> parameters) {
 
     static final List<String> NAMES = List.of("birth", "dryRun", "skipBadRows", "name", "separator", "charset",
-            "decimalSign", "dateOrder", "zone", "dropApostrophes", "ignore", "rename");
+            "decimalSign", "dateOrder", "zone", "dropApostrophes", "backslashEscapes", "emptyWord", "keepBlanks",
+            "ignore", "rename");
 
     /** The words spare the escapes of a URL. */
     private static final Map<String, Character> SIGNS =
@@ -27,7 +28,7 @@ record RequestOptions(Map<String, List<String>> parameters) {
         Import result = flag("dryRun") ? plain.dryRun() : plain;
         result = flag("skipBadRows") ? result.skipBadRows() : result;
         for (String name : NAMES) {
-            for (String value : name.equals("ignore") || name.equals("rename") ? all(name) : atMostOne(name)) {
+            for (String value : List.of("ignore", "rename", "emptyWord").contains(name) ? all(name) : atMostOne(name)) {
                 result = with(result, name, value);
             }
         }
@@ -45,6 +46,9 @@ record RequestOptions(Map<String, List<String>> parameters) {
                     text -> DateOrder.valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_')),
                     "DAY_FIRST or MONTH_FIRST"));
             case "dropApostrophes" -> before.dropApostrophes(flag(name));
+            case "backslashEscapes" -> before.backslashEscapes(flag(name));
+            case "emptyWord" -> before.emptyWord(value);
+            case "keepBlanks" -> flag(name) ? before.keepBlanks() : before;
             case "ignore" -> before.ignore(value);
             case "rename" -> {
                 int sign = value.lastIndexOf('=');

@@ -28,7 +28,7 @@ import io.kay.fixtures.Tier;
 
 /** Real processes with commits, and with the 256 MB of heap that each {@link Pod} has. */
 @Timeout(900)
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class KilledImportTests {
 
     private static final int ROWS = 60_000;
@@ -83,6 +83,7 @@ class KilledImportTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void afterAKillTwoPodsRepeatAtOnceAndSpawnEachRowOnce() throws IOException {
         assumeTrue(DockerClientFactory.instance().isDockerAvailable(), "needs Docker");
         postgres = new PostgreSQLContainer("postgres:17");
@@ -102,6 +103,7 @@ class KilledImportTests {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aMillionRowsFitTheHeap() throws IOException {
         int rows = 1_000_000;
         Kind.write(folder.resolve("rows.csv"), rows);

@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.DirectoryInUseException;
 import io.kay.SnapshotException;
-import io.kay.file.CacheDisk;
-import io.kay.file.Disk;
-import io.kay.file.FileProblems;
-import io.kay.file.SnapshotDirectory;
+import io.kay.storage.file.CacheDisk;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.FileProblems;
+import io.kay.storage.file.SnapshotDirectory;
 
 /**
  * The local copies of one store, in {@code kay-cache-N/domain-D/copy-RANDOM}. Each download fills a new directory, and

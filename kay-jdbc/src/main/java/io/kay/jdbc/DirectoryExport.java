@@ -10,10 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
-import io.kay.directory.DomainFiles;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.remote.StateCopies;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.DomainFiles;
 
 /** Writes all domains of a store as a snapshot directory. */
 final class DirectoryExport {

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
-import io.kay.directory.DomainFiles;
-import io.kay.directory.Persistence;
-import io.kay.directory.StateLocation;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.DomainFiles;
+import io.kay.storage.start.Persistence;
+import io.kay.storage.start.StateLocation;
 
 /** Copies a snapshot directory into an empty store, file by file. The first start then reads them as it would there. */
 final class DirectoryImport {

@@ -13,10 +13,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
-import io.kay.commit.log.CommitLogCopy;
-import io.kay.directory.DomainFiles;
-import io.kay.file.Disk;
-import io.kay.file.IdFile;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.IdFile;
+import io.kay.storage.log.CommitLogCopy;
+import io.kay.storage.start.DomainFiles;
 
 /** Writes the stored state of a domain as a snapshot directory. Use it within {@link Sql#consistently}. */
 final class Download {

@@ -12,7 +12,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
-import io.kay.cluster.ClusterException;
 import io.kay.jdbc.Backlog.Step;
 import io.kay.jdbc.DatabaseProblems.Finding;
 
@@ -62,6 +61,8 @@ final class History {
     private long settledDoubts;
     /** Volatile: written before a domain learns of it, so whoever sees that domain stop sees this. */
     private volatile boolean missesCommits;
+    /** Volatile: written by the writer of the log, read by the thread that closes the store. */
+    private volatile boolean marked;
 
     /** The last row of {@code kay_entry} that this process has read; 0 for none. */
     private record Entry(long seq, long token) {}
@@ -96,6 +97,19 @@ final class History {
     /** Whether the database has ever lacked what this process had written or read. */
     boolean missesCommits() {
         return missesCommits;
+    }
+
+    /** Whether a loss is known that the next process would not learn of. */
+    boolean hasUnmarkedLoss() {
+        return missesCommits && !marked;
+    }
+
+    /** Sets the {@link LossMark} once, if there is a loss. Outside of a transaction. */
+    void markLoss(Sql sql) throws SQLException {
+        if (hasUnmarkedLoss()) {
+            LossMark.set(sql);
+            marked = true;
+        }
     }
 
     /** Makes the next use of the database begin with a verification. */
@@ -135,14 +149,15 @@ final class History {
      * Call it before the cluster's entries up to this one are applied, and before the next is written. They tell of
      * domains that were claimed on this server, and these must get no message that a lost commit has sent.
      *
-     * @throws ClusterException if a loss is known; the {@link LossMark} is then set
+     * @return false if a loss is known, so that the caller must not go on
      */
-    void follow(Sql sql, long seq, long token) throws SQLException {
+    boolean follow(Sql sql, long seq, long token) throws SQLException {
         String reached = reached(sql);
         if (missesCommits) {
-            throw LossMark.set(sql);
+            return false;
         }
         note(reached, () -> entry = new Entry(seq, token));
+        return true;
     }
 
     /**
@@ -274,7 +289,7 @@ final class History {
     private void lose(String what) {
         SnapshotException reason = new SnapshotException("The database has lost " + what + ", as after a failover to"
                 + " an asynchronous standby or a restored backup. This system acknowledges and answers nothing"
-                + " more. Stop all pods; then bring the missing transactions back, or start with the loss");
+                + " more. " + LossMark.WAY_OUT);
         LOG.error("{}", reason.getMessage());
         missesCommits = true;
         backlogs().forEach(backlog -> backlog.lose(reason));

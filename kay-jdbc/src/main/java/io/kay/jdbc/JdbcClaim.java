@@ -13,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
-import io.kay.directory.DomainFiles;
-import io.kay.file.IdFile;
-import io.kay.file.SnapshotDirectory;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.StateCopies;
+import io.kay.storage.file.IdFile;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.DomainFiles;
 
 /** A domain that this process has claimed. Its commits go to the {@link LogWriter}, its snapshots past it. */
 final class JdbcClaim implements ClaimedDomain {

@@ -145,14 +145,14 @@ public final class JdbcConsensus implements Consensus {
         if (last == null ? !proposals.isEmpty()
                 : !rows.isEmpty() || System.nanoTime() - last.at > detection.toNanos() / BEATS_PER_DETECTION) {
             Row newest = rows.isEmpty() ? applied : rows.getLast();
-            store.history().follow(sql, newest.seq, newest.token);
+            follow(store.history(), sql, newest.seq, newest.token);
             beat(sql); // before the entries, so that no machine is in the table without being seen
         }
         var _ = apply(rows, replica);
         proposals.removeIf(one -> one.answer.isDone());
         Proposal next = proposals.peek();
         if (next != null || store.history().missesCommits()) { // that proposal may hand a damaged domain on
-            store.history().follow(sql, applied.seq, applied.token);
+            follow(store.history(), sql, applied.seq, applied.token);
         }
         if (next != null && next.behind != ANYWHERE && (next.behind != applied.seq || next.term != term())) {
             proposals.stream()
@@ -169,6 +169,19 @@ public final class JdbcConsensus implements Consensus {
         return next != null;
     }
 
+    /** Lets the history {@linkplain History#follow follow} an entry. If it knows of a loss, this machine stops instead. */
+    static void follow(History history, Sql sql, long seq, long token) throws SQLException {
+        if (!history.follow(sql, seq, token)) {
+            throw markLoss(sql);
+        }
+    }
+
+    /** Returns why this machine stops. */
+    private static ClusterException markLoss(Sql sql) throws SQLException {
+        LossMark.set(sql);
+        return new ClusterException(LossMark.REFUSAL);
+    }
+
     private void insert(Sql sql, long token, byte[] body) throws SQLException {
         sql.update("""
                 insert into kay_entry select ?, ?, ?
@@ -182,7 +195,7 @@ public final class JdbcConsensus implements Consensus {
         List<Row> rows = sql.query("select seq, token, body from kay_entry where seq >= ? order by seq",
                 row -> new Row(row.getLong(1), row.getLong(2), row.getBytes(3)), applied.seq);
         if (rows.stream().anyMatch(row -> row.token == LossMark.TOKEN)) {
-            throw LossMark.refusal();
+            throw new ClusterException(LossMark.REFUSAL);
         }
         if (!rows.isEmpty() && rows.getFirst().seq == applied.seq && rows.getFirst().token == applied.token) {
             return rows.subList(1, rows.size());
@@ -193,7 +206,7 @@ public final class JdbcConsensus implements Consensus {
             }
         }
         if (applied.seq > 0) {
-            throw LossMark.set(sql);
+            throw markLoss(sql);
         }
         if (!rows.isEmpty()) {
             throw missing(rows.getFirst().seq - 1);

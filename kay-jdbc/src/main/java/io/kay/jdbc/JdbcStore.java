@@ -16,11 +16,11 @@ import org.slf4j.LoggerFactory;
 import io.kay.JournalException;
 import io.kay.SnapshotException;
 import io.kay.api.Internal;
-import io.kay.directory.DomainFiles;
-import io.kay.directory.StateLocation;
 import io.kay.guard.Interrupts;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
+import io.kay.storage.start.DomainFiles;
+import io.kay.storage.start.StateLocation;
 
 /**
  * Keeps the state of a system, or of a cluster's domains, in PostgreSQL. It holds up to three connections until it is
@@ -149,6 +149,9 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     public ClaimedDomain claim(int domain, long granted) {
         Ownership ownership = claims.call("Domain " + domain + " cannot be claimed", sql -> sql.transaction(_ -> {
             var _ = history().reached(sql); // so that no claim is made on a former primary
+            if (LossMark.isSet(sql)) {
+                throw new SnapshotException(LossMark.REFUSAL);
+            }
             new Schema(sql, settings).admit(domain);
             return Ownership.take(sql, domain, granted);
         }));
@@ -207,6 +210,12 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         if (!closed.getAndSet(true)) { // a full fence; it pairs only with itself
             try (cache; sessions) {
                 writer.close();
+                if (history().hasUnmarkedLoss()) {
+                    claims.call("The loss of commits cannot be noted, so the next start will accept it", sql -> {
+                        history().markLoss(sql);
+                        return true;
+                    });
+                }
             }
         }
     }

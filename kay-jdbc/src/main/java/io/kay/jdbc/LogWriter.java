@@ -201,6 +201,7 @@ final class LogWriter implements AutoCloseable {
     private List<Step> round(Sql sql, boolean all) throws SQLException {
         String server = history.trusted(sql);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            history.markLoss(sql);
             List<Backlog> backlogs = history.backlogs();
             if (!backlogs.stream().map(Backlog::server).allMatch(server::equals)) {
                 callRoll(sql, backlogs);

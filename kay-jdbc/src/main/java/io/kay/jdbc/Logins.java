@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 import io.kay.SnapshotException;
+import io.kay.lifecycle.Pauses;
 
 /**
  * Makes the connections of one session, each on a virtual thread of its own. That bounds the wait whatever the data
@@ -21,8 +22,7 @@ import io.kay.SnapshotException;
 final class Logins<T> implements AutoCloseable {
 
     /** While no connection is of use, logins become rarer, down to two a second. */
-    private static final Duration PAUSE_STEP = Duration.ofMillis(100);
-    private static final int MOST_PAUSE_STEPS = 4;
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(100), Duration.ofMillis(400));
     private static final String NO_CONNECTION = "08001";
 
     private final Callable<T> login;
@@ -31,7 +31,7 @@ final class Logins<T> implements AutoCloseable {
     /** Volatile, both: whoever asks writes the first and reads the second, {@link #close} does the reverse. */
     private volatile CompletableFuture<T> wanted = new CompletableFuture<>();
     private volatile boolean closed;
-    private int pauseSteps;
+    private long pauseNanos;
 
     Logins(Callable<T> login, Consumer<T> discard, Duration limit) {
         this.login = login;
@@ -45,8 +45,8 @@ final class Logins<T> implements AutoCloseable {
         if (closed) {
             throw storeClosed();
         }
-        Duration pause = PAUSE_STEP.multipliedBy(pauseSteps);
-        pauseSteps = Math.min(pauseSteps + 1, MOST_PAUSE_STEPS);
+        Duration pause = Duration.ofNanos(pauseNanos);
+        pauseNanos = PAUSES.next(pauseNanos);
         Thread thread = Thread.ofVirtual()
                 .name("kay-store-connect")
                 .inheritInheritableThreadLocals(false)
@@ -71,7 +71,7 @@ final class Logins<T> implements AutoCloseable {
 
     /** The last connection was of use, so the next is made without a pause. */
     void served() {
-        pauseSteps = 0;
+        pauseNanos = 0;
     }
 
     private void logIn(Duration pause, CompletableFuture<T> opened) {

@@ -18,14 +18,14 @@ import io.kay.Actor;
 import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.annotation.ActorType;
-import io.kay.directory.StateLocation;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.StateCopies;
+import io.kay.storage.file.Disk;
+import io.kay.storage.start.StateLocation;
 
 /** The tables keep the state from before a start that drops values, for its time. */
 @FromTier(Tier.SOAK)

@@ -288,6 +288,7 @@ class FailuresTest extends StoreFixture {
             Postgres.promoteStandby();
 
             assertThatThrownBy(answer::join).hasMessageContaining("The database has lost acknowledged commits");
+            acceptLoss(network.source());
             try (Engine next = start(store(network.source(), settings()))) {
                 assertThat(read(next, id)).isOne();
             }
@@ -341,6 +342,7 @@ class FailuresTest extends StoreFixture {
         restore();
 
         assertThatThrownBy(() -> add(forgotten, id, 1)).hasMessageContaining("has lost acknowledged commits");
+        acceptLoss(database);
         assertThat(read(start(store()), id)).isOne();
     }
 

@@ -18,14 +18,14 @@ import io.kay.Id;
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
-import io.kay.directory.StateLocation;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.remote.ClaimedDomain;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.StateLocation;
 
 @FromTier(Tier.CI)
 class ImportExportTest extends StoreFixture {
@@ -55,7 +55,6 @@ class ImportExportTest extends StoreFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"snapshot", "journal", "snapshot and journal", "commits"})
-    @FromTier(Tier.SOAK)
     void aDirectoryGoesIntoTheDatabaseAndBack(String kind) {
         Id<Tally> id;
         long expected;

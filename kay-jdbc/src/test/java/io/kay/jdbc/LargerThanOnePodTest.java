@@ -71,7 +71,8 @@ class LargerThanOnePodTest {
                 "This Docker engine cannot limit the memory of a container");
         start();
         long limit = Long.parseLong(running.getFirst().call("limit"));
-        int crates = (int) Math.ceilDiv(2 * (limit / 4 * 3), Crate.BYTES);
+        // A tenth more than twice, as the domains differ in size, and not even the four smallest may fit into one pod.
+        int crates = (int) Math.ceilDiv(2 * (limit / 4 * 3) * 11 / 10, Crate.BYTES);
         LOG.info("Each pod has a limit of {} bytes, and the crates take {}", limit, (long) crates * Crate.BYTES);
         start();
         start();

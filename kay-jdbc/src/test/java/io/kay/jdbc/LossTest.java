@@ -30,6 +30,7 @@ class LossTest extends StoreFixture {
     private static final String CAUSE = "the cause";
     private static final String EFFECT = "the effect";
     private static final String LOST = "has lost acknowledged commits";
+    private static final String ACCEPT = "delete from kay_entry where token = 2";
     private static final String RESTARTS = "start again from what it has";
 
     private int standby;
@@ -101,6 +102,12 @@ class LossTest extends StoreFixture {
 
         assertThatThrownBy(commit(receiver, EFFECT)::join).hasMessageContaining(LOST + " of domain 0");
         assertThat(has(Postgres.port(), EFFECT)).isFalse();
+
+        pod.close();
+        JdbcStore restarted = store(database, settings().domains(2));
+        assertThatThrownBy(() -> restarted.claim(0, 2)).hasMessageContainingAll(LOST, ACCEPT);
+        sql(ACCEPT);
+        commit(restarted.claim(0, 2), "next").join();
     }
 
     @Test
@@ -116,6 +123,7 @@ class LossTest extends StoreFixture {
         receiver.awaitRollCall(effect);
         sender.network.leadTo(standby);
         assertThat(sender.domain.lost().join()).hasMessageContaining(LOST);
+        acceptLoss(Postgres.source(standby));
         store(Postgres.source(standby), settings().domains(2)).claim(0, 2);
 
         assertThatThrownBy(effect::join).hasMessageContaining(RESTARTS);
@@ -231,7 +239,7 @@ class LossTest extends StoreFixture {
         Pod pod = new Pod(0);
         Session membership = closing(pod.store.session("membership"));
         Session.Work<Boolean> poll = sql -> {
-            pod.store.history().follow(sql, 1, 7);
+            JdbcConsensus.follow(pod.store.history(), sql, 1, 7);
             return true;
         };
         backUp();

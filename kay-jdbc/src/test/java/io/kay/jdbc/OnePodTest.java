@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.file.IdFile;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.remote.ClaimedDomain;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.IdFile;
+import io.kay.storage.file.SnapshotDirectory;
 
 @FromTier(Tier.CI)
 class OnePodTest extends StoreFixture {

@@ -2,6 +2,7 @@ package io.kay.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,5 +147,14 @@ abstract class StoreFixture {
         try (Stream<Path> all = Files.walk(tree)) {
             return all.filter(file -> Files.isRegularFile(file) && !file.endsWith("lock")).toList();
         }
+    }
+
+    /** Waits for the mark of a loss, and deletes it as an operator does. */
+    void acceptLoss(DataSource server) {
+        await().until(() -> {
+            try (Connection operator = server.getConnection(); Statement statement = operator.createStatement()) {
+                return statement.executeUpdate("delete from " + schema + ".kay_entry where token = 2") == 1;
+            }
+        });
     }
 }

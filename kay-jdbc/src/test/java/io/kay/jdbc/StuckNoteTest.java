@@ -14,9 +14,9 @@ import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.SnapshotDirectory;
 import io.kay.stuck.StuckNote;
 
 /** The note of {@code kay.failures.stuck} reaches a pod that shares no disk with the one that halted. */

@@ -28,7 +28,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** The leader's patience is an hour here, so only the evidence of a death can remove a pod. */
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 @Testcontainers(disabledWithoutDocker = true)
 class TakeoverTest {
 

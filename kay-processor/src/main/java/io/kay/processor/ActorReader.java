@@ -2,8 +2,8 @@ package io.kay.processor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.ElementKind;
@@ -42,24 +42,37 @@ final class ActorReader {
 
     /** The model, or empty after reporting why there is none. */
     Optional<ActorModel> read(TypeElement type) {
+        return read(type, type, Map.of());
+    }
+
+    /** Reports what keeps generated code from extending a plain class. */
+    void checkPlain(TypeElement type) {
+        checkClass(type);
+        var _ = constructors(type);
+        var _ = handlers.read(new Members(mirrors, type));
+    }
+
+    /** Reads an actor type whose accessors and handlers stand in a base class; see {@link ActorModel}. */
+    Optional<ActorModel> read(TypeElement type, TypeElement base, Map<String, Reach> reaches) {
         if (type.getKind() != ElementKind.CLASS) {
-            diagnostics.error(type, Names.display(type) + ": an actor type must be an abstract class, not "
-                    + kind(type) + "; declare: abstract class " + type.getSimpleName() + " implements Actor<"
-                    + type.getSimpleName() + ">");
+            diagnostics.error(type, Names.display(type) + ": an actor type must be a class, not " + kind(type)
+                    + "; declare: class " + type.getSimpleName());
             return Optional.empty();
         }
         int before = diagnostics.count();
         checkClass(type);
-        checkFields(type);
+        if (base.equals(type)) {
+            checkFields(type);
+        }
         int partitions = partitions(type);
         List<ExecutableElement> constructors = constructors(type);
-        Members members = new Members(mirrors, type);
+        Members members = new Members(mirrors, type, base);
         List<Handler> handled = handlers.read(members);
         List<Property> state = properties.read(members);
         Optional<KeyModel> key = keys.read(members, state, handled);
         List<AlarmModel> alarms = new ArrayList<>(new AlarmReader(mirrors, diagnostics, sources).read(members, state));
         new RequestReader(mirrors, diagnostics).check(type, handled, alarms);
-        List<String> indexed = new IndexReader(mirrors, diagnostics, sources).read(type, members, state);
+        List<String> indexed = new IndexReader(mirrors, diagnostics, sources).read(base, members, state);
         if (diagnostics.count() > before) {
             return Optional.empty();
         }
@@ -74,7 +87,7 @@ final class ActorReader {
         return rows(type, state, hidden).map(rows -> new ActorModel(type, label(type), partitions,
                 members.leavesIdOpen(), constructors.getFirst(), mirrors.traits(type), rows,
                 mirrors.authority(type, Names.IN_BROWSER),
-                mirrors.authority(type, Names.FROM_BROWSER), key, handled, alarms, indexed));
+                mirrors.authority(type, Names.FROM_BROWSER), key, handled, alarms, indexed, base, reaches));
     }
 
     private static String kind(TypeElement type) {
@@ -88,9 +101,9 @@ final class ActorReader {
 
     private void checkClass(TypeElement type) {
         String name = Names.display(type);
-        if (!type.getModifiers().contains(Modifier.ABSTRACT)) {
-            diagnostics.error(type, name + ": an actor type must be abstract; declare: abstract class "
-                    + type.getSimpleName());
+        if (type.getModifiers().contains(Modifier.FINAL)) {
+            diagnostics.error(type,
+                    name + ": an actor type cannot be final, because generated code extends it; remove final");
         }
         if (type.getModifiers().contains(Modifier.SEALED)) {
             diagnostics.error(type,
@@ -101,11 +114,12 @@ final class ActorReader {
             diagnostics.error(type, name + ": an actor type cannot be an inner class; make it static");
         }
         checks.notPrivate(type, "an actor type");
-        if (mirrors.has(type, Names.FORMERLY)) {
+        if (mirrors.has(type, Names.FORMERLY) && !mirrors.isPlain(type)) {
             diagnostics.error(type, name + ": @Formerly does not rename an actor type; keep its old name in"
                     + " @ActorType(name = …), and annotate each message inside it");
         }
-        if (!mirrors.isActorOfItself(type)) {
+        if (!mirrors.isActorOfItself(type)
+                && (!mirrors.isPlain(type) || mirrors.as(type.asType(), Names.ACTOR).isPresent())) {
             diagnostics.error(type, name + ": an actor type must implement Actor of itself; declare: implements Actor<"
                     + type.getSimpleName() + ">");
         }

@@ -50,7 +50,8 @@ final class AlarmReader {
         idle.ifPresent(alarms::add);
         handlers.forEach((name, handler) -> error(handler, type, Names.display(type) + " has no alarm \"" + name
                 + (name.equals(AlarmModel.IDLE) ? "\"; annotate the type with @ExpireWhenIdle"
-                        : "\"; declare: abstract Alarm " + name + "()")));
+                        : mirrors.isPlain(type) ? "\"; declare: private Alarm " + name
+                                : "\"; declare: abstract Alarm " + name + "()")));
         if (alarms.size() > MAX_ALARMS) {
             diagnostics.error(type, Names.display(type) + ": an actor type has at most " + MAX_ALARMS + " alarms, not "
                     + alarms.size() + "; keep the times in a list, and set one alarm to the earliest");

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
 import javax.lang.model.element.ElementKind;
-import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ArrayType;
@@ -49,9 +48,13 @@ final class Assumptions {
     static AnnotationSpec of(ActorModel actor, Mirrors mirrors) {
         Assumptions found = new Assumptions(mirrors);
         found.uses.add(new Use(actor.type(), Role.ACTOR));
-        Members members = new Members(mirrors, actor.type());
+        Members members = new Members(mirrors, actor.type(), actor.base());
         actor.rows().properties().forEach(each -> found.follow(members.signature(each.getter()).getReturnType()));
-        actor.handlers().forEach(handler -> found.uses.add(new Use(handler.message().record(), Role.MESSAGE)));
+        // The records of a plain class are generated with its definition, so they cannot differ from it.
+        actor.handlers()
+                .stream()
+                .filter(handler -> !Names.isOfPlain(handler.message().record()))
+                .forEach(handler -> found.uses.add(new Use(handler.message().record(), Role.MESSAGE)));
         return found.write();
     }
 
@@ -84,7 +87,9 @@ final class Assumptions {
         if (mirrors.is(type, CompositeCode.KEY_ADDRESS)) {
             followKey(mirrors.element(declared.getTypeArguments().getFirst()));
         } else if (mirrors.isRecord(element) || element.getKind() == ElementKind.ENUM) {
-            uses.add(new Use(element, Role.VALUE));
+            if (!Names.isOfPlain(element)) {
+                uses.add(new Use(element, Role.VALUE));
+            }
             for (RecordComponentElement component : element.getRecordComponents()) {
                 follow(((ExecutableType) mirrors.types().asMemberOf(declared, component.getAccessor()))
                         .getReturnType());
@@ -97,11 +102,7 @@ final class Assumptions {
     private void followKey(TypeElement actor) {
         uses.add(new Use(actor, Role.ADDRESSED));
         Members members = new Members(mirrors, actor);
-        for (ExecutableElement method : members.abstractMethods()) {
-            if (Members.isGetter(method) && members.keys().contains(method.getSimpleName().toString())) {
-                follow(members.signature(method).getReturnType());
-            }
-        }
+        members.key().map(members::valueType).ifPresent(this::follow);
     }
 
     // @CompiledAgainst({

@@ -13,7 +13,7 @@ final class BrowserHash {
     /** The first eight bytes of the SHA-256 of the class name, the kind, the components and the answer. */
     static long of(Mirrors mirrors, MessageModel message, BrowserModel browser) {
         MessageDeclaration declaration = message.declaration();
-        return of(mirrors.elements().getBinaryName(declaration.record()) + " " + declaration.kind() + " "
+        return of(Names.stored(declaration.record()) + " " + declaration.kind() + " "
                 + Schemas.of(browser.sent()) + message.answer().map(answer -> " " + Schemas.of(answer)).orElse(""));
     }
 

@@ -61,8 +61,12 @@ final class BufferPlan {
     }
 
     private static Reach reach(Mirrors mirrors, ActorModel actor, ExecutableElement handler) {
+        if (actor.isPlain()) {
+            return actor.reaches().getOrDefault(handler.getSimpleName().toString(), Reach.UNKNOWN);
+        }
         var trees = mirrors.trees();
-        return trees == null ? Reach.UNKNOWN : new ReachScanner(trees, mirrors, actor).of(handler);
+        return trees == null ? Reach.UNKNOWN
+                : new ReachScanner(trees, mirrors, actor.type(), actor.rows().properties(), List.of()).of(handler);
     }
 
     private Buffer choose(Reach reach) {

@@ -37,6 +37,9 @@ import io.kay.processor.Assumptions.Role;
  */
 record ClassDescription(Mirrors mirrors, List<String> listed) {
 
+    /** No generated code depends on these, so a newer kay may add them to a trait that users have compiled against. */
+    private static final Set<String> READ_AT_RUN_TIME = Set.of("io.kay.api.DeathGuard", "io.kay.api.UsesReserve");
+
     /** The constants of an enum, or the components of a record with their types. */
     List<String> parts(TypeElement type) {
         if (mirrors.isRecord(type)) {
@@ -155,6 +158,7 @@ record ClassDescription(Mirrors mirrors, List<String> listed) {
         for (AnnotationMirror annotation : element.getAnnotationMirrors()) {
             TypeElement type = mirrors.element(annotation.getAnnotationType());
             if (mirrors.packageOf(type).getQualifiedName().toString().startsWith("io.kay.") && !isSourceOnly(type)
+                    && !READ_AT_RUN_TIME.contains(binaryName(type))
                     && !mirrors.is(type, Names.HIDDEN)) { // no generated code depends on it
                 found.add(annotation(annotation));
             }

@@ -61,6 +61,9 @@ final class CodecWriter {
         }
         message.browser().ifPresent(_ -> codec.addMethod(browser()));
         message.answer().filter(Sequences::anyIn).ifPresent(_ -> codec.addMethod(returningTrue("isAnswerMutable")));
+        if (message.declaration().answersNothing()) { // each asker then gets a copy, which is null
+            codec.addMethod(returningTrue("answersNothing")).addMethod(returningTrue("isAnswerMutable"));
+        }
         message.answer().ifPresent(answer -> {
             if (!answer.isFixed()) {
                 codec.addMethod(answerBound(answer));
@@ -273,7 +276,8 @@ final class CodecWriter {
                 .addParameter(int.class, "offset");
         CodeBlock.Builder code = CodeBlock.builder();
         if (answer.isFixed()) {
-            fixed.put(code, answer, CodeBlock.of("answer"), message.declaration().answerPath(), 0,
+            fixed.put(code, answer, CodeBlock.of(message.declaration().answersNothing() ? "true" : "answer"),
+                    message.declaration().answerPath(), 0,
                     fixedNames("answer"));
             return method.addCode(code.build()).addStatement(endOf(answer)).build();
         }
@@ -300,7 +304,9 @@ final class CodecWriter {
                 .addParameter(Names.BLOCK, "block")
                 .addParameter(int.class, "offset");
         if (answer.isFixed()) {
-            return method.addStatement("return $L", fixed.get(answer, 0)).build();
+            return method
+                    .addStatement("return $L", message.declaration().answersNothing() ? "null" : fixed.get(answer, 0))
+                    .build();
         }
         CodeBlock.Builder code = CodeBlock.builder().addStatement("block.seek(offset)");
         CodeBlock result = records.cursorCode(code).next(answer, "values");

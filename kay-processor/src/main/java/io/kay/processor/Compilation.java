@@ -2,12 +2,15 @@ package io.kay.processor;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -42,6 +45,7 @@ final class Compilation {
     private final KeyPlacement keyPlacement;
     private final TraitCheck traitCheck;
     private final ActorReader actorReader;
+    private final PlainReader plainReader;
     private final UnhandledMessages unhandledMessages;
     private final UnresolvedTypes unresolvedTypes;
     private final TextLimitWriter textLimits;
@@ -54,10 +58,15 @@ final class Compilation {
     private final Set<String> refused = new HashSet<>();
     /** The former names of refusals. Two of them may guess the same one. */
     private final Set<String> renamed = new HashSet<>();
+    /** The plain classes, by the names of the classes that were generated around them. */
+    private final Map<String, Plain> plain = new HashMap<>();
+
+    /** Elements last for one round, so this has a name. */
+    private record Plain(String type, Map<String, Reach> reaches) {}
 
     Compilation(ProcessingEnvironment environment) {
         this.mirrors = new Mirrors(environment);
-        this.diagnostics = new Diagnostics(environment.getMessager());
+        this.diagnostics = new Diagnostics(environment.getMessager(), this::written);
         this.unresolvedTypes = new UnresolvedTypes(mirrors);
         this.filer = environment.getFiler();
         this.messageReader = new MessageReader(mirrors, diagnostics, sources,
@@ -67,6 +76,8 @@ final class Compilation {
         this.traitCheck = new TraitCheck(mirrors, diagnostics, sources);
         this.actorReader = new ActorReader(mirrors, diagnostics, sources,
                 new SharedFieldCheck(mirrors, diagnostics, environment));
+        this.plainReader =
+                new PlainReader(mirrors, diagnostics, sources, new SharedFieldCheck(mirrors, diagnostics, environment));
         this.textLimits = new TextLimitWriter(mirrors, environment);
         this.pageFiles = new PageFiles(mirrors, diagnostics, messageReader, environment);
         this.pageProgram = new PageProgramWriter(mirrors, diagnostics, environment);
@@ -76,13 +87,14 @@ final class Compilation {
 
     void process(RoundEnvironment round) {
         List<TypeElement> types = ready(round);
-        if (types.isEmpty()) {
+        if (types.isEmpty() || writesPlainClassesFirst(types) || hasStaleRecords(types)) {
             return;
         }
         List<MessageDeclaration> found =
                 types.stream().flatMap(type -> MessageDeclaration.of(type, mirrors).stream()).toList();
         types.forEach(browserPlacement::check);
         types.forEach(keyPlacement::check);
+        types.forEach(plainReader::checkPlacement);
         types.forEach(new HiddenPlacement(mirrors, diagnostics, sources)::check);
         types.forEach(new IndexReader(mirrors, diagnostics, sources)::checkPlacement);
         types.forEach(new BackfillCheck(mirrors, diagnostics)::check);
@@ -102,13 +114,47 @@ final class Compilation {
             if (mirrors.has(type, Names.ACTOR_TRAIT)) {
                 processTrait(type, known);
             }
-            if (mirrors.has(type, Names.ACTOR_TYPE)) {
+            Plain origin = plain.get(type.getQualifiedName().toString());
+            if (mirrors.isPlain(type)) {
+                unhandledMessages.checkActorType(type,
+                        known.stream().filter(message -> !Names.isOfPlain(message.record())).toList());
+            } else if (mirrors.has(type, Names.ACTOR_TYPE)) {
                 processActorType(type, known);
+            } else if (origin != null) {
+                actorReader.read(mirrors.elements().getTypeElement(origin.type), type, origin.reaches)
+                        .filter(this::haveCodecs)
+                        .ifPresent(this::writeDefinition);
             }
         }
         if (waiting.isEmpty() && diagnostics.count() == 0) {
             pageProgram.write().ifPresent(program -> write(program, types.getFirst()));
         }
+    }
+
+    /**
+    * Puts all other work off to the next round. That work lists packages, which would load the records that an earlier build has generated.
+    * javac then gives a new record of the same name the old components, without their annotations.
+    */
+    private boolean writesPlainClassesFirst(List<TypeElement> types) {
+        List<TypeElement> fresh = types.stream()
+                .filter(type -> mirrors.isPlain(type)
+                        && !plain.containsKey(Names.plain(ClassName.get(type)).canonicalName()))
+                .toList();
+        fresh.forEach(this::processPlain);
+        if (fresh.isEmpty() || diagnostics.count() > 0) {
+            return false;
+        }
+        types.forEach(type -> waiting.add(mirrors.outermost(type).getQualifiedName().toString()));
+        return true;
+    }
+
+    /** Whether another processor has loaded such old records. Going on could lose a {@code @RequestId} or {@code @Hidden} unnoticed. */
+    private boolean hasStaleRecords(List<TypeElement> types) {
+        Optional<TypeElement> stale =
+                types.stream().filter(type -> Names.isOfPlain(type) && !CallCode.isAsWritten(type)).findFirst();
+        stale.ifPresent(record -> diagnostics.error(record, Names.display(record)
+                + ": the compiler has mixed this call up with its class from an earlier build; make a clean build"));
+        return stale.isPresent();
     }
 
     /** Everything is compiled: writes what concerns whole packages. */
@@ -128,7 +174,7 @@ final class Compilation {
         waiting.clear();
         ElementFilter.typesIn(round.getRootElements())
                 .stream()
-                .filter(type -> !Names.isGenerated(type))
+                .filter(type -> !Names.isGenerated(type) || plain.containsKey(type.getQualifiedName().toString()))
                 .forEach(candidates::add);
         candidates.stream().flatMap(Compilation::withNested).forEach(sources::add);
         List<TypeElement> ready = new ArrayList<>();
@@ -212,10 +258,59 @@ final class Compilation {
             unhandledMessages.checkActorType(type, known);
         }
         if (model.isPresent() && haveCodecs(model.get()) && diagnostics.count() == before) {
-            write(new DefinitionWriter(mirrors, model.get()).write(textLimits), type);
-            write(new FieldsWriter(mirrors, model.get()).write(), type);
-            pagePermissions.print(model.get());
+            writeDefinition(model.get());
         }
+    }
+
+    private void writeDefinition(ActorModel actor) {
+        write(new DefinitionWriter(mirrors, actor).write(textLimits), actor.type());
+        write(new FieldsWriter(mirrors, actor).write(), actor.type());
+        pagePermissions.print(actor);
+    }
+
+    /** Writes the class around a plain one. Its definition follows in the next round. */
+    private void processPlain(TypeElement type) {
+        int before = diagnostics.count();
+        actorReader.checkPlain(type);
+        PlainModel model = plainReader.read(type);
+        if (diagnostics.count() > before) {
+            return;
+        }
+        String name = Names.plain(model.name()).canonicalName();
+        plain.put(name, new Plain(type.getQualifiedName().toString(), model.reaches()));
+        try (Writer out = filer.createSourceFile(name, type).openWriter()) {
+            out.write(new PlainWriter(mirrors, model).write());
+        } catch (IOException e) {
+            diagnostics.error(type, name + ": the generated class cannot be written (" + e.getMessage()
+                    + "); check the directory for generated sources");
+        }
+    }
+
+    /** The field or method of a plain class that a generated element stands for; any other element itself. */
+    private Element written(Element element) {
+        if (!Names.isOfPlain(element)) {
+            return element;
+        }
+        Element member = element;
+        for (Element outer = element.getEnclosingElement();
+                outer != null && Names.isOfPlain(outer.getEnclosingElement()); outer = outer.getEnclosingElement()) {
+            member = outer;
+        }
+        Plain origin = plain.get(String.valueOf(member.getEnclosingElement()));
+        if (origin == null) {
+            return element;
+        }
+        TypeElement type = mirrors.elements().getTypeElement(origin.type);
+        String name = member.getSimpleName().toString();
+        ElementKind kind = member.getKind() == ElementKind.METHOD && !name.startsWith(Names.WRAPPER) ? ElementKind.FIELD
+                : ElementKind.METHOD;
+        return type.getEnclosedElements()
+                .stream()
+                .filter(own -> own.getKind() == kind
+                        && own.getSimpleName().toString().equalsIgnoreCase(name.replace(Names.WRAPPER, "")))
+                .<Element>map(own -> own)
+                .findFirst()
+                .orElse(type);
     }
 
     /** The messages of this compilation so far. */

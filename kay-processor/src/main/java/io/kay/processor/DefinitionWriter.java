@@ -44,7 +44,7 @@ final class DefinitionWriter {
         TypeSpec.Builder definition = TypeSpec.classBuilder(name)
                 .addJavadoc("What the engine knows about {@link $T}.\n", actor.name())
                 .addAnnotations(Names.generatedAnnotations(mirrors, actor.type()))
-                .addAnnotation(Names.VERSION)
+                .addAnnotation(actor.isPlain() ? Names.PLAIN_VERSION : Names.VERSION)
                 .addAnnotation(Assumptions.of(actor, mirrors))
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
                 .addOriginatingElement(actor.type())
@@ -66,6 +66,9 @@ final class DefinitionWriter {
         new AlarmWriter(actor, undo).addToDefinition(definition);
         new IndexWriter(actor).addToDefinition(definition);
         buffers.addToDefinition(definition);
+        if (actor.isPlain()) {
+            definition.addSuperinterface(ClassName.get(actor.base()).nestedClass("Definition$"));
+        }
         RequestWriter.addToDefinition(definition, actor.handlers());
         limits.method(actor).ifPresent(definition::addMethod);
         definition.addTypes(elements.typeSpecs());

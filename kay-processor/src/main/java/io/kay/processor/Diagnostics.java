@@ -2,6 +2,7 @@ package io.kay.processor;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import javax.annotation.processing.Messager;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
@@ -17,12 +18,15 @@ import org.jspecify.annotations.Nullable;
 final class Diagnostics {
 
     private final Messager messager;
+    private final UnaryOperator<Element> written;
     private final Set<Reported> reported = new HashSet<>();
     private int count;
 
     private record Reported(Element where, String text) {}
 
-    Diagnostics(Messager messager) {
+    /** Reports through a function that finds what the user has written for a generated element. */
+    Diagnostics(Messager messager, UnaryOperator<Element> written) {
+        this.written = written;
         this.messager = messager;
     }
 
@@ -49,7 +53,7 @@ final class Diagnostics {
     /** Reports code that is allowed but probably a mistake. Code is generated nevertheless. */
     void warning(Element where, String text) {
         if (reported.add(new Reported(where, text))) {
-            messager.printMessage(Kind.WARNING, text, where);
+            messager.printMessage(Kind.WARNING, text, written.apply(where));
         }
     }
 
@@ -62,7 +66,9 @@ final class Diagnostics {
     void error(Element where, @Nullable AnnotationMirror annotation, @Nullable AnnotationValue value, String text) {
         count++;
         if (reported.add(new Reported(where, text))) {
-            messager.printMessage(Kind.ERROR, text, where, annotation, value);
+            Element shown = written.apply(where);
+            messager.printMessage(Kind.ERROR, text, shown, shown.equals(where) ? annotation : null,
+                    shown.equals(where) ? value : null);
         }
     }
 }

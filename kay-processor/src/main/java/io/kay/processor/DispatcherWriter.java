@@ -150,6 +150,9 @@ final class DispatcherWriter {
         if (actor.rows().grows()) {
             leave.addStatement("tails.leave()");
         }
+        if (actor.isPlain()) {
+            leave.addStatement("self.leave$$()");
+        }
         return leave.build();
     }
 

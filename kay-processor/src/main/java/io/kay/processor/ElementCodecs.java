@@ -23,6 +23,8 @@ import com.palantir.javapoet.TypeSpec;
  */
 final class ElementCodecs {
 
+    static final ClassName TEXTS = Names.ELEMENT_CODEC.peerClass("ElementTexts");
+
     private final ClassName definition;
     private final NameAllocator names = new NameAllocator();
     private final Map<TypeName, ClassName> classes = new LinkedHashMap<>();
@@ -67,14 +69,15 @@ final class ElementCodecs {
         return TypeSpec.classBuilder(name)
                 .addJavadoc("Reads and writes a {@link $T} as an element.\n", raw(element.type()))
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .superclass(ParameterizedTypeName.get(Names.ELEMENT_CODEC, element.type()))
+                .superclass(ParameterizedTypeName.get(
+                        layout.grows() ? TEXTS.peerClass("TextElementCodec") : Names.ELEMENT_CODEC, element.type()))
                 .addField(FieldSpec.builder(name, "INSTANCE", Modifier.STATIC, Modifier.FINAL)
                         .initializer("new $T()", name)
                         .build())
                 .addFields(rowCode.enums().fieldSpecs())
                 .addMethod(constructor(layout))
                 .addMethod(read)
-                .addMethod(write)
+                .addMethod(layout.grows() ? write.toBuilder().addParameter(TEXTS, "texts$").build() : write)
                 .build();
     }
 

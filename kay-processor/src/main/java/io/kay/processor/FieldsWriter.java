@@ -68,7 +68,8 @@ final class FieldsWriter {
     }
 
     private void growing(String path, Shape.Growing growing) {
-        switch (growing.kind()) {
+        switch (growing.kind() == GrowingKind.TEXT_LIST && growing.element().isPresent() ? GrowingKind.RECORD_LIST
+                : growing.kind()) {
             case INT_LIST -> list(path, TypeName.INT);
             case LONG_LIST -> list(path, TypeName.LONG);
             case DOUBLE_LIST -> list(path, TypeName.DOUBLE);

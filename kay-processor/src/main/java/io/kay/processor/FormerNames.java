@@ -43,7 +43,7 @@ final class FormerNames {
         }
         List<String> names = new ArrayList<>();
         for (ClassName outer = message.enclosingClassName(); outer != null; outer = outer.enclosingClassName()) {
-            names.add(outer.reflectionName() + "$" + binary);
+            names.add(outer.reflectionName().replace(Names.PLAIN, "") + "$" + binary);
         }
         names.add(message.packageName().isEmpty() ? binary.toString() : message.packageName() + "." + binary);
         return names;

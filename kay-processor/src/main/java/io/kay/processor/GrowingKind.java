@@ -57,6 +57,7 @@ enum GrowingKind {
     /** The kind of such a map if its values are texts. */
     GrowingKind ofTexts() {
         return switch (this) {
+            case RECORD_LIST -> TEXT_LIST;
             case LONG_MAP -> LONG_TEXT_MAP;
             case ID_MAP -> ID_TEXT_MAP;
             default -> this;

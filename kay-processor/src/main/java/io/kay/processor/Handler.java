@@ -21,6 +21,11 @@ record Handler(ExecutableElement method, MessageDeclaration message, boolean wan
         return handle.isPresent();
     }
 
+    /** Whether it answers a {@code Question<A, Void>} by returning. */
+    boolean answersNothing() {
+        return message.answersNothing() && !answersLater();
+    }
+
     String methodName() {
         return method.getSimpleName().toString();
     }

@@ -111,6 +111,9 @@ final class HandlerCheck {
 
     /** Whether the return type is what the message asks for; if not, says so. */
     boolean checkReturn(TypeMirror returned, MessageDeclaration message, Element where, String path) {
+        if (message.answersNothing()) {
+            return returned.getKind() == TypeKind.VOID || wrongReturn(returned, message, "void", where, path);
+        }
         return switch (message.kind()) {
             case SPAWNING -> returned.getKind() == TypeKind.VOID
                     || wrongReturn(returned, message, "void", where, path);

@@ -28,7 +28,8 @@ record HandlerScopedTypes(Mirrors mirrors) {
         }
         TypeMirror erased = mirrors.types().erasure(type);
         return erased.getKind() == TypeKind.DECLARED
-                && (isActor(mirrors.element(erased)) || KNOWN.stream().anyMatch(known -> isA(erased, known)));
+                && ((isActor(mirrors.element(erased)) && !mirrors.isPlain(mirrors.element(erased)))
+                        || KNOWN.stream().anyMatch(known -> isA(erased, known)));
     }
 
     private boolean isA(TypeMirror type, ClassName name) {
@@ -38,6 +39,7 @@ record HandlerScopedTypes(Mirrors mirrors) {
     /** Whether {@code this} in a class is an actor. It is so in traits too, and in classes with handlers to inherit. */
     boolean isActor(TypeElement type) {
         return isA(mirrors.types().erasure(type.asType()), Names.ACTOR) || mirrors.has(type, Names.ACTOR_TRAIT)
+                || mirrors.isPlain(type)
                 || ElementFilter.methodsIn(type.getEnclosedElements()).stream().anyMatch(this::isHandler);
     }
 

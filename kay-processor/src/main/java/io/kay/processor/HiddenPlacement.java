@@ -31,7 +31,7 @@ record HiddenPlacement(Mirrors mirrors, Diagnostics diagnostics, Sources sources
                         Names.display(type) + "." + component.getSimpleName() + KEY);
             }
         }
-        if (mirrors.has(type, Names.ACTOR_TYPE)) {
+        if (mirrors.has(type, Names.ACTOR_TYPE) || (Names.isOfPlain(type) && !mirrors.isRecord(type))) {
             checkKey(new Members(mirrors, type));
         }
     }

@@ -29,7 +29,7 @@ final class LayoutCode {
             case Shape.Value value -> of(field, value.value().kind());
             case Shape.Decimal _ -> CodeBlock.of("$T.decimal($S, $L)", Names.STATE_FIELD, field.name(), field.offset());
             case Shape.Text _ when field.grows() -> of(field, "STRING");
-            case Shape.Growing growing when growing.kind() == GrowingKind.TEXT_LIST
+            case Shape.Growing growing when (growing.kind() == GrowingKind.TEXT_LIST && growing.element().isEmpty())
                     || growing.element().orElse(null) instanceof Shape.Text ->
                 CodeBlock.of("$T.texts($S, $T.$L, $L)", Names.STATE_FIELD, field.name(), Names.FIELD_KIND,
                         growing.kind().name(), field.offset());

@@ -24,7 +24,7 @@ record MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
             GrowingKind.DOUBLE_LIST, GrowingKind.ID_LIST, GrowingKind.RECORD_LIST);
 
     /** The bound on a getter, 0 if there is none. */
-    int ofGetter(ExecutableElement getter, TypeMirror type, Element where, String path) {
+    int ofGetter(Element getter, TypeMirror type, Element where, String path) {
         Optional<AnnotationMirror> annotation = mirrors.annotation(getter, Names.MAX_LENGTH);
         boolean text = mirrors.is(type, ClassName.get(String.class));
         if (text && annotation.isPresent()) {
@@ -42,6 +42,11 @@ record MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
         Optional<AnnotationMirror> annotation = mirrors.annotation(getter, Names.MAX_LENGTH);
         if (annotation.isEmpty()) {
             return 0;
+        }
+        if (!LISTS.contains(list.kind()) && Names.isOfPlain(where)) {
+            diagnostics.error(where,
+                    path + ": @MaxLength is for a String, or a list whose elements have a fixed size; remove it");
+            return INVALID;
         }
         if (!LISTS.contains(list.kind()) || RowLayout.elementBytes(list) == 0) {
             diagnostics.error(where, path + ": @MaxLength is for String, IntList, LongList, DoubleList, IdList and a"

@@ -3,9 +3,11 @@ package io.kay.processor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -23,14 +25,21 @@ final class Members {
 
     private final Mirrors mirrors;
     private final TypeElement type;
+    private final TypeElement base;
     private final List<ExecutableElement> methods;
     private final Set<String> keys;
 
     Members(Mirrors mirrors, TypeElement type) {
+        this(mirrors, type, type);
+    }
+
+    /** The members of an actor type that stand in another class, as those of a plain class do in the one generated around it. */
+    Members(Mirrors mirrors, TypeElement type, TypeElement base) {
+        this.base = base;
         this.mirrors = mirrors;
         this.type = type;
         List<ExecutableElement> declared = new ArrayList<>();
-        for (TypeElement supertype : mirrors.hierarchy(type)) {
+        for (TypeElement supertype : mirrors.hierarchy(base)) {
             declared.addAll(ElementFilter.methodsIn(supertype.getEnclosedElements()));
         }
         this.methods = declared.stream().filter(method -> !isOverridden(method, declared)).toList();
@@ -44,11 +53,35 @@ final class Members {
         return type;
     }
 
+    /** The class that the flyweight extends. */
+    TypeElement base() {
+        return base;
+    }
+
+    List<ExecutableElement> all() {
+        return methods;
+    }
+
+    /** The field or getter that is the key. */
+    Optional<Element> key() {
+        return Stream
+                .<Element>concat(mirrors.variableFields(base).stream().filter(field -> mirrors.has(field, Names.KEY)),
+                        abstractMethods().stream()
+                                .filter(method -> isGetter(method) && keys.contains(method.getSimpleName().toString())))
+                .findFirst();
+    }
+
+    /** The type of a possibly inherited field or getter, with type arguments filled in. */
+    TypeMirror valueType(Element state) {
+        return state instanceof ExecutableElement getter ? signature(getter).getReturnType()
+                : mirrors.types().asMemberOf((DeclaredType) base.asType(), state);
+    }
+
     private boolean isOverridden(ExecutableElement method, List<ExecutableElement> all) {
         return all.stream()
                 .anyMatch(other -> !other.equals(method)
                         && other.getSimpleName().equals(method.getSimpleName())
-                        && mirrors.elements().overrides(other, method, type));
+                        && mirrors.elements().overrides(other, method, base));
     }
 
     /** The names of the getters that a supertype or the type itself marks as the key. */
@@ -81,8 +114,18 @@ final class Members {
         return methods.stream().filter(method -> mirrors.has(method, Names.ON_ALARM)).toList();
     }
 
+    /** Whether a method is marked as the handler of a record. The {@code @Spawn} method of a plain class may have any parameters instead. */
     boolean isHandler(ExecutableElement method) {
-        return mirrors.has(method, Names.RECEIVE) || mirrors.has(method, Names.SPAWN);
+        return mirrors.has(method, Names.RECEIVE)
+                || (mirrors.has(method, Names.SPAWN) && (!mirrors.isPlain(base) || takesMessage(method)));
+    }
+
+    private boolean takesMessage(ExecutableElement method) {
+        return signature(method).getParameterTypes()
+                .stream()
+                .limit(1)
+                .anyMatch(first -> first.getKind() == TypeKind.DECLARED
+                        && MessageDeclaration.of(mirrors.element(first), mirrors).isPresent());
     }
 
     /** The methods that could be the handler of a message if they were marked. */
@@ -117,16 +160,16 @@ final class Members {
 
     /** The signature of a possibly inherited method in this type, with type arguments filled in. */
     ExecutableType signature(ExecutableElement method) {
-        return (ExecutableType) mirrors.types().asMemberOf((DeclaredType) type.asType(), method);
+        return (ExecutableType) mirrors.types().asMemberOf((DeclaredType) base.asType(), method);
     }
 
     /** The class that a method is written in. */
-    static TypeElement declaring(ExecutableElement method) {
+    static TypeElement declaring(Element method) {
         return (TypeElement) Objects.requireNonNull(method.getEnclosingElement());
     }
 
     /** The method with the name of its class, as errors call it: {@code Car.tick}. */
-    static String path(ExecutableElement method) {
-        return Names.display(declaring(method)) + "." + method.getSimpleName();
+    static String path(Element method) {
+        return Names.display(declaring(method)) + "." + method.getSimpleName().toString().replace(Names.WRAPPER, "");
     }
 }

@@ -1,10 +1,12 @@
 package io.kay.processor;
 
 import java.util.Optional;
-
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
 
 /**
  * A class that implements {@code Message}, {@code Question}, {@code Spawning} or {@code KeyedSpawning}, and the type
@@ -21,6 +23,10 @@ record MessageDeclaration(TypeElement record, MessageKind kind, Optional<TypeMir
     /** The class name as a person would write it. */
     String name() {
         return Names.display(record);
+    }
+
+    boolean answersNothing() {
+        return answer.filter(type -> TypeName.get(type).equals(ClassName.get(Void.class))).isPresent();
     }
 
     /** What errors call the answer. */

@@ -9,7 +9,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
-import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
 
 import io.kay.processor.ShapeReader.Usage;
 
@@ -154,11 +154,15 @@ final class MessageReader {
     }
 
     private Optional<Shape> answer(MessageDeclaration declaration, TypeMirror type) {
-        if (mirrors.is(type, ClassName.get(Void.class))) {
+        if (declaration.answersNothing() && declaration.recipientInPages(mirrors).isEmpty()) {
+            return Optional.of(new Shape.Primitive(TypeName.BOOLEAN.box(), Scalar.of(TypeKind.BOOLEAN)));
+        } else if (declaration.answersNothing()) {
             String recipient = declaration.recipient().map(mirrors::display).orElse("…");
-            diagnostics.error(declaration.record(), declaration.answerPath() + ": a question has an answer, and Void is"
-                    + " none; implement Message<" + recipient + "> if nobody waits, or else Question<" + recipient
-                    + ", Boolean> and return true");
+            diagnostics.error(declaration.record(),
+                    declaration.answerPath() + ": a question to a page has an answer, and Void is"
+                            + " none; implement Message<" + recipient + "> if nobody waits, or else Question<"
+                            + recipient
+                            + ", Boolean> and return true");
             return Optional.empty();
         }
         PackageElement from = mirrors.packageOf(declaration.record());

@@ -16,6 +16,7 @@ import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.QualifiedNameable;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
@@ -223,5 +224,20 @@ final class Mirrors {
                 .stream()
                 .map(name -> (String) ((AnnotationValue) name).getValue())
                 .toList()).orElse(List.of());
+    }
+
+    /** Whether an actor type is a plain class: one that is not abstract, or has fields for state. */
+    boolean isPlain(TypeElement type) {
+        return type.getKind() == ElementKind.CLASS && has(type, Names.ACTOR_TYPE)
+                && (!type.getModifiers().contains(Modifier.ABSTRACT) || !variableFields(type).isEmpty());
+    }
+
+    /** The instance fields of a class that are not final, those of superclasses first. */
+    List<VariableElement> variableFields(TypeElement type) {
+        return hierarchy(type).stream()
+                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
+                .filter(field -> !field.getModifiers().contains(Modifier.FINAL)
+                        && !field.getModifiers().contains(Modifier.STATIC))
+                .toList();
     }
 }

@@ -7,12 +7,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.MethodSpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names of the contract: what users write, what generated code calls, and what generated classes are called.
@@ -69,12 +71,15 @@ final class Names {
     static final ClassName ACTOR_TRAIT_DEFINITION = ClassName.get("io.kay.dispatch", "ActorTraitDefinition");
     static final ClassName ACTOR_TYPE_DEFINITION = ClassName.get("io.kay.dispatch", "ActorTypeDefinition");
     static final ClassName DEPENDENCIES = ClassName.get("io.kay.dispatch", "Dependencies");
-    /** Equals {@code GeneratedVersion.CURRENT} of the engine, which the processor does not depend on. */
+    /** One below {@code GeneratedVersion.CURRENT} of the engine, which the processor does not depend on. */
     private static final int GENERATED_VERSION = 6;
     /** On each definition, so that an engine can refuse code that it cannot run. */
     static final AnnotationSpec VERSION = AnnotationSpec.builder(ClassName.get("io.kay.dispatch", "GeneratedVersion"))
             .addMember("value", "$L", GENERATED_VERSION)
             .build();
+    /** That of plain classes, which need more of the engine. */
+    static final AnnotationSpec PLAIN_VERSION =
+            AnnotationSpec.builder((ClassName) VERSION.type()).addMember("value", "$L", GENERATED_VERSION + 1).build();
     static final ClassName DISPATCHER = ClassName.get("io.kay.dispatch", "Dispatcher");
     static final ClassName KEY_DEFINITION = ClassName.get("io.kay.dispatch", "KeyDefinition");
 
@@ -90,9 +95,34 @@ final class Names {
     static final ClassName OPTIONAL = ClassName.get(Optional.class);
 
     private static final Pattern GENERATED_NAME =
-            Pattern.compile(".*__(Codecs?|BrowserCodec|ActorType|ActorTrait|Fields)");
+            Pattern.compile(".*__(Codecs?|BrowserCodec|ActorType|ActorTrait|Fields|Plain)");
+
+    /** Ends the name of the class with accessors and records that is generated around a plain class. */
+    static final String PLAIN = "__Plain";
+    /** Begins the name of that class's handler for a method of the plain class. */
+    static final String WRAPPER = "on$";
 
     private Names() {}
+
+    /** {@code p.Outer.Car} has {@code p.Outer$Car__Plain}, so that its records have their stored names once the suffix is left out. */
+    static ClassName plain(ClassName actorType) {
+        return ClassName.get(actorType.packageName(), String.join("$", actorType.simpleNames()) + PLAIN);
+    }
+
+    /** Whether an element is, or lies in, the class that is generated around a plain class. */
+    static boolean isOfPlain(@Nullable Element element) {
+        return element != null
+                && (element.getSimpleName().toString().endsWith(PLAIN) || isOfPlain(element.getEnclosingElement()));
+    }
+
+    /** The name by which files and pages know a class. */
+    static String stored(TypeElement type) {
+        return ClassName.get(type).reflectionName().replace(PLAIN + "$", "$");
+    }
+
+    static String capitalized(String name) {
+        return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+    }
 
     /**
      * The codec of a record: {@code p.Tick} has {@code p.Tick__Codec}. Those of records inside a class lie in one class,
@@ -140,7 +170,8 @@ final class Names {
 
     /** The class names from the outermost class inwards, as a person would write them: {@code Outer.Car}. */
     static String display(TypeElement type) {
-        return String.join(".", ClassName.get(type).simpleNames());
+        String name = String.join(".", ClassName.get(type).simpleNames());
+        return isOfPlain(type) ? name.replace(PLAIN, "").replace('$', '.') : name;
     }
 
     /** The name of a method or variable for a class: {@code tick} for {@code Tick}. */

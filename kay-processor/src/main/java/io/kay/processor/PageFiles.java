@@ -141,11 +141,8 @@ final class PageFiles {
         Members members = new Members(mirrors, type);
         ShapeReader shapes = new ShapeReader(mirrors, diagnostics, mirrors.packageOf(type),
                 TypeQualifier.forSubclass(type, mirrors), ShapeReader.Usage.KEY);
-        return members.abstractMethods()
-                .stream()
-                .filter(method -> members.keys().contains(method.getSimpleName().toString()))
-                .findFirst()
-                .flatMap(getter -> shapes.read(members.signature(getter).getReturnType(), type, Members.path(getter)));
+        return members.key()
+                .flatMap(getter -> shapes.read(members.valueType(getter), type, Members.path(getter)));
     }
 
     private static Stream<TypeElement> withNested(Element element) {

@@ -101,7 +101,7 @@ final class PageModule {
 
     /** The name as {@code Class.getName} gives it. */
     private String quotedName(TypeElement type) {
-        return PageKinds.quoted(mirrors.elements().getBinaryName(type).toString());
+        return PageKinds.quoted(Names.stored(type));
     }
 
     private String handler(MessageModel message) {

@@ -86,7 +86,7 @@ final class PropertyReader {
         boolean isAlarm = !isKey && mirrors.is(type, Names.ALARM);
         Optional<Shape> shape = isAlarm ? Optional.of(Property.ALARM)
                 : new ShapeReader(mirrors, diagnostics, mirrors.packageOf(members.type()),
-                        TypeQualifier.forSubclass(members.type(), mirrors), isKey ? Usage.KEY : Usage.STATE)
+                        TypeQualifier.forSubclass(members.base(), mirrors), isKey ? Usage.KEY : Usage.STATE)
                         .read(type, where, Members.path(getter));
         int maxLength = shape.orElse(null) instanceof Shape.Growing list && list.kind().isView()
                 ? maxLengths.ofList(getter, list, where, Members.path(getter))

@@ -11,13 +11,17 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.Name;
+import javax.lang.model.element.TypeElement;
 
+import com.sun.source.tree.AssignmentTree;
+import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
@@ -37,16 +41,18 @@ final class ReachScanner {
 
     private final Trees trees;
     private final List<Property> properties;
+    private final List<PlainField> fields;
     private final List<? extends Element> members;
     private final Set<ExecutableElement> seen = new HashSet<>();
     private final Set<String> used = new HashSet<>();
     private final Set<String> written = new HashSet<>();
     private boolean complete = true;
 
-    ReachScanner(Trees trees, Mirrors mirrors, ActorModel actor) {
+    ReachScanner(Trees trees, Mirrors mirrors, TypeElement actor, List<Property> properties, List<PlainField> fields) {
+        this.fields = fields;
         this.trees = trees;
-        this.properties = actor.rows().properties();
-        this.members = mirrors.hierarchy(actor.type())
+        this.properties = properties;
+        this.members = mirrors.hierarchy(actor)
                 .stream()
                 .flatMap(type -> type.getEnclosedElements().stream())
                 .filter(member -> !member.getModifiers().contains(Modifier.STATIC))
@@ -59,6 +65,7 @@ final class ReachScanner {
     }
 
     private void follow(ExecutableElement method) {
+        complete &= !properties.isEmpty() || fields.isEmpty() || !method.getModifiers().contains(Modifier.ABSTRACT);
         if (method.getModifiers().contains(Modifier.ABSTRACT) || !seen.add(method)) {
             return;
         }
@@ -108,12 +115,16 @@ final class ReachScanner {
         @Override
         public @Nullable Void visitMemberSelect(MemberSelectTree select, @Nullable Void unused) {
             complete &= !isSelf(select);
+            if (isSelf(select.getExpression())) {
+                named(select.getIdentifier());
+            }
             return isSelf(select.getExpression()) ? null : super.visitMemberSelect(select, null);
         }
 
         @Override
         public @Nullable Void visitIdentifier(IdentifierTree identifier, @Nullable Void unused) {
             complete &= !isSelf(identifier);
+            named(identifier.getName());
             String property = views.get(identifier.getName());
             if (property != null) {
                 viewed(property);
@@ -129,6 +140,37 @@ final class ReachScanner {
                     .noneMatch(member -> member.getKind() == ElementKind.CLASS
                             && member.getSimpleName().contentEquals(name));
             return super.visitNewClass(creation, null);
+        }
+
+        /** The current expression may be a field of a plain class. */
+        private void named(Name name) {
+            for (PlainField field : fields) {
+                if (name.contentEquals(field.name())) {
+                    used.add(field.name());
+                    if (isAssigned() || (field.changesInPlace() && !isOnlyRead())) {
+                        written.add(field.name());
+                    }
+                }
+            }
+        }
+
+        private boolean isAssigned() {
+            Tree here = getCurrentPath().getLeaf();
+            return switch (getCurrentPath().getParentPath().getLeaf()) {
+                case AssignmentTree assignment -> assignment.getVariable().equals(here);
+                case CompoundAssignmentTree assignment -> assignment.getVariable().equals(here);
+                case Tree other -> other.getKind().name().endsWith("CREMENT");
+            };
+        }
+
+        /** Collections are mostly passed on to be answered or sent. */
+        private boolean isOnlyRead() {
+            return switch (getCurrentPath().getParentPath().getLeaf()) {
+                case MemberSelectTree select -> READING.contains(select.getIdentifier().toString())
+                        || select.getIdentifier().toString().matches("stream|containsKey|get(First|Last)|length");
+                case EnhancedForLoopTree _,NewClassTree _,ReturnTree _ -> true;
+                default -> false;
+            };
         }
 
         private void called(Name name, IntPredicate arguments) {

@@ -50,6 +50,8 @@ final class RowCode {
         int offset = field.offset();
         return switch (shape) {
             case Shape.Primitive primitive -> get(primitive.scalar(), offset);
+            case Shape.Text _ when field.grows() && isElement() ->
+                CodeBlock.of("TEXT.decode($T.read(chunk, row, $L))", ElementCodecs.TEXTS, offset);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.getString(chunk, row, $L)", offset);
             case Shape.Decimal _ -> CodeBlock.of("tails.getDecimal(chunk, row, $L)", offset);
             case Shape.Growing _ when field.isBoundedList() ->
@@ -93,7 +95,9 @@ final class RowCode {
     // }
     private CodeBlock getWithCodec(GrowingKind kind, int offset, Shape element) {
         CodeBlock view =
-                CodeBlock.of("new $T<>(tails, chunk, row, $L, $L)", kind.view(), offset, elements.instance(element));
+                CodeBlock.of("new $T<>(tails, chunk, row, $L, $L)",
+                        kind == GrowingKind.TEXT_LIST ? kind.view().peerClass("RowEntryList") : kind.view(), offset,
+                        elements.instance(element));
         if (kind != GrowingKind.RECORD_LIST && kind != GrowingKind.LONG_MAP && kind != GrowingKind.ID_MAP) {
             return view;
         }
@@ -144,6 +148,8 @@ final class RowCode {
         }
         writes.addStatement(switch (shape) {
             case Shape.Primitive primitive -> set(primitive.scalar(), offset, value);
+            case Shape.Text _ when field.grows() && isElement() -> CodeBlock.of("texts$$.add($L, $T.TEXT.encode($L))",
+                    offset, Names.ELEMENT_CODEC.peerClass("ValueCodec"), value);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.setString(chunk, row, $L, $L)", offset, value);
             case Shape.Decimal _ -> CodeBlock.of("tails.setDecimal(chunk, row, $L, $L)", offset, value);
             case Shape.Growing _ -> CodeBlock.of("tails.setBytes(chunk, row, $L, $L)", offset, value);

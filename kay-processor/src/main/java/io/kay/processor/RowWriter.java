@@ -8,6 +8,7 @@ import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.ExecutableType;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.NameAllocator;
@@ -37,7 +38,7 @@ final class RowWriter {
         this.undo = undo;
         this.alarms = new AlarmWriter(actor, undo);
         this.indexes = new IndexWriter(actor);
-        this.qualifier = TypeQualifier.forSubclass(actor.type(), mirrors);
+        this.qualifier = TypeQualifier.forSubclass(actor.base(), mirrors);
         this.rowCode = new RowCode(actor.rows(), Names.display(actor.type()), elements);
     }
 
@@ -51,10 +52,10 @@ final class RowWriter {
         TypeSpec.Builder row = TypeSpec.classBuilder(ROW)
                 .addJavadoc("A window onto one row, moved from instance to instance.\n")
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .superclass(actor.name())
-                .avoidClashesWithNestedClasses(actor.type());
+                .superclass(ClassName.get(actor.base()))
+                .avoidClashesWithNestedClasses(actor.base());
         row.addMethod(constructor());
-        if (actor.leavesIdOpen()) {
+        if (actor.leavesIdOpen() || actor.isPlain()) {
             row.addMethod(id());
         }
         for (Property property : actor.rows().properties()) {
@@ -160,10 +161,10 @@ final class RowWriter {
         return isBridged(handler, actor, mirrors) ? "call_" + handler.methodName() : handler.methodName();
     }
 
-    /** Whether a dispatcher, which is no subclass, cannot call a handler: inherited, protected, of another package. */
+    /** Whether a dispatcher cannot call a handler itself: it is protected in another package, or lacks the answer that the engine needs. */
     private static boolean isBridged(Handler handler, ActorModel actor, Mirrors mirrors) {
-        return handler.method().getModifiers().contains(Modifier.PROTECTED)
-                && !mirrors.packageOf(handler.method()).equals(mirrors.packageOf(actor.type()));
+        return handler.answersNothing() || (handler.method().getModifiers().contains(Modifier.PROTECTED)
+                && !mirrors.packageOf(handler.method()).equals(mirrors.packageOf(actor.type())));
     }
 
     // Fate call_scrap(Watched.Scrap message, World world) {
@@ -171,7 +172,7 @@ final class RowWriter {
     // }
     private MethodSpec bridge(Handler handler) {
         ExecutableType signature = (ExecutableType) mirrors.types()
-                .asMemberOf((DeclaredType) actor.type().asType(), handler.method());
+                .asMemberOf((DeclaredType) actor.base().asType(), handler.method());
         TypeName returned = qualifier.name(signature.getReturnType());
         MethodSpec.Builder method = MethodSpec.methodBuilder(target(handler, actor, mirrors))
                 .returns(returned)
@@ -180,9 +181,9 @@ final class RowWriter {
         if (handler.wantsWorld()) {
             method.addParameter(Names.WORLD, "world");
         }
-        return method.addStatement("$L$L($L)", returned.equals(TypeName.VOID) ? "" : "return ", handler.methodName(),
-                "message" + (handler.answersLater() ? ", answer" : "") + (handler.wantsWorld() ? ", world" : ""))
-                .build();
+        method.addStatement("$L$L($L)", returned.equals(TypeName.VOID) ? "" : "return ", handler.methodName(),
+                "message" + (handler.answersLater() ? ", answer" : "") + (handler.wantsWorld() ? ", world" : ""));
+        return (handler.answersNothing() ? method.returns(boolean.class).addStatement("return true") : method).build();
     }
 
     // @Override protected Id<Car> leader()

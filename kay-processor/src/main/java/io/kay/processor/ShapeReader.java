@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
-import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
@@ -63,6 +62,12 @@ final class ShapeReader {
         }
 
         /** Whether values lie in memory of an instance, as opposed to a block. */
+        private String allowedInPlain() {
+            return isState()
+                    ? allowed.replaceFirst("a growing type: .*", "a List, Set or Map").replace(" with @MaxLength", "")
+                    : allowed + ". If the method is no handler, remove public";
+        }
+
         private boolean isState() {
             return this == STATE || this == ELEMENT || this == KEY;
         }
@@ -214,12 +219,7 @@ final class ShapeReader {
             return Optional.empty();
         }
         Members members = new Members(mirrors, mirrors.element(argument));
-        ExecutableElement getter = members.abstractMethods()
-                .stream()
-                .filter(method -> Members.isGetter(method)
-                        && members.keys().contains(method.getSimpleName().toString()))
-                .findFirst()
-                .orElse(null);
+        Element getter = members.key().orElse(null);
         if (getter == null) {
             diagnostics.error(where, path + ": " + mirrors.display(argument) + " has no key; use Id<"
                     + mirrors.display(argument) + ">, or annotate one of its getters with @Key");
@@ -228,14 +228,14 @@ final class ShapeReader {
         if (!isVisible(members.type(), where, path)) {
             return Optional.empty();
         }
-        return readKey(getter, members.signature(getter).getReturnType(), where, path + ".key").map(key -> {
+        return readKey(getter, members.valueType(getter), where, path + ".key").map(key -> {
             Shape.Composite address = new Shape.Composite(name, "KeyAddress");
             address.components().add(key);
             return address;
         });
     }
 
-    private Optional<Shape.Component> readKey(ExecutableElement getter, TypeMirror type, Element where, String path) {
+    private Optional<Shape.Component> readKey(Element getter, TypeMirror type, Element where, String path) {
         // First as a key, which cannot lead back to an address.
         Optional<Shape> key = new ShapeReader(mirrors, diagnostics, from, qualifier, Usage.KEY).read(type, where, path)
                 .flatMap(_ -> read(type, where, path));
@@ -282,7 +282,7 @@ final class ShapeReader {
             return Optional.of(new Shape.Growing(name, kind, Optional.empty()));
         }
         TypeMirror record = type.getTypeArguments().getLast();
-        if (kind == GrowingKind.RECORD_LIST && (record.getKind() != TypeKind.DECLARED
+        if (kind == GrowingKind.RECORD_LIST && !Names.isOfPlain(where) && (record.getKind() != TypeKind.DECLARED
                 || mirrors.element((DeclaredType) record).getKind() != ElementKind.RECORD)) {
             if (record.getKind() == TypeKind.ERROR) {
                 diagnostics.alreadyReported();
@@ -294,7 +294,7 @@ final class ShapeReader {
             return Optional.empty();
         }
         return new ShapeReader(mirrors, diagnostics, from, qualifier, Usage.ELEMENT).read(record, where, path)
-                .map(shape -> new Shape.Growing(name, shape instanceof Shape.Text ? kind.ofTexts() : kind,
+                .map(shape -> new Shape.Growing(name, RowLayout.of(shape).grows() ? kind.ofTexts() : kind,
                         Optional.of(shape)));
     }
 
@@ -345,7 +345,8 @@ final class ShapeReader {
         }
         int maxLength = 0;
         if (usage.isState() && shape.get() instanceof Shape.Text) {
-            maxLength = maxLengths.ofComponent(component, usage == Usage.ELEMENT, where, componentPath);
+            maxLength = maxLengths.ofComponent(component, usage == Usage.ELEMENT && !Names.isOfPlain(where), where,
+                    componentPath);
         }
         composite.components().add(new Shape.Component(name, formerNames(component), shape.get(), maxLength));
         return maxLength != MaxLengths.INVALID;
@@ -375,7 +376,8 @@ final class ShapeReader {
             diagnostics.alreadyReported();
             return Optional.empty();
         }
-        diagnostics.error(where, path + ": " + mirrors.display(type) + " is not " + usage.allowed);
+        diagnostics.error(where, path + ": " + mirrors.display(type) + " is not "
+                + (Names.isOfPlain(where) ? usage.allowedInPlain() : usage.allowed));
         return Optional.empty();
     }
 }

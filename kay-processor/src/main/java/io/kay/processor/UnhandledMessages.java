@@ -87,7 +87,11 @@ record UnhandledMessages(Mirrors mirrors, Diagnostics diagnostics, Sources sourc
         String method = Names.decapitalized(simpleName) + "(" + message.name();
         return annotation(message) + " " + switch (message.kind()) {
             case MESSAGE -> "void " + method + " message)";
-            case QUESTION -> message.answer().map(mirrors::unboxed).map(mirrors::display).orElse("…") + " " + method
+            case QUESTION -> message.answer()
+                    .map(mirrors::unboxed)
+                    .map(mirrors::display)
+                    .map(type -> type.equals("Void") ? "void" : type)
+                    .orElse("…") + " " + method
                     + " question)";
             case SPAWNING -> "void " + method + " spawning)";
         };

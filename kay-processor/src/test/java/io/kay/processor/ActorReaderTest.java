@@ -5,30 +5,16 @@ import org.junit.jupiter.api.Test;
 class ActorReaderTest extends RefusalTest {
 
     @Test
-    void aClassThatIsNotAbstractIsRefused() {
-        assertRefused("""
-                @ActorType
-                class Car implements Actor<Car> { // here
-                    public Id<Car> id() { return Id.none(); }
-                }
-                """, "Car: an actor type must be abstract; declare: abstract class Car");
-    }
-
-    @Test
     void whatIsNoClassIsRefused() {
         assertRefused("""
                 @ActorType interface Car {} // here
                 @ActorType record Bus() {} // here
                 @ActorType enum Tram { A } // here
                 @ActorType @interface Cab {} // here
-                """, "Car: an actor type must be an abstract class, not an interface;"
-                + " declare: abstract class Car implements Actor<Car>",
-                "Bus: an actor type must be an abstract class, not a record;"
-                        + " declare: abstract class Bus implements Actor<Bus>",
-                "Tram: an actor type must be an abstract class, not an enum;"
-                        + " declare: abstract class Tram implements Actor<Tram>",
-                "Cab: an actor type must be an abstract class, not an annotation;"
-                        + " declare: abstract class Cab implements Actor<Cab>");
+                """, "Car: an actor type must be a class, not an interface; declare: class Car",
+                "Bus: an actor type must be a class, not a record; declare: class Bus",
+                "Tram: an actor type must be a class, not an enum; declare: class Tram",
+                "Cab: an actor type must be a class, not an annotation; declare: class Cab");
     }
 
     @Test

@@ -147,7 +147,7 @@ class CompilationTest {
     void mistakesInCompiledSuperclassesAreReportedAtTheActorType() {
         Compiler.Outcome earlier = compiled("q/Vehicle", """
                 public abstract class Vehicle {
-                    protected int wheels;
+                    protected static int wheels;
                     protected abstract Thread thread(); protected abstract void thread(Thread value);
                     @Receive protected void text(String text) {}
                 }

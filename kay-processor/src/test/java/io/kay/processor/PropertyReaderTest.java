@@ -214,11 +214,11 @@ class PropertyReaderTest extends RefusalTest {
     }
 
     @Test
-    void aFieldThatIsNotFinalIsRefused() {
+    void aStaticFieldThatIsNotFinalIsRefused() {
         assertStateRefused("""
                 final int fine = 1;
                 static final int ALSO_FINE = 1;
-                private int count; // here
+                private static int count; // here
                 static List<Id<Car>> cars; // here
                 """, "Car.count: a field that is not final would be shared by all instances;"
                 + " declare state: abstract int count() and abstract void count(int value)",
@@ -227,15 +227,15 @@ class PropertyReaderTest extends RefusalTest {
     }
 
     @Test
-    void aFieldThatIsNotFinalInASuperclassIsRefusedThere() {
+    void aFieldThatIsNotPrivateInASuperclassIsRefusedThere() {
         assertRefused("""
                 abstract class Vehicle {
                     int wheels; // here
                 }
                 @ActorType
                 abstract class Car extends Vehicle implements Actor<Car> {}
-                """, "Vehicle.wheels: a field that is not final would be shared by all instances;"
-                + " declare state: abstract int wheels() and abstract void wheels(int value)");
+                """,
+                "Vehicle.wheels: state must be private, as a reference has none that a caller could read; add private");
     }
 
     @Test
@@ -284,7 +284,7 @@ class PropertyReaderTest extends RefusalTest {
     @Test
     void allMistakesOfAClassAreReportedAtOnce() {
         assertStateRefused("""
-                private int count; // here
+                private static int count; // here
                 abstract Thread thread(); // here
                 abstract void thread(Thread value);
                 abstract double speed(); // here

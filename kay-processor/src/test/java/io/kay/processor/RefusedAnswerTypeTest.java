@@ -4,21 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RefusedAnswerTypeTest extends RefusalTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"@Receive void stop(Stop stop) {}", "@Receive Void stop(Stop stop) { return null; }",
-            "@Receive void stop(Stop stop, Answer<Boolean> answer) {}", ""})
-    void voidGetsOneErrorWhateverItsHandlerIs(String handler) {
-        assertRefused("""
+    @CsvSource(delimiter = '|',
+            textBlock = """
+                    @Receive Void stop(Stop stop) { return null; }           | must return void, not Void
+                    @Receive void stop(Stop stop, Answer<Boolean> answer) {} | declare: Answer<Void>
+                    ''                                                       | declare one: @Receive void stop(Car.Stop question)
+                    """)
+    void aQuestionForVoidNeedsAHandlerThatAnswersNothing(String handler, String wayOut) {
+        assertThat(compile("""
                 @ActorType abstract class Car implements Actor<Car> {
-                    record Stop() implements Question<Car, Void> {} // here
+                    record Stop() implements Question<Car, Void> {}
                     %s
                 }
-                """.formatted(handler), "The answer to Car.Stop: a question has an answer, and Void is none; implement"
-                + " Message<Car> if nobody waits, or else Question<Car, Boolean> and return true");
+                """.formatted(handler)).errors()).singleElement().asString().contains(wayOut);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.kay.jackson;
 
+import java.lang.SuppressWarnings;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.KeyedSpawning;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.RequestId;
+import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
@@ -20,7 +22,16 @@ import io.kay.message.Decimals;
 import io.kay.state.KeyFormat;
 
 /** Refuses messages that could not be sent, in words for those who wrote the values. */
-final class MessageCheck {
+@Internal
+@SuppressWarnings("doclint:missing")
+public final class MessageCheck {
+
+    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> record) {
+            return record.getRecordComponents();
+        }
+    };
 
     private MessageCheck() {}
 
@@ -29,7 +40,7 @@ final class MessageCheck {
      *
      * @throws InvalidMessageException if there is one
      */
-    static void requireValues(Object message) {
+    public static void requireValues(Object message) {
         require("", message, 0);
     }
 
@@ -51,7 +62,7 @@ final class MessageCheck {
         if (depth > BlockCheck.MAX_DEPTH) { // another machine would close its link
             throw new InvalidMessageException("Records are nested more than " + BlockCheck.MAX_DEPTH + " levels deep");
         }
-        for (RecordComponent component : group.getClass().getRecordComponents()) {
+        for (RecordComponent component : COMPONENTS.get(group.getClass())) {
             Method accessor = component.getAccessor();
             if (accessor.trySetAccessible()) { // a module may open its records to Jackson only
                 String part = part(path, component.getName());

@@ -105,6 +105,9 @@ final class DerivedQuery<A> {
 
     /** As elsewhere in Spring Data, {@code ById} means the key, whatever its name. */
     private boolean isLookup(List<Part> parts, Class<?> parameter) {
+        if (parameter == Record.class && name.equals("findById")) {
+            return true;
+        }
         KeyDefinition key = names.key();
         Part part = parts.getFirst();
         if (key == null || parts.size() > 1 || part.getType() != Part.Type.SIMPLE_PROPERTY
@@ -233,6 +236,9 @@ final class DerivedQuery<A> {
     }
 
     private CompletableFuture<Optional<Id<A>>> find(Object key) {
+        if (key instanceof Id<?> id) {
+            return CompletableFuture.completedFuture(Optional.of(new Id<>(id.bits())));
+        }
         try {
             return actors.find(key);
         } catch (LimitExceededException _) { // nobody has a key that is too long

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -26,10 +25,6 @@ import io.kay.redact.HiddenValues;
 /** Makes the problem detail of what a handler has refused: its text, and its {@link Refusal} record. */
 final class RefusalProblems {
 
-    /** Between the words of a class name, as in {@code Not|Your|VIP|Order}. */
-    private static final Pattern WORDS =
-            Pattern.compile("(?<=[\\p{Ll}\\d])(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})");
-
     private RefusalProblems() {}
 
     static ProblemDetail of(RefusedException refusal) {
@@ -41,7 +36,7 @@ final class RefusalProblems {
         ProblemDetail problem =
                 ProblemDetail.forStatusAndDetail(HttpStatusCode.valueOf(declared.status()),
                         HiddenValues.textOf(refusal));
-        String words = WORDS.matcher(reason.getClass().getSimpleName()).replaceAll(" ").toLowerCase(Locale.ROOT);
+        String words = HiddenValues.titleOf(reason).toLowerCase(Locale.ROOT);
         problem.setType(URI.create(URI.create("/problems/" + words.replace(' ', '-')).toASCIIString()));
         problem.setTitle(StringUtils.capitalize(words));
         components(reason).forEach(problem::setProperty);

@@ -56,7 +56,10 @@ public abstract class Safe implements Actor<Safe> {
     public record Try() implements Question<Safe, Boolean> {}
 
     @Refusal
-    public record Locked(String label, @Hidden String hint, List<Lock> locks) {}
+    public record Locked(String label, @Hidden String hint, List<Lock> locks) {
+        @Override
+        public String toString() { return label + " is locked by " + locks + "; try " + hint; }
+    }
 
     @Key
     protected abstract String name();

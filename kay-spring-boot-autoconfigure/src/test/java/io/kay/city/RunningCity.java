@@ -1,5 +1,7 @@
 package io.kay.city;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -7,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.springframework.boot.SpringBootConfiguration;
@@ -19,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
+import io.kay.ResumeAction;
 
 /** The city as a web application on a port of its own. */
 public final class RunningCity implements AutoCloseable {
@@ -54,6 +58,14 @@ public final class RunningCity implements AutoCloseable {
 
     public RunningCity(String... properties) {
         this(new Class<?>[0], properties);
+    }
+
+    /** One with a single partition. Closing it only removes its cars and panics; its counters go on. */
+    public static RunningCity shared(String webApplicationType, String... properties) {
+        List<String> settings = Stream.concat(Stream.of(properties),
+                Stream.of("kay.partitions=1", "spring.main.web-application-type=" + webApplicationType)).toList();
+        return SharedApplications.of(RunningCity.class, settings,
+                own -> new RunningCity(Stream.concat(settings.stream(), Stream.of(own)).toArray(String[]::new)));
     }
 
     public ConfigurableApplicationContext context() {
@@ -100,7 +112,13 @@ public final class RunningCity implements AutoCloseable {
 
     @Override
     public void close() {
-        context.close();
+        if (SharedApplications.has(this)) {
+            system().resume(_ -> true, ResumeAction.KILL_INSTANCE).join();
+            system().send(cars().all(), new Crash());
+            assertThat(system().collect(cars().all(), new Where(), Collectors.counting()).join()).isZero();
+        } else {
+            context.close();
+        }
     }
 
     @SpringBootConfiguration(proxyBeanMethods = false)

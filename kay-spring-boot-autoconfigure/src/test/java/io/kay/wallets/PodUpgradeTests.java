@@ -25,13 +25,13 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
 import io.kay.ActorSystem;
-import io.kay.directory.StateLocation;
-import io.kay.file.Disk;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.jdbc.JdbcStore;
 import io.kay.jdbc.JdbcStoreSettings;
+import io.kay.storage.file.Disk;
+import io.kay.storage.start.StateLocation;
 import io.kay.wallets.first.Wallet;
 
 /** Pods on PostgreSQL refuse a renamed field, and keep each domain's state from before it is dropped. */

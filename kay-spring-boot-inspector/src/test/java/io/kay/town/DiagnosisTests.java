@@ -28,7 +28,7 @@ import io.kay.fixtures.Tier;
 
 /** The diagnosis in one process, and its panel. */
 @Timeout(300)
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class DiagnosisTests extends DiagnosisCases {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)>";

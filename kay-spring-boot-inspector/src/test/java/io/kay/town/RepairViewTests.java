@@ -26,7 +26,7 @@ import io.kay.fixtures.Tier;
 
 /** The view of all that has failed, behind Spring Security with CSRF protection. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class RepairViewTests extends InBrowser {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)>";
@@ -100,7 +100,7 @@ class RepairViewTests extends InBrowser {
                     "1 panic Account on Credit IllegalArgumentException", "2 parked message", "3 task", "1 listener");
             browser.activate("Account on Credit");
             browser.sees(card("Sample"), "No rate for c");
-            browser.sees(".actions .primary", "Roll back and drop 60 messages");
+            browser.sees(".actions .primary", "Retry 60 messages");
             browser.assertAccessible("repair");
 
             browser.activate("Retry 60 messages…");
@@ -115,6 +115,8 @@ class RepairViewTests extends InBrowser {
             assertThat(system.panics()).hasSize(2);
 
             choose("Invoice on Cancel", "2 parked messages");
+            act("Retry 2 messages", "2 messages");
+            browser.sees(".outcome", "Retried: 2. Failed again: 2.");
             drop("Drop 2 messages", 2, "2 messages are lost");
             browser.sees(".outcome", "Dropped: 2.");
             choose("print on Print", "3 failed tasks");
@@ -127,6 +129,7 @@ class RepairViewTests extends InBrowser {
 
             assertThat(log.getAll().lines().filter(line -> line.contains("by \"ann\""))).satisfiesExactly(
                     line -> assertThat(line).contains("retry-message", "done=60"),
+                    line -> assertThat(line).contains("action=retry", "done=2"),
                     line -> assertThat(line).contains("action=drop", "done=2"),
                     line -> assertThat(line).contains("retry", "task \"print\": 3 of"),
                     line -> assertThat(line).contains("skip", "listener \"mail\": 1 of"));

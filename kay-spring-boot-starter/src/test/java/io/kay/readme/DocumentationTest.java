@@ -50,7 +50,8 @@ class DocumentationTest {
     @Test
     void excerptsOfTheShopAreInItsSources() throws IOException {
         StringBuilder sources = new StringBuilder();
-        for (String folder : List.of("samples/shop/src/main", "samples/shop/version-2")) {
+        for (String folder : List.of("samples/shop/src/main", "samples/shop/version-2",
+                "samples/shop/src/test/dogwood")) {
             try (Stream<Path> files = Files.walk(Documentation.root().resolve(folder))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     sources.append(Files.readString(file));
@@ -67,7 +68,8 @@ class DocumentationTest {
     @Test
     void releasesGoByTheirNamesExceptOnThePageAboutUpgrading() {
         assertThat(files()).filteredOn(file -> !file.endsWith("upgrading.md"))
-                .allSatisfy(file -> assertThat(file).content().doesNotContain("e19960f7", "135ccb18", "72ba3d1d"));
+                .allSatisfy(file -> assertThat(file).content()
+                        .doesNotContain("e19960f7", "135ccb18", "72ba3d1d", "2ee4a7f3"));
     }
 
     @ParameterizedTest

@@ -42,7 +42,7 @@ import org.springframework.util.ClassUtils;
 class ReleasedApiTest {
 
     private static final Path RELEASED = Path.of("src/test/released");
-    private static final String LAST_RELEASE = "72ba3d1d";
+    private static final String LAST_RELEASE = "2ee4a7f3";
 
     /** The types that the release under comparison has offered. */
     private final Set<String> offered = new HashSet<>();

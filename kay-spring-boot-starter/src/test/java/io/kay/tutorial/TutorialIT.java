@@ -2,124 +2,124 @@ package io.kay.tutorial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.release.Installation;
 
-/**
- * Follows a page from an empty folder outside the checkout: saves its files, types its commands, and compares what they
- * print. Maven finds the jars of this build in a repository of their own, which comes before the user's.
- *
- * <p>Two things differ from the page. Each port is replaced by a free one, and {@link LocalPostgres} carries out the
- * two commands of Docker. To save time, the JVMs also leave out the JIT's second tier.
- */
+/** Follows the README and the tutorial from an empty folder. */
 @FromTier(Tier.CI)
 @EnabledOnOs(OS.LINUX)
 class TutorialIT {
 
-    private static final Pattern PORT = Pattern.compile("\\b(808\\d|740\\d|5432)\\b");
+    private final String tutorial = Files.readString(Path.of("../docs/tutorial.md"));
+    private final String quickStart = Reader.section("README.md", "Quick start");
+    private Reader reader;
 
-    @TempDir static Path repository;
-    @TempDir Path folder;
-    @TempDir Path outputs;
-    @TempDir Path database;
+    TutorialIT() throws IOException {}
 
-    private final Map<String, String> ports = new HashMap<>();
+    @BeforeEach
+    void begin(@TempDir Path home, @TempDir Path database) throws IOException {
+        reader = new Reader(home, database);
+        assertThat(List.of(tutorial, quickStart)).allSatisfy(page -> assertThat(Step.allOf(page))
+                .hasAtLeastOneElementOfType(Step.Save.class)
+                .hasAtLeastOneElementOfType(Step.Run.class));
+    }
 
-    @BeforeAll
-    static void install() throws IOException {
-        Installation.into(repository);
+    @AfterEach
+    void end() {
+        reader.close();
     }
 
     @Test
     void theTutorialLeadsToThreePods() throws Exception {
-        follow(Files.readString(Path.of("../docs/tutorial.md")));
+        reader.follow(tutorial);
     }
 
     @Test
     void theServiceOfTheReadmeSurvivesAKill() throws Exception {
-        String readme = Files.readString(Path.of("../README.md"));
-        int begin = readme.indexOf("## Quick start");
-
-        follow(readme.substring(begin, readme.indexOf("\n## ", begin)));
+        reader.follow(quickStart);
     }
 
-    private void follow(String page) throws IOException, InterruptedException {
-        List<Step> steps = Step.allOf(PORT.matcher(page).replaceAll(port -> freePortFor(port.group())));
-        assertThat(steps).hasAtLeastOneElementOfType(Step.Save.class).hasAtLeastOneElementOfType(Step.Run.class);
+    @Test
+    void theServiceOfTheReadmeIsBuiltByGradleToo() throws Exception {
+        reader.follow(quickStart, step -> step instanceof Step.Save save && !save.file().equals("pom.xml"));
+        reader.save("build.gradle", Reader.block(Reader.section("README.md", "With Gradle"), "groovy"));
+        // Maven Central has Spring Boot's plugin too, so the test needs no further repository.
+        reader.save("settings.gradle", "pluginManagement { repositories { mavenCentral() } }");
 
-        try (LocalPostgres postgres = new LocalPostgres(database);
-                Shell shell = new Shell(folder, outputs, environment())) {
-            for (Step step : steps) {
-                take(step, shell, postgres);
-            }
-        } catch (AssertionError | RuntimeException e) {
-            printLogs();
-            throw e;
-        }
+        reader.follow(quickStart.replace("mvn -q package", "gradle -q bootJar")
+                .replace("target/auctions-1.jar", "build/libs/*.jar"), Step.Run.class::isInstance);
     }
 
-    private static void take(Step step, Shell shell, LocalPostgres postgres) throws IOException, InterruptedException {
-        switch (step) {
-            case Step.Save save -> {
-                Path file = shell.resolve(save.file());
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, save.content());
-            }
-            case Step.Add add -> {
-                Path file = shell.resolve(add.file());
-                Files.writeString(file, add.to(Files.readString(file)));
-            }
-            case Step.Run run when run.command().startsWith("docker ") -> postgres.insteadOf(run.command());
-            case Step.Run run -> assertThat(shell.run(run.command())).as(run.command()).matches(run.output());
-            case Step.Visit visit -> assertThat(shell.run("curl -fsSL " + visit.address())).contains("<html");
-        }
-    }
-
-    private String freePortFor(String printed) {
-        return ports.computeIfAbsent(printed, _ -> String.valueOf(FreePorts.two()));
-    }
-
-    /** The JDK and the Maven of this build, and a free port for an application that names none. */
-    private Map<String, String> environment() {
-        String jdk = property("java.home");
-        return Map.of("JAVA_HOME", jdk,
-                "PATH",
-                String.join(File.pathSeparator, jdk + "/bin", property("maven.home") + "/bin", System.getenv("PATH")),
-                "MAVEN_ARGS", "--batch-mode --no-transfer-progress -Dmaven.repo.local=" + repository
-                        + " -Dmaven.repo.local.tail=" + property("maven.repository"),
-                "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1",
-                "SERVER_PORT", freePortFor("8080"));
-    }
-
-    private static String property(String name) {
-        return Objects.requireNonNull(System.getProperty(name), name);
-    }
-
-    /** They are deleted with the folder. */
-    private void printLogs() throws IOException {
-        try (Stream<Path> files = Files.walk(folder, 2)) {
-            for (Path log : files.filter(file -> file.toString().endsWith("log")).toList()) {
-                System.out.println(log + "\n" + Files.readString(log));
+    @Test
+    void theCrashTestOfTheGuideAndATestOfTheWholeApplicationNeedNoSetUp() throws Exception {
+        reader.follow(tutorial.replace(">kay-spring-boot-inspector<", ">kay-events<").split("## A wallet", -1)[0],
+                Step.Save.class::isInstance);
+        for (String rest : List
+                .of(Files.readString(Path.of("../docs/tasks.md")).split("```java\npackage com.example;", -1))) {
+            Matcher type = Pattern.compile("(?s)\\A\n.*?class (\\w+).*?(?=```)").matcher(rest);
+            if (type.find()) {
+                reader.save(
+                        "src/%s/java/shop/%s.java".formatted(type.group(1).endsWith("Test") ? "test" : "main",
+                                type.group(1)),
+                        "package shop;" + type.group());
             }
         }
+        reader.save("src/test/java/shop/WholeTest.java",
+                Files.readString(Path.of("src/test/resources/set-ups/WholeTest.java")));
+
+        reader.type("""
+                $ mvn test
+                …
+                [INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0
+                …
+                $ test ! -e data
+                """);
+    }
+
+    @Test
+    void theShopRunsAsOneProcessOnPostgresqlAndKeepsAnImportThroughAKill() throws Exception {
+        String oneProcess =
+                tutorial.replace(">kay-cluster<", ">kay-import<").replaceAll("  cluster:.*\n(    .*\n)+", "");
+        reader.follow(oneProcess, step -> switch (step) {
+            case Step.Run run -> run.command().matches("(?s)(mkdir|start\\(\\)|docker run).*");
+            case Step.Visit _ -> false;
+            default -> true;
+        });
+        reader.save("config/application.yml",
+                Reader.block(Reader.section("docs/import.md", "Import over HTTP"), "yaml"));
+        reader.save("wallets.csv", "customer\nann\nbob\ncy");
+
+        reader.type(
+                """
+                        $ mvn -q package -Dmaven.test.skip
+                        $ ! jar -tf target/shop-1.jar | grep kay-cluster
+                        $ start 8080
+                        {"status":"UP"}
+                        $ curl -X POST -T wallets.csv -H 'Content-Type: text/csv' 'localhost:8080/actuator/kay/types/Wallet/import?birth=Open'
+                        …"born":3,…
+                        $ curl -H 'Idempotency-Key: a' --json '{"cents": 500}' localhost:8080/wallets/bob/deposits
+                        500
+                        $ kill -9 $! && wait
+                        $ start 8080
+                        {"status":"UP"}
+                        $ curl localhost:8080/money
+                        500 cents in 3 wallets
+                        $ grep -c 'claimed in PostgreSQL in epoch 2, with its state' 8080.log
+                        1
+                        """);
     }
 }

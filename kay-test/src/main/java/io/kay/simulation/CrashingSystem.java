@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
+import io.kay.storage.file.Disk;
 
 /**
  * A simulated system with commits that crashes, and starts again from what its disk has kept. A crash only halts the
@@ -108,6 +108,11 @@ public final class CrashingSystem implements AutoCloseable {
         } finally {
             busy = wasBusy;
         }
+    }
+
+    /** {@return whether it has crashed, and has not started again yet} */
+    public boolean isDown() {
+        return down;
     }
 
     /** {@return the number of crashes so far} */

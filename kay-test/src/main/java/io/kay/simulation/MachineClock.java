@@ -7,7 +7,7 @@ import java.time.Instant;
 
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Execution;
-import io.kay.file.Disk;
+import io.kay.storage.file.Disk;
 
 /** A wall clock that can be wrong, for the systems of a simulation. They take it for that of a real machine. */
 public final class MachineClock {

@@ -19,10 +19,11 @@ import io.kay.Reply;
 import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.World;
+import io.kay.plain.CallingWorld;
 import io.kay.reply.PendingReply;
 
 /** The world of one handler call. Remembers the instance for which replies send later. */
-final class ProbedWorld implements World {
+final class ProbedWorld extends CallingWorld {
 
     private final World world;
     private final Id<?> self;
@@ -74,7 +75,7 @@ final class ProbedWorld implements World {
     @Override
     public void publish(Object event) {
         world.publish(event);
-        published.accept(event);
+        published.accept(Detached.copy(event));
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
-import io.kay.ingress.LocalEndpoint;
+import io.kay.door.outside.LocalEndpoint;
 import io.kay.link.DomainStreams;
 import io.kay.link.Location;
 import io.kay.link.Topology;

@@ -68,7 +68,8 @@ public final class SimulationFaults {
      */
     public SimulationFaults crash(double probability) {
         if (!mayCrash) {
-            throw new IllegalStateException("A crash needs commits; build the test by ActorTestKit.of(…).commits()");
+            throw new IllegalStateException("A crash needs commits; build the test by ActorTestKit.of(…).commits()"
+                    + ", or give a @KayTest the property kay.test.commits=true");
         }
         crash = checked("crash", probability);
         return this;

@@ -4,7 +4,7 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.turn.Partition;
+import io.kay.turn.run.Partition;
 import io.kay.worker.Worker;
 
 /**

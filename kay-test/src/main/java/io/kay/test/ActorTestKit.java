@@ -1,8 +1,11 @@
 package io.kay.test;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -14,6 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystem;
+import io.kay.Actors;
 import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.Instance;
@@ -23,10 +27,13 @@ import io.kay.Message;
 import io.kay.Panic;
 import io.kay.Question;
 import io.kay.Spawning;
+import io.kay.api.Internal;
 import io.kay.engine.Engine;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.EngineModule;
 import io.kay.parking.ParkedMessage;
+import io.kay.plain.CallingActors;
+import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.SimulatedNetwork;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.SimulationFaults;
@@ -82,6 +89,13 @@ public final class ActorTestKit implements AutoCloseable {
      */
     public ActorTestKit(Engine engine, Simulation simulation, String name, String replay) {
         this(engine, new TestRun(List.of(engine), null, simulation, name, replay));
+    }
+
+    /** Drives a system that may crash. The engine stands for it through all its restarts. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public ActorTestKit(Engine engine, CrashingSystem crashing, Simulation simulation, String name, String replay) {
+        this(engine, new TestRun(List.of(engine), crashing, simulation, name, replay));
     }
 
     ActorTestKit(Engine engine, TestRun run) {
@@ -395,6 +409,24 @@ public final class ActorTestKit implements AutoCloseable {
      */
     public long count(Class<?> actorType) {
         return system().actors(actorType).count();
+    }
+
+    /**
+     * {@return the handle of an actor type} A call on one of its references runs the system until the answer is there. References and calls go on working after a {@link #crash}.
+     *
+     * @param <A> the actor type
+     * @param type its class
+     */
+    public <A> Actors<A> actors(Class<A> type) {
+        ActorSystem current = (ActorSystem) Proxy.newProxyInstance(ActorSystem.class.getClassLoader(),
+                new Class<?>[] {ActorSystem.class}, (_, method, arguments) -> {
+                    try {
+                        return method.invoke(system(), arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNull(e.getCause());
+                    }
+                });
+        return ((CallingActors<A>) system().actors(type)).callingThrough(current, _ -> {});
     }
 
     /** {@return the messages that found no instance so far} */

@@ -118,8 +118,8 @@ public final class ActorTestKitBuilder {
      * fails with an {@code ActorSystemStoppedException} whose {@code mayTakeEffect()} is true.
      *
      * <p>Dependencies stay over a crash, so they show a handler that ran twice. The trace and the dead letters keep
-     * what a crash has undone. More than 1,000 crashes with one seed fail the test. Commits are not available with
-     * {@code @KayTest}.
+     * what a crash has undone. More than 1,000 crashes with one seed fail the test. To crash listeners and tasks
+     * too, give a {@code @KayTest} the property {@code kay.test.commits=true}.
      *
      * @return this
      */
@@ -213,7 +213,7 @@ public final class ActorTestKitBuilder {
                 directory -> builder(0).snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false)));
         try {
             Engine first = system.engine();
-            return new ActorTestKit(first, new TestRun(List.of(first), system, simulation, name, replay));
+            return new ActorTestKit(first, system, simulation, name, replay);
         } catch (RuntimeException | Error e) {
             system.close();
             throw e;

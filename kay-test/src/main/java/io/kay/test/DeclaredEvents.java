@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.publish.EventSink;
-import io.kay.publish.Publisher;
+import io.kay.extension.EventSink;
+import io.kay.extension.Publisher;
 
 /** Takes the events of a test without Spring. It delivers none, and refuses those that an application would refuse. */
 final class DeclaredEvents implements EventSink {

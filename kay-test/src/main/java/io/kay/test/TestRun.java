@@ -68,7 +68,8 @@ final class TestRun {
 
     void crash() {
         if (crashing == null) {
-            throw new IllegalStateException("A crash needs commits; build the test by ActorTestKit.of(…).commits()");
+            throw new IllegalStateException("A crash needs commits; build the test by ActorTestKit.of(…).commits()"
+                    + ", or give a @KayTest the property kay.test.commits=true");
         }
         crashing.crashKnowingEvents();
         var _ = crashing.engine();

@@ -28,7 +28,7 @@ abstract class Driver implements Actor<Driver> {
 
     /** The recipients are the bits of their ids, in the order in which they get messages. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Script<A extends Actor<A>>(Workload<A, ?> workload, long[] recipients, Alerts alerts, Semaphore sent) {
+    record Script<A>(Traffic<A> workload, long[] recipients, Alerts alerts, Semaphore sent) {
 
         void send(int number, World world) {
             world.send(new Id<A>(recipients[number % recipients.length]), workload.single(number));

@@ -7,7 +7,6 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 
-import io.kay.Actor;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.benchmarks.harness.Case;
@@ -98,13 +97,13 @@ public final class HandlerTable {
         return new Outcome(figures, Arrays.stream(objects).mapToLong(Workload.Plain::digest).sum() + alerts.sum());
     }
 
-    private static <A extends Actor<A>> Outcome actors(Workload<A, ?> workload, boolean singly, Scale scale)
+    static <A> Outcome actors(Traffic<A> workload, boolean singly, Scale scale)
             throws Exception {
         var script = new Driver.Script<>(workload, new long[scale.count()], new Alerts(), new Semaphore(0));
         try (ActorSystem system = Kay.builder(Driver.class, script, workload.type()).workers(1).start()) {
             Id<Driver> driver = system.spawn(new Driver.Start());
             long[] born = new long[scale.count()];
-            Arrays.setAll(born, number -> system.spawn(workload.birth(number, driver)).bits());
+            Arrays.setAll(born, number -> workload.spawn(system.actors(workload.type()), number, driver).bits());
             int[] order = shuffled(scale.count());
             Arrays.setAll(script.recipients(), i -> born[order[i]]);
             Id<A> all = system.all(workload.type());

@@ -1,9 +1,8 @@
 package io.kay.benchmarks.handlers;
 
 import io.kay.Actor;
+import io.kay.Actors;
 import io.kay.Id;
-import io.kay.Message;
-import io.kay.Question;
 import io.kay.Spawning;
 
 /**
@@ -12,7 +11,7 @@ import io.kay.Spawning;
  * @param <A> the actor type
  * @param <P> the class of the plain objects
  */
-interface Workload<A extends Actor<A>, P extends Workload.Plain> {
+interface Workload<A extends Actor<A>, P extends Workload.Plain> extends Traffic<A> {
 
     interface Plain {
 
@@ -20,19 +19,14 @@ interface Workload<A extends Actor<A>, P extends Workload.Plain> {
         long digest();
     }
 
-    Class<A> type();
+    @Override
+    default Id<A> spawn(Actors<A> actors, int number, Id<Driver> driver) { return actors.spawn(birth(number, driver)); }
 
     Spawning<A> birth(int number, Id<Driver> driver);
 
-    Message<A> tick(int round);
-
     void tick(P[] objects, int round);
 
-    Message<A> single(int number);
-
     void single(P object, int number);
-
-    Question<A, Long> digest();
 
     P[] objects(int count, Alerts alerts);
 }

@@ -21,7 +21,7 @@ import io.kay.benchmarks.harness.Table;
 import io.kay.benchmarks.memory.Memory;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
+import io.kay.storage.file.Disk;
 
 /** Timers that handlers set, with messages of eight bytes. A scale counts instances, and timers for each as rounds. */
 public final class TimerTables {

@@ -8,6 +8,10 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.SOAK)
 class InCacheTest {
 
     @Test

@@ -10,6 +10,10 @@ import java.util.Optional;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.SOAK)
 class ForksTest {
 
     private static final Metric SPEED = new Metric("m/s", true);

@@ -19,8 +19,11 @@ import io.kay.benchmarks.models.statistics.Reference;
 import io.kay.benchmarks.models.statistics.Sample;
 import io.kay.benchmarks.models.wolfsheep.WolfSheep;
 import io.kay.benchmarks.models.wolfsheep.WolfSheepRules;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
 /** The models against what was recorded of those for MASON. More runs: {@code -Dkay.models.runs=100}. */
+@FromTier(Tier.SOAK)
 class ModelStatisticsTest {
 
     /** With 25 runs, only three of five seeds showed 5 % more lambs. */

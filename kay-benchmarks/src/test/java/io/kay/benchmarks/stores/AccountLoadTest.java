@@ -9,7 +9,10 @@ import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 
 import io.kay.benchmarks.stores.AccountLoad.Operation;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.SOAK)
 class AccountLoadTest {
 
     @Test

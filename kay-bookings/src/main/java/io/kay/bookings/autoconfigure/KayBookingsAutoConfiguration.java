@@ -1,14 +1,18 @@
 package io.kay.bookings.autoconfigure;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -23,8 +27,9 @@ import io.kay.bookings.BookingSettings;
 import io.kay.bookings.Bookings;
 import io.kay.bookings.Holdable;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
+import io.kay.spring.boot.actuate.repair.ParameterCheck;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.LateCustomizer;
 
 /** Provides {@link Bookings}, and adds their actor type if the application has something to book. */
 @AutoConfiguration(after = KayAutoConfiguration.class)
@@ -45,10 +50,9 @@ public final class KayBookingsAutoConfiguration {
         return new BookingCounts();
     }
 
-    /** It comes late, as other customizers may add actor types. */
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE - 1)
-    ActorSystemBuilderCustomizer kayBookingType(KayBookingsProperties properties, BookingCounts counts,
+    LateCustomizer kayBookingType(KayBookingsProperties properties, BookingCounts counts,
             Environment environment) {
         return builder -> {
             if (books(builder)) {
@@ -86,6 +90,23 @@ public final class KayBookingsAutoConfiguration {
                         .description("Attempts to confirm or release that have failed, and are repeated")
                         .register(registry);
             };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+    static final class WithEndpoint {
+
+        @Bean
+        @ConditionalOnAvailableEndpoint
+        KayBookingsEndpoint kayBookingsEndpoint(ObjectProvider<Bookings> bookings, ApplicationEventPublisher audit) {
+            return new KayBookingsEndpoint(bookings::getObject, audit);
+        }
+
+        @Bean
+        @ConditionalOnAvailableEndpoint(KayBookingsEndpoint.class)
+        static ParameterCheck kayBookingsParameterCheck() {
+            return ParameterCheck.ofChanges("kaybookings", List.of("action", "request"));
         }
     }
 }

@@ -12,6 +12,8 @@ import io.kay.Question;
 import io.kay.RecordList;
 import io.kay.TextList;
 import io.kay.annotation.ActorTrait;
+import io.kay.api.DeathGuard;
+import io.kay.api.UsesReserve;
 import io.kay.failure.Refusal;
 import io.kay.hidden.Hidden;
 
@@ -22,6 +24,8 @@ import io.kay.hidden.Hidden;
  * nothing, as a crash loses them: the instance sends what counts to the {@link Coordinator}.
  */
 @ActorTrait
+@DeathGuard(field = "kayOpenHolds",
+        reason = "a booking has an open hold on it; try again when that is confirmed or released")
 public interface Participant {
 
     /** One hold of a part. */
@@ -42,8 +46,15 @@ public interface Participant {
      * @param attempt the one whose holds may be confirmed. This goes by id, so it can overtake a repeated {@link Prepare}
      *     by key. What that one is granted must not be confirmed when this is repeated too
      */
+    @UsesReserve
     record Settle(Id<Coordinator> booking, int part, int attempt, boolean confirm, boolean acknowledge)
-            implements Question<Participant, Boolean> {}
+            implements Question<Participant, Boolean> {
+
+        /** In the place of the attempt, after an operator has given up. No hold has it, so none is confirmed. */
+        public static final int RELEASE = -1;
+        /** The same, but the holds are closed without a call, as their release fails too. */
+        public static final int DROP = -2;
+    }
 
     /** What the instance has learnt about the booking of an overdue part. */
     record Checked(Id<Coordinator> booking, int part, boolean over) implements Message<Participant> {}

@@ -272,8 +272,9 @@ class ClaimsTests {
             kay.send(bob, new Customer.Refer("nobody@x"));
             kay.send(bob, new Customer.Refer(""));
             kay.run();
-            assertThat(kay.state(bob)).containsEntry("referrer", Id.none())
-                    .containsEntry("trouble", "The email is blank; enter one");
+            assertThat(kay.state(bob)).containsEntry("referrer", Id.none()).containsEntry("trouble", "");
+            assertThat(find(" ")).isEmpty();
+            assertThat(find("x".repeat(10_000))).isEmpty();
             assertThat(kay.count(Search.class)).isZero();
         });
     }

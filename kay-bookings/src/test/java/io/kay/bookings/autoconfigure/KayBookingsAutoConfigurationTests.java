@@ -11,9 +11,12 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
+import io.kay.ActorSystem;
+import io.kay.Actors;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
+import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
 class KayBookingsAutoConfigurationTests {
 
@@ -29,6 +32,16 @@ class KayBookingsAutoConfigurationTests {
     void withNothingToBookItAddsAndDemandsNothing() {
         runner.withPropertyValues("kay.cluster.enabled=true")
                 .run(context -> assertThat(customized(context, new ActorSystemBuilder()).actorTypes()).isEmpty());
+    }
+
+    @Test
+    void aTypeThatTheLastCustomizerAddsIsBookable() {
+        ActorSystemBuilderCustomizer last = builder -> builder.actorType(Section.class);
+
+        runner.withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
+                .withInitializer(context -> context.getBeanFactory().registerSingleton("library", last))
+                .run(context -> assertThat(context.getBean(ActorSystem.class).types()).map(Actors::name)
+                        .contains("Section", "KayBooking"));
     }
 
     @Test

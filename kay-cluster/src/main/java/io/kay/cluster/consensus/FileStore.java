@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.Consensus;
-import io.kay.file.Checksum;
-import io.kay.file.FileFormat;
+import io.kay.storage.file.Checksum;
+import io.kay.storage.file.FileFormat;
 
 /**
  * All that a machine must remember of consensus, in one file that each flush replaces. The log is short, as snapshots

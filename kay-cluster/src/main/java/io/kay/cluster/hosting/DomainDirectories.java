@@ -26,12 +26,12 @@ import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
-import io.kay.directory.StoredFormats;
-import io.kay.file.Disk;
-import io.kay.file.FileChecksum;
-import io.kay.file.ReadAhead;
-import io.kay.file.Rollback;
-import io.kay.file.SnapshotDirectory;
+import io.kay.link.FileChecksum;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.ReadAhead;
+import io.kay.storage.file.Rollback;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.StoredFormats;
 
 /**
  * Where domains keep their state: {@code domain-N} in one directory. If all machines reach that directory, any of them
@@ -122,7 +122,7 @@ public final class DomainDirectories {
         return mark.equals(facts.mark()) ? Optional.empty() : Optional.of(new Stored(number, mark));
     }
 
-    /** Has the label of a domain written through a {@link io.kay.file.Fence}, or directly if the path is null. */
+    /** Has the label of a domain written through a {@link io.kay.storage.file.Fence}, or directly if the path is null. */
     void fenced(int domain, @Nullable Path fence) {
         fences.compute(domain, (_, _) -> fence);
     }

@@ -23,13 +23,13 @@ import io.kay.cluster.HostEntry;
 import io.kay.cluster.Recovery;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.transport.Links;
-import io.kay.directory.Upgrade;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.file.Fence;
-import io.kay.file.SnapshotDirectory;
 import io.kay.link.DomainIdentity;
 import io.kay.persistence.Snapshots;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.Fence;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.Upgrade;
 
 /** Real directories, systems and links. */
 final class EngineRuntime implements DomainRuntime {

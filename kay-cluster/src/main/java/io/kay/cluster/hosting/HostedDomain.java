@@ -15,8 +15,8 @@ import io.kay.cluster.ClusterMember;
 import io.kay.cluster.ClusterSnapshots;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.transport.Links;
+import io.kay.door.outside.LocalEndpoint;
 import io.kay.engine.Engine;
-import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.persistence.Snapshots;
 

@@ -1,6 +1,7 @@
 package io.kay.cluster.hosting;
 
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,7 @@ import io.kay.cluster.HostEntry.Stored;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.guard.Durations;
+import io.kay.lifecycle.Pauses;
 
 /**
  * What one machine does about one domain. One thread at a time; the caller gives the time.
@@ -49,8 +51,8 @@ final class LocalDomain {
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
     private static final long SECOND = 1_000_000_000;
-    /** The pause after a failure doubles up to this. A machine that waits for its domain may have to sit it out. */
-    private static final long MAX_BACKOFF = 16 * SECOND;
+    /** They stay short, as a machine that waits for its domain may have to sit one out. */
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), Duration.ofSeconds(16));
 
     /** In their order. Each one with an engine may skip to {@link #STOPPING}. */
     enum State {
@@ -433,7 +435,7 @@ final class LocalDomain {
         complaint = callsOff ? new CallOff(number, domain.epoch(), domain.target(), reason)
                 : new Blocked(number, domain.epoch(), reason);
         refusal = callsOff ? "" : reason;
-        backoff = Math.clamp(2 * backoff, SECOND, MAX_BACKOFF);
+        backoff = PAUSES.next(backoff);
         if (isNews(reason)) {
             LOG.error("{}", reason, cause);
         }

@@ -33,17 +33,17 @@ import io.kay.cluster.transport.LinkSettings;
 import io.kay.cluster.transport.Links;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
 import io.kay.guard.Interrupts;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.LinkView;
 import io.kay.message.MessageTypes;
-import io.kay.pool.SharedThreads;
 import io.kay.route.GuestType;
 import io.kay.route.HandlerLists;
+import io.kay.storage.file.Disk;
 import io.kay.store.ChunkStorage;
 import io.kay.store.MemoryBudget;
+import io.kay.worker.SharedThreads;
 
 /** Puts together the links, the membership and the domains of one machine, and ends them. Any thread. */
 public final class MachineHost implements Host {

@@ -1,5 +1,6 @@
 package io.kay.cluster.hosting;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import io.kay.cluster.PodEntry.Enter;
 import io.kay.cluster.hosting.LocalDomain.Goal;
 import io.kay.cluster.hosting.LocalDomain.Step;
 import io.kay.guard.Durations;
+import io.kay.lifecycle.Pauses;
 
 /**
  * The decisions of one start of a pod. It has no thread and no clock, and never waits. One thread at a time, unless a
@@ -33,9 +35,9 @@ public final class Pod {
 
     private static final long SECOND = 1_000_000_000;
 
-    /** The longest pauses before declined domains are tried again: if one of them runs nowhere, and otherwise. */
+    /** The longest pause before declined domains are tried again, if one of them runs nowhere. */
     private static final long URGENT_BACKOFF = 16 * SECOND;
-    private static final long MAX_BACKOFF = 600 * SECOND;
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), Duration.ofMinutes(10));
 
     private final ClusterSettings settings;
     private final Enter entry;
@@ -161,7 +163,7 @@ public final class Pod {
             return true;
         }
         if (memory.explainsAll(self.unfit())) {
-            backoff = retrying ? Math.min(2 * backoff, MAX_BACKOFF) : failure().isEmpty() ? SECOND : backoff;
+            backoff = retrying ? PAUSES.next(backoff) : failure().isEmpty() ? SECOND : backoff;
             fitAt = now;
         }
         boolean urgent = table.living().stream().anyMatch(ClusterDomain::isVacant);

@@ -41,9 +41,9 @@ import io.kay.guard.Durations;
 import io.kay.guard.Interrupts;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.LinkView;
-import io.kay.pool.SharedThreads;
 import io.kay.route.GuestType;
 import io.kay.store.ChunkStorage;
+import io.kay.worker.SharedThreads;
 
 /** Gives a {@link Pod} its links, membership, thread and time, and ends them. Any thread. */
 public final class PodHost implements Host {

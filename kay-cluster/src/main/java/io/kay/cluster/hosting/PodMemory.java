@@ -1,5 +1,6 @@
 package io.kay.cluster.hosting;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import io.kay.cluster.ClusterTable;
 import io.kay.cluster.hosting.LocalDomain.Step;
 import io.kay.cluster.hosting.PodRuntime.Claimed;
 import io.kay.cluster.table.Shortage;
+import io.kay.lifecycle.Pauses;
 import io.kay.remote.DomainStore;
 
 /**
@@ -26,8 +28,7 @@ final class PodMemory {
 
     /** What a running system takes beyond its state: its first blocks for messages. */
     private static final long WORKING_BYTES = 1 << 20;
-    private static final long SECOND = 1_000_000_000;
-    private static final long MAX_PAUSE = 600 * SECOND;
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), Duration.ofMinutes(10));
 
     enum Verdict {
         /** It fits, and its room is reserved. */
@@ -159,7 +160,7 @@ final class PodMemory {
     Shortage decline(Step step, long bytes, boolean refused) {
         ClusterDomain domain = step.domain();
         Declined before = declined.get(domain.number());
-        long pause = refused && before != null && before.refused ? Math.min(2 * before.pause, MAX_PAUSE) : SECOND;
+        long pause = PAUSES.next(refused && before != null && before.refused ? before.pause : 0);
         declined.put(domain.number(), new Declined(need(step, bytes), refused, domain,
                 isUrgent(step.table(), domain), step.now(), pause));
         return new Shortage(bytes + WORKING_BYTES, runtime.memoryHeld(), runtime.memoryLimit());

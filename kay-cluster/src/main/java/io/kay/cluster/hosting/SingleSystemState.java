@@ -21,14 +21,14 @@ import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterException.Reason;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StoredDomain;
-import io.kay.directory.StateLocation;
-import io.kay.directory.StoredFormats;
-import io.kay.directory.StoredNumbers;
-import io.kay.file.Disk;
-import io.kay.file.FileProblems;
-import io.kay.file.IdFile;
-import io.kay.file.SnapshotDirectory;
 import io.kay.remote.StateCopies;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.FileProblems;
+import io.kay.storage.file.IdFile;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.StateLocation;
+import io.kay.storage.start.StoredFormats;
+import io.kay.storage.start.StoredNumbers;
 
 /**
  * What a single system has stored in a snapshot directory, and how it becomes the folder of a domain. Files are only

@@ -18,20 +18,20 @@ import io.kay.cluster.ClusterTable;
 import io.kay.cluster.FixedDomains;
 import io.kay.cluster.table.FrontLease;
 import io.kay.cluster.transport.Links;
-import io.kay.commit.run.PodCommits;
+import io.kay.door.outside.LocalEndpoint;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.Front;
 import io.kay.guard.Durations;
-import io.kay.ingress.LocalEndpoint;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.link.DomainIdentity;
 import io.kay.persistence.Snapshots;
-import io.kay.pool.SharedThreads;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
+import io.kay.storage.commit.PodCommits;
 import io.kay.store.ChunkStorage;
 import io.kay.store.MemoryBudget;
+import io.kay.worker.SharedThreads;
 
 /** The real front and domains of a pod. One thread at a time; what takes long has a thread of its own. */
 final class StoreRuntime implements PodRuntime {

@@ -11,10 +11,12 @@ import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.blocks.cs.Connection;
+import org.jgroups.blocks.cs.TcpServer;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCP;
 import org.jgroups.util.LazyThreadFactory;
 import org.jgroups.util.Util;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +44,8 @@ final class JGroupsTransport extends TCP {
     private final long silence;
     /** How many more messages may wait, by the address of their receiver. */
     private final Map<Address, Semaphore> places = new ConcurrentHashMap<>();
+    /** Volatile: written by the thread that connects, read by the one that closes. */
+    private volatile @Nullable Thread accepting;
 
     /** @param interval milliseconds between signs of life */
     JGroupsTransport(long interval) {
@@ -50,7 +54,16 @@ final class JGroupsTransport extends TCP {
         setTimeServiceInterval(interval / 4); // of the clock by which JGroups notes when something arrives
         enableSuspectEvents(true);
         useVirtualThreads(false);
-        setThreadFactory(new LazyThreadFactory("jgroups", true, true)); // daemons, with numbers
+        setThreadFactory(new LazyThreadFactory("jgroups", true, true) { // daemons, with numbers
+            @Override
+            public Thread newThread(Runnable work, String name) {
+                Thread thread = super.newThread(work, name);
+                if (work.getClass().getEnclosingClass() == TcpServer.class) {
+                    accepting = thread;
+                }
+                return thread;
+            }
+        });
     }
 
     @Override
@@ -58,6 +71,20 @@ final class JGroupsTransport extends TCP {
         super.start();
         srv.log(new ConnectionLog());
         srv.connExpireTimeout(silence); // setConnExpireTime would have JGroups close them, without a time limit
+    }
+
+    /** Returns when the port is free. The operating system keeps it for as long as a thread is still inside accept. */
+    @Override
+    public void stop() {
+        super.stop();
+        Thread thread = accepting;
+        if (thread != null) {
+            try {
+                thread.join(Duration.ofSeconds(1)); // one that takes longer is in a handshake, and not in accept
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -15,6 +16,8 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.kay.lifecycle.LogLimit;
 
 /**
  * A connection with mutual TLS 1.3 whose handshake has a time limit. Whoever connects and says nothing would else hold up the
@@ -91,11 +94,11 @@ final class TlsSocket extends Socket {
     static final class Server extends ServerSocket {
 
         private static final Logger LOG = LoggerFactory.getLogger(TlsSocket.class);
-        private static final long QUIET = 1_000_000_000;
+        private static final LogLimit.Rule REFUSED = new LogLimit.Rule(1, Duration.ofSeconds(1), LOG::warn);
 
         private final Supplier<SSLContext> context;
         private final NetworkProblems problems;
-        private long lastWarning = System.nanoTime() - QUIET;
+        private final LogLimit logLimit = new LogLimit();
 
         Server(Supplier<SSLContext> context, NetworkProblems problems) throws IOException {
             this.context = context;
@@ -111,7 +114,10 @@ final class TlsSocket extends Socket {
                 socket.accepted();
                 return socket;
             } catch (IOException e) {
-                warn(peer, e);
+                if (isRefusal(e)) {
+                    logLimit.write(REFUSED, "Refused {} more connections",
+                            () -> LOG.warn("Refused a connection from {}: {}", peer, e.getMessage()));
+                }
                 throw e;
             } catch (RuntimeException e) { // of the application's supplier
                 socket.close();
@@ -119,13 +125,5 @@ final class TlsSocket extends Socket {
             }
         }
 
-        /** Once a second at most, so that nobody can fill the log. */
-        private void warn(SocketAddress peer, IOException reason) {
-            long now = System.nanoTime();
-            if (isRefusal(reason) && now - lastWarning >= QUIET) {
-                lastWarning = now;
-                LOG.warn("Refused a connection from {}: {}", peer, reason.getMessage());
-            }
-        }
     }
 }

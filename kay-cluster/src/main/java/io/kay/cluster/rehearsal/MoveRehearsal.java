@@ -16,8 +16,8 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
 import io.kay.link.DomainIdentity;
+import io.kay.storage.file.Disk;
 import io.kay.store.TemporaryDirectories;
 
 /**

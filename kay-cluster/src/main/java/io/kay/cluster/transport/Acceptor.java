@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.guard.Interrupts;
+
 /** Accepts connections of other machines. Each handshake has its own thread, so one that hangs holds up no other. */
 final class Acceptor implements AutoCloseable {
 
@@ -25,6 +27,7 @@ final class Acceptor implements AutoCloseable {
     private final Consumer<SocketChannel> handshake;
     private final Set<SocketChannel> open = ConcurrentHashMap.newKeySet();
     private final Semaphore free = new Semaphore(MOST);
+    private final Thread accepting = Thread.ofPlatform().daemon().name("kay-links-accept").unstarted(this::run);
     private volatile boolean closed;
 
     /**
@@ -52,7 +55,7 @@ final class Acceptor implements AutoCloseable {
     }
 
     void start() {
-        Thread.ofPlatform().daemon().name("kay-links-accept").start(this::run);
+        accepting.start();
     }
 
     private void run() {
@@ -86,11 +89,13 @@ final class Acceptor implements AutoCloseable {
         });
     }
 
-    /** Accepts no more, and gives up all handshakes. Returns when they have ended. */
+    /** Accepts no more, and gives up all handshakes. Returns when they have ended, and the port is free. */
     @Override
     public void close() {
         closed = true;
         Sockets.close(server);
+        // The operating system keeps the port for as long as a thread is still inside accept.
+        Interrupts.join(accepting);
         open.forEach(Sockets::close);
         free.acquireUninterruptibly(MOST);
         free.release(MOST);

@@ -23,6 +23,7 @@ final class FrameWriter {
     private int count;
     private long bytes;
     private boolean traces;
+    private OneWayTags tags = OneWayTags.NONE;
 
     FrameWriter(Wire wire) {
         this.wire = wire;
@@ -39,6 +40,9 @@ final class FrameWriter {
             addTrace(messages.block().trace());
         }
         ByteBuffer payload = FrameCodec.payload(frame);
+        if (frame instanceof Frame.Messages) {
+            payload = tags.apply(payload);
+        }
         int start = headers.position();
         FrameCodec.header(frame, payload.remaining()).write(headers, FrameHeader.covered(payload, wire));
         bytes += FrameHeader.BYTES + payload.remaining();
@@ -51,6 +55,11 @@ final class FrameWriter {
     /** Says whether the other side understands trace contexts. Before the first messages. */
     void sendTraces(boolean understood) {
         traces = understood;
+    }
+
+    /** Says which tags the other side needs replaced. Before the first messages. */
+    void replace(OneWayTags needed) {
+        tags = needed;
     }
 
     private void addTrace(@Nullable TraceContext context) {

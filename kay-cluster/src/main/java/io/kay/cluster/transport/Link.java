@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.cluster.transport.Handshake.Greeted;
 import io.kay.guard.Interrupts;
+import io.kay.lifecycle.Pauses;
 import io.kay.link.Bell;
 import io.kay.link.DomainStreams;
 import io.kay.link.Domains;
@@ -29,9 +31,8 @@ final class Link implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
-    private static final long FIRST_PAUSE_NANOS = 20_000_000;
     private static final long WORTH_A_WARNING_NANOS = 200_000_000;
-    private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(20), Duration.ofSeconds(1));
     /** About a minute. A machine that has joined refuses all links until its application has started. */
     private static final int QUIET_REFUSALS = 60;
 
@@ -56,7 +57,7 @@ final class Link implements AutoCloseable {
     private volatile String problem;
 
     // Only for the thread of the link
-    private long pause = FIRST_PAUSE_NANOS;
+    private long pause = PAUSES.first().toNanos();
     private String logged = "";
     private int refusals;
     private boolean compared;
@@ -142,14 +143,14 @@ final class Link implements AutoCloseable {
         if (!closed) {
             bell.await(pause);
         }
-        pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
+        pause = PAUSES.next(pause);
     }
 
     private @Nullable Greeted takeAccepted() {
         bell.listen();
         Greeted next = accepted.getAndSet(null);
         if (next == null && !closed) {
-            bell.await(LONGEST_PAUSE_NANOS);
+            bell.await(PAUSES.longest().toNanos());
         }
         return next;
     }
@@ -159,6 +160,7 @@ final class Link implements AutoCloseable {
         PeerMessages theirs = MessageClass.translate(greeted.hello().classes(), classes);
         if (!greeted.hello().classes().equals(classes)) {
             domains.hasOtherBuild(peer, theirs);
+            greeted.connection().writer().replace(OneWayTags.between(greeted.hello().classes(), classes));
         }
         Exchange exchange = new Exchange(peer.name(), domains, theirs, bell::ring);
         PeerCalls calls = new PeerCalls(peer.name(), greeted.connection().reader().knowsCalls(), domains, bell::ring);
@@ -175,7 +177,7 @@ final class Link implements AutoCloseable {
         boolean usable = next.run();
         session = null;
         if (usable) {
-            pause = FIRST_PAUSE_NANOS;
+            pause = PAUSES.first().toNanos();
         }
         if (!closed) {
             LOG.info("The link to {} was interrupted", peer.name());

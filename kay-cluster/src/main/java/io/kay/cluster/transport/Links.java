@@ -28,7 +28,7 @@ import io.kay.link.Machine;
 import io.kay.link.MalformedFrameException;
 import io.kay.link.PeerMessages;
 import io.kay.link.Topology;
-import io.kay.pool.SharedThreads;
+import io.kay.worker.SharedThreads;
 
 /**
  * Carries messages between the domains of this machine and all others of the cluster. Each pair of machines shares one

@@ -16,7 +16,7 @@ import io.kay.link.Frame.OfStream;
 import io.kay.link.Outbound;
 import io.kay.link.PeerMessages;
 import io.kay.message.Block;
-import io.kay.pool.SharedThreads;
+import io.kay.worker.SharedThreads;
 
 /** Connects the domains that run on this machine, through the same streams as all others but without a socket. */
 final class LocalLink implements AutoCloseable {

@@ -2,9 +2,11 @@ package io.kay.cluster.transport;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.kay.link.PeerMessages;
 import io.kay.message.MessageCodec;
@@ -20,10 +22,17 @@ import io.kay.message.QuestionCodec;
  */
 record MessageClass(String name, String form) {
 
-    /** All classes of this build, by tag, then its {@linkplain MessageTypes#keys keys}. */
+    /** All classes of this build, by tag, then its {@linkplain MessageTypes#keys keys}, then the second entries of {@link OneWayTags}. */
     static List<MessageClass> of(MessageTypes types) {
-        return Stream.concat(types.all().stream().map(MessageClass::of),
-                types.keys().entrySet().stream().map(key -> new MessageClass(key.getKey(), key.getValue()))).toList();
+        List<MessageClass> all = new ArrayList<>();
+        types.all().forEach(type -> all.add(of(type)));
+        types.keys().forEach((name, form) -> all.add(new MessageClass(name, form)));
+        types.all()
+                .stream()
+                .map(MessageType::codec)
+                .filter(OneWayTags::concerns)
+                .forEach(codec -> all.add(of(codec, MessageCodec.Kind.MESSAGE, "")));
+        return List.copyOf(all);
     }
 
     private boolean isKey() {
@@ -33,16 +42,28 @@ record MessageClass(String name, String form) {
     private static MessageClass of(MessageType type) {
         MessageCodec<?> codec = type.codec();
         String answer = codec instanceof QuestionCodec<?, ?> question ? " -> " + question.answerSchema() : "";
-        return new MessageClass(codec.type().getName(),
-                (codec.essential() ? "essential " : "") + codec.kind() + " " + codec.schema() + answer);
+        return of(codec, codec.kind(), answer);
+    }
+
+    private static MessageClass of(MessageCodec<?> codec, MessageCodec.Kind kind, String answer) {
+        return new MessageClass(codec.name(),
+                (codec.essential() ? "essential " : "") + kind + " " + codec.schema() + answer);
+    }
+
+    /** The tag that each entry has within its build. A second entry of a class has that of the first. */
+    static Map<MessageClass, Short> tags(List<MessageClass> entries) {
+        Map<String, Short> byName = new HashMap<>();
+        Map<MessageClass, Short> tags = new HashMap<>();
+        for (short tag = 0; tag < entries.size(); tag++) {
+            Short first = byName.putIfAbsent(entries.get(tag).name, tag);
+            tags.put(entries.get(tag), first == null ? tag : first);
+        }
+        return tags;
     }
 
     /** Translates the tags of another build: to the tag here of the same class with the same form. */
     static PeerMessages translate(List<MessageClass> theirs, List<MessageClass> ours) {
-        Map<MessageClass, Short> tags = new HashMap<>();
-        for (short tag = 0; tag < ours.size(); tag++) {
-            tags.put(ours.get(tag), tag);
-        }
+        Map<MessageClass, Short> tags = tags(ours);
         short[] translated = new short[theirs.size()];
         Map<String, String> otherKeys = new HashMap<>();
         for (int tag = 0; tag < translated.length; tag++) {
@@ -58,14 +79,18 @@ record MessageClass(String name, String form) {
     /** Names each class that only one of two builds has, or that differs between them. */
     static List<String> differences(List<MessageClass> theirs, List<MessageClass> ours) {
         Map<String, String> forms = new HashMap<>();
-        ours.stream().filter(type -> !type.isKey()).forEach(type -> forms.put(type.name, type.form));
+        ours.stream().filter(type -> !type.isKey()).forEach(type -> forms.putIfAbsent(type.name, type.form));
         List<String> differences = new ArrayList<>();
-        for (MessageClass type : theirs.stream().filter(entry -> !entry.isKey()).toList()) {
+        Set<String> passing =
+                theirs.stream().filter(Set.copyOf(ours)::contains).map(MessageClass::name).collect(Collectors.toSet());
+        Set<String> seen = new HashSet<>();
+        for (MessageClass type : theirs.stream().filter(entry -> !entry.isKey() && seen.add(entry.name)).toList()) {
             String form = forms.remove(type.name);
             if (form == null) {
                 differences.add(type.name + " (only there)");
             } else if (!form.equals(type.form)) {
-                differences.add(type.name + " (there " + type.form + ", here " + form + ")");
+                differences.add(type.name + " (there " + type.form + ", here " + form
+                        + (passing.contains(type.name) ? "; it passes one-way)" : ")"));
             }
         }
         forms.keySet().stream().sorted().forEach(name -> differences.add(name + " (only here)"));

@@ -36,9 +36,9 @@ import io.kay.cluster.transport.Chatter.Tell;
 import io.kay.cluster.transport.Chatter.Word;
 import io.kay.cluster.transport.Member.Enrol;
 import io.kay.cluster.transport.Member.EnrolledBy;
-import io.kay.file.SnapshotDirectory;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.SnapshotDirectory;
 
 /** The journal of a domain keeps what other domains sent to it. */
 @FromTier(Tier.SOAK)

@@ -20,14 +20,14 @@ import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.file.Disk;
-import io.kay.file.SnapshotDirectory;
 import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
 import io.kay.link.Location;
 import io.kay.link.Machine;
 import io.kay.link.Topology;
 import io.kay.message.MessageTypes;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.SnapshotDirectory;
 import io.kay.store.ChunkStorage;
 
 /** Domains with chatters and members that restart while links connect them. */

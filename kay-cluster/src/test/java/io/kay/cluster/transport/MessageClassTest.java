@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
@@ -94,5 +95,19 @@ class MessageClassTest {
     void sameBuildsDoNotDiffer() {
         assertThat(MessageClass.differences(ours, ours)).isEmpty();
         assertThat(MessageClass.differences(List.of(), ours)).hasSize(2).allMatch(text -> text.endsWith("(only here)"));
+    }
+
+    @Test
+    void aMethodAndTheMessageThatItReplacesUnderstandEachOtherOnlyOneWay() {
+        List<MessageClass> record = List.of(new MessageClass("a.Sell", "MESSAGE ()"));
+        List<MessageClass> method = List.of(new MessageClass("a.Sell", "QUESTION () -> boolean"), record.getFirst());
+
+        assertThat(MessageClass.translate(record, method).tag((short) 0)).isZero();
+        assertThat(MessageClass.translate(method, record).tag((short) 0)).isEqualTo(PeerMessages.UNKNOWN);
+        assertThat(MessageClass.translate(method, record).tag((short) 1)).isZero();
+        assertThat(OneWayTags.between(record, method).replacements()).isEqualTo(Map.of((short) 0, (short) 1));
+        assertThat(OneWayTags.between(method, method)).isEqualTo(OneWayTags.NONE);
+        assertThat(MessageClass.differences(method, method)).isEmpty();
+        assertThat(MessageClass.differences(method, record)).singleElement().asString().endsWith("it passes one-way)");
     }
 }

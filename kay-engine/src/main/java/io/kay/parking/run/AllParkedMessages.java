@@ -63,7 +63,7 @@ final class AllParkedMessages implements ParkedMessages {
         this.own = own;
         this.results = results;
         this.callbacks = callbacks;
-        registry.messages().all().forEach(type -> codecs.put(type.codec().type().getName(), type.codec()));
+        registry.messages().all().forEach(type -> codecs.put(type.codec().name(), type.codec()));
     }
 
     @Override

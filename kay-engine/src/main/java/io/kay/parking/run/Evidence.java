@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.Text;
-import io.kay.image.ShownValues;
 import io.kay.message.TraceContext;
 import io.kay.redact.HiddenFields;
 import io.kay.state.RowView;
+import io.kay.storage.image.ShownValues;
 
 /**
  * What people want to know about the last failure of a message. It needs no layout, so it outlives all upgrades.

@@ -1,10 +1,9 @@
 package io.kay.parking.run;
 
-import java.util.Map;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -13,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
+import io.kay.lifecycle.LogLimit;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.message.TraceContext;
@@ -23,16 +23,19 @@ import io.kay.route.KeySuffix;
 import io.kay.route.Outbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.route.Routing;
 import io.kay.state.RowView;
+import io.kay.store.NoRoom;
 import io.kay.turn.Parking;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
 import io.kay.turn.TurnState;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /** Takes failed messages from the turns of one domain, and spawns an instance of {@link Parked} for each. Any worker. */
 final class Intake implements Parking {
 
     private static final Logger LOG = LoggerFactory.getLogger(ParkedMessage.class);
+    private static final LogLimit.Rule PARKED = new LogLimit.Rule(1, Duration.ofSeconds(10), LOG::error);
 
     private static final int KEPT_REPORTS = 64;
 
@@ -40,37 +43,14 @@ final class Intake implements Parking {
     private final TimeSource time;
     private final Occupancy occupancy;
     private final StackTraces traces;
-    private final Map<Kind, Reports> reports = new ConcurrentHashMap<>();
+    private final LogLimit logLimit;
     private final Queue<ParkingReport> forTests = new ArrayBlockingQueue<>(KEPT_REPORTS);
 
     private @Nullable Partitions partitions;
 
-    /** A flood of one kind of failure must not hide the first of another kind. */
-    private record Kind(RegisteredType<?> type, String messageClass, Class<?> cause) {}
-
-    /** Lets one line in ten seconds into the log. */
-    private static final class Reports {
-
-        private static final long PAUSE_NANOS = 10_000_000_000L;
-
-        private long total;
-        private long reported;
-        private long last;
-
-        /** Counts a message. Returns how many were left out since the last line, or -1 to leave this one out. */
-        synchronized long add(long now) {
-            if (total++ > 0 && now - last < PAUSE_NANOS) {
-                return -1;
-            }
-            long others = total - reported - 1;
-            reported = total;
-            last = now;
-            return others;
-        }
-    }
-
-    Intake(Registry registry, TimeSource time, Occupancy occupancy, StackTraces traces) {
-        this.registry = registry;
+    Intake(Routing routing, TimeSource time, Occupancy occupancy, StackTraces traces) {
+        this.registry = routing.registry();
+        this.logLimit = routing.logLimit();
         this.time = time;
         this.occupancy = occupancy;
         this.traces = traces;
@@ -152,21 +132,22 @@ final class Intake implements Parking {
             var _ = forTests.offer(new ParkingReport(type.name(),
                     EncodedMessage.shown(message.type(), EncodedMessage.open(message.payload()), 0), cause));
         }
-        long others = reports.computeIfAbsent(new Kind(type, letter.messageClass(), cause.getClass()),
-                _ -> new Reports()).add(time.nanoTime());
-        if (others >= 0) {
-            long to = letter.last().to();
-            TraceContext trace = turn.runner().outbox().trace();
-            LOG.error("{}{} did not handle {}{}. The message is parked{}. {} by ParkedMessages, or at"
-                    + " /actuator/kay/parked: post the action retry or drop, which needs"
-                    + " management.endpoint.kay.access=unrestricted",
-                    type.name(), KeySuffix.isNamedBy(to) ? "" : " " + new Id<>(to),
-                    letter.messageClass(),
-                    Evidence.traceId(trace == null ? "" : trace.text()).map(id -> " in trace " + id).orElse(""),
-                    others == 0 ? "" : ", as were " + others + " like it since the last report",
-                    automatic && type.undoes() ? "kay retries it three times, and then at each start. You can also"
-                            + " retry or drop it" : "It waits until you retry or drop it",
-                    Text.loggable(cause));
-        }
+        logLimit.write(PARKED, type.name() + " has parked {} more " + letter.messageClass() + " after "
+                + cause.getClass().getSimpleName(), () -> {
+                    long to = letter.last().to();
+                    TraceContext trace = turn.runner().outbox().trace();
+                    LOG.error("{}{} did not handle {}{}. The message is parked. {} by ParkedMessages, or at"
+                            + " /actuator/kay/parked: post the action retry or drop, which needs"
+                            + " management.endpoint.kay.access=unrestricted",
+                            type.name(), KeySuffix.isNamedBy(to) ? "" : " " + new Id<>(to),
+                            letter.messageClass(),
+                            Evidence.traceId(trace == null ? "" : trace.text()).map(id -> " in trace " + id).orElse(""),
+                            NoRoom.is(cause) ? "kay retries it until there is room. You can also drop it"
+                                    : automatic && type.undoes()
+                                            ? "kay retries it three times, and then at each start. You can also"
+                                                    + " retry or drop it"
+                                            : "It waits until you retry or drop it",
+                            Text.loggable(cause));
+                });
     }
 }

@@ -75,7 +75,7 @@ record Letter(List<Part> parts) {
     }
 
     String messageClass() {
-        return last().message.type().codec().type().getName();
+        return last().message.type().codec().name();
     }
 
     RegisteredType<?> recipientType(Registry registry) {

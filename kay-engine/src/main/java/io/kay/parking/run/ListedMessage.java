@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 import io.kay.Id;
+import io.kay.guard.StoredName;
 import io.kay.guard.UserCode;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
@@ -66,7 +67,7 @@ final class ListedMessage implements ParkedMessage {
 
     @Override
     public boolean is(Class<?> type) {
-        return entry.contents().stream().anyMatch(content -> content.className().equals(type.getName()));
+        return entry.contents().stream().anyMatch(content -> content.className().equals(StoredName.of(type)));
     }
 
     @Override

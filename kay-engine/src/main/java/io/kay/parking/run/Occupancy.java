@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.guard.Digits;
 import io.kay.route.RegisteredType;
 import io.kay.store.ChunkStorage;
+import io.kay.store.Watermark;
 
 /** How many messages of each actor type are parked in one domain, or on their way there. Any thread. */
 final class Occupancy {
@@ -30,13 +31,15 @@ final class Occupancy {
 
     /**
      * Takes a place. Parked messages get a quarter of the memory at most, and leave instances the last eighth of theirs.
+     * But they may take a sixteenth from the reserve, or the first failure in a full memory would pause its type.
      *
      * @param again whether the message had a place, which a newer one may have taken during its retry
      * @return why there is none; null if it was taken
      */
     @Nullable
     String take(RegisteredType<?> type, int size, boolean again) {
-        if (!again && (bytes.get() + size > memory / 4 || storage.allocatedBytes() + size > memory / 8 * 5
+        boolean inReserve = bytes.get() + size <= memory / 16 && !storage.exceeds(Watermark.PARKED, size);
+        if (!again && !inReserve && (bytes.get() + size > memory / 4 || storage.allocatedBytes() + size > memory / 8 * 5
                 || storage.isBudgetNearlyFull(size))) {
             return "memory is short";
         }

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.migration.StoredMessages;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Registry;
+import io.kay.storage.migration.StoredMessages;
 
 /** Reads the parked messages of a snapshot for this build, by the rules for unread ones. One thread. */
 final class ParkedConversion {

@@ -53,8 +53,8 @@ record ParkedEntry(long number, long nextRetry, int attempts, boolean automatic,
 
     private static Content content(EncodedMessage message) {
         MessageCodec<?> codec = message.type().codec();
-        return message.size() > SHOWN_BYTES ? new Content(codec.type().getName(), "", new byte[0])
-                : new Content(codec.type().getName(), codec.schema(), message.payload());
+        return message.size() > SHOWN_BYTES ? new Content(codec.name(), "", new byte[0])
+                : new Content(codec.name(), codec.schema(), message.payload());
     }
 
     void write(DataOutputStream out) throws IOException {

@@ -24,8 +24,8 @@ import io.kay.parking.ParkedMessage;
 import io.kay.reply.Results;
 import io.kay.route.Mailbox;
 import io.kay.route.Registry;
-import io.kay.turn.Partition;
 import io.kay.turn.TurnState;
+import io.kay.turn.run.Partition;
 
 /** Answers the {@link ParkedProtocol} for one domain, between two turns of its parked messages. Any thread. */
 final class ParkedService implements DomainCalls.Service {

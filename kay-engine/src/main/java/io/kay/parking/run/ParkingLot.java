@@ -10,15 +10,15 @@ import io.kay.dispatch.Dependencies;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainCalls;
-import io.kay.migration.StoredMessages;
 import io.kay.parking.ParkedMessages;
 import io.kay.reply.Results;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
+import io.kay.storage.migration.StoredMessages;
 import io.kay.store.ChunkStorage;
 import io.kay.turn.Parking;
-import io.kay.turn.Partition;
-import io.kay.turn.Partitions;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /**
  * The parts that park the messages of one domain. They need the partitions, which need the {@link #intake}; so they are
@@ -44,7 +44,7 @@ public final class ParkingLot {
         this.setAside = setAside;
         this.routing = routing;
         this.occupancy = new Occupancy(storage);
-        this.intake = new Intake(routing.registry(), time, occupancy, traces);
+        this.intake = new Intake(routing, time, occupancy, traces);
     }
 
     /** What turns call. */

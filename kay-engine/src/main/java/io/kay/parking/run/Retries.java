@@ -19,8 +19,10 @@ import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.state.KeyFormat;
 import io.kay.state.RowAlarm;
-import io.kay.turn.Partition;
+import io.kay.store.NoRoom;
+import io.kay.turn.Ending;
 import io.kay.turn.TurnState;
+import io.kay.turn.run.Partition;
 
 /**
  * The handlers of {@link Parked}. A retry sends the message and ends its instance in one step. Nothing is retried
@@ -28,8 +30,6 @@ import io.kay.turn.TurnState;
  */
 final class Retries {
 
-    /** The delay after the first, second and third failure, in microseconds. */
-    private static final long[] BACKOFF = {1_000_000, 10_000_000, 60_000_000};
     private static final long POSTPONED = 10_000_000;
     private static final int FLOOD = 1000;
     /** How long, and for how many retries, the first failure is remembered. Nothing tells that a retry has succeeded. */
@@ -59,11 +59,15 @@ final class Retries {
     /** Keeps a message. Returns when it is to be retried, or {@link RowAlarm#UNSET}. */
     long born(long id, ParkedBirth birth) {
         Letter letter = Letter.read(birth.letter(), registry.messages());
-        long failed = Evidence.read(birth.evidence()).micros();
+        Evidence evidence = Evidence.read(birth.evidence());
+        long failed = evidence.micros();
         Sent earlier = birth.attempts() > 1 ? earlier(letter, birth.attempts() - 1) : null;
         rows.fill(rows.find(id), earlier == null ? Math.max(failed, rows.newest() + 1) : earlier.number, letter, birth);
-        return birth.automatic() && birth.attempts() <= BACKOFF.length && letter.recipientType(registry).undoes()
-                ? failed + BACKOFF[birth.attempts() - 1]
+        boolean noRoom = NoRoom.is(evidence.causeClass(), evidence.causeMessage());
+        return noRoom || (birth.automatic() && letter.recipientType(registry).undoes())
+                ? Ending.pause(birth.attempts(), noRoom)
+                        .map(pause -> failed + pause.toNanos() / 1000)
+                        .orElse(RowAlarm.UNSET)
                 : RowAlarm.UNSET;
     }
 

@@ -119,7 +119,7 @@ public final class SetAside {
     /** What an entry calls the handlers of a type, by their numbers; empty for those of the engine. */
     public static List<String> names(ActorTypeDefinition<?> type) {
         return Stream.concat(
-                type.handled().stream().map(codec -> codec.type() == LateAnswer.class ? "" : codec.type().getName()),
+                type.handled().stream().map(codec -> codec.type() == LateAnswer.class ? "" : codec.name()),
                 type.alarms()
                         .stream()
                         .map(alarm -> alarm.idle() ? type.type().getName() + ".idle"

@@ -9,6 +9,7 @@ import io.kay.Fate;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dispatcher;
+import io.kay.dispatch.SingleCalls;
 import io.kay.state.AlarmClock;
 import io.kay.turn.SetAsideException;
 

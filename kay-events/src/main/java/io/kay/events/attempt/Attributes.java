@@ -11,6 +11,7 @@ import org.springframework.scheduling.annotation.Async;
 
 import io.kay.events.runtime.BeanMethod;
 import io.kay.events.runtime.SetupException;
+import io.kay.lifecycle.Pauses;
 
 /** Reads the attributes of an annotated method. Each mistake refuses the start. */
 public record Attributes(BeanMethod<?> method, Environment environment) {
@@ -92,6 +93,6 @@ public record Attributes(BeanMethod<?> method, Environment environment) {
             throw refusal("has multiplier = " + multiplier,
                     "Use 1 for pauses of one length, or more for growing ones.");
         }
-        return new Retries(attempts, first, multiplier, longest, duration("timeout", timeout), noRetryFor);
+        return new Retries(attempts, new Pauses(first, multiplier, longest), duration("timeout", timeout), noRetryFor);
     }
 }

@@ -1,6 +1,7 @@
 package io.kay.events.attempt;
 
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,11 @@ public final class Call {
     private volatile @Nullable Object result;
     private volatile @Nullable Throwable thrown;
 
-    /** Makes the call on this thread, unless it is cancelled. */
-    public Outcome make(Retries retries, Callable<@Nullable Object> method) {
+    /**
+     * Makes the call on this thread, unless it is cancelled. A failure while the application stops may be the stop's fault,
+     * so it does not count. But a single attempt promises at most one call.
+     */
+    public Outcome make(Retries retries, BooleanSupplier running, Callable<@Nullable Object> method) {
         synchronized (this) {
             if (cancelled) {
                 return Outcome.NOT_BEGUN;
@@ -31,6 +35,9 @@ public final class Call {
             return Outcome.RETURNED;
         } catch (Throwable e) { // any of them: JVM errors are failures too
             thrown = e;
+            if (!running.getAsBoolean() && retries.attempts() > 1 && !retries.forbidsRetry(e)) {
+                return Outcome.NOT_BEGUN;
+            }
             return new Outcome(retries.forbidsRetry(e) ? Ending.FAILED_FOR_GOOD : Ending.FAILED, Reasons.of(e));
         } finally {
             synchronized (this) {

@@ -18,9 +18,9 @@ public record Outcome(Ending ending, String reason) {
         RETURNED,
         /** It may have taken effect, and can be repeated. */
         FAILED,
-        /** It has thrown one of {@code noRetryFor}. */
+        /** It has refused, or thrown one of {@code noRetryFor}. */
         FAILED_FOR_GOOD,
-        /** The method was not called, for a reason that will pass. */
+        /** The attempt does not count: the method was not called, or a stop has cut it short. */
         NOT_BEGUN,
         /** The method was not called, as this version of the application cannot read the task. */
         UNREADABLE

@@ -7,8 +7,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * How many events may wait.
  *
- * @param limit Most events that may wait for one listener. Beyond it, calls that change state are refused. Let them fit
- *     kay.memory-limit, at about 170 bytes for a small one: in a full memory, delivery stops.
+ * @param limit Most events that may wait for one listener. Beyond it, or when they fill the memory, calls that
+ *     publish for that listener are refused. A small one takes about 200 bytes.
  */
 @ConfigurationProperties("kay.events")
 record KayBacklogProperties(@DefaultValue("2000000") long limit) {

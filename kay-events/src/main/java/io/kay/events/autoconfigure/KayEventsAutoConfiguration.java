@@ -1,17 +1,21 @@
 package io.kay.events.autoconfigure;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
 import io.kay.events.route.Destinations;
 import io.kay.events.route.Routes;
+import io.kay.events.route.Unheard;
 import io.kay.events.runtime.EventsRuntime;
-import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.LateCustomizer;
 
 /** Connects {@code world.publish} to listeners and tasks. */
 @AutoConfiguration(after = KayAutoConfiguration.class)
@@ -24,11 +28,18 @@ public final class KayEventsAutoConfiguration {
         return new EventsRuntime(context);
     }
 
-    /** It comes last, as other customizers may add actor types. */
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE)
-    ActorSystemBuilderCustomizer kayEventRoutes(ObjectProvider<Destinations> destinations, EventsRuntime runtime) {
-        return builder -> builder
-                .events(new Routes(builder.actorTypes(), destinations.orderedStream().toList(), runtime));
+    LateCustomizer kayEventRoutes(ObjectProvider<Destinations> destinations, EventsRuntime runtime,
+            ConfigurableApplicationContext context) {
+        // Each domain of a pod has a builder. A test slice leaves out beans on purpose.
+        AtomicBoolean warned = new AtomicBoolean(runtime.host().slice());
+        return builder -> {
+            Routes routes = new Routes(builder.actorTypes(), destinations.orderedStream().toList(), runtime);
+            if (!warned.getAndSet(true)) {
+                new Unheard(context).warn(routes, builder.actorTypes());
+            }
+            builder.events(routes);
+        };
     }
 }

@@ -39,8 +39,8 @@ import io.kay.events.kafka.Offset;
 import io.kay.events.kafka.Offsets;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.SetupException;
-import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayProperties;
+import io.kay.spring.boot.autoconfigure.LateCustomizer;
 
 /** The ways into kay. Their beans are lazy, so that only an application which asks for one pays for it. */
 @AutoConfiguration(after = KayEventsAutoConfiguration.class)
@@ -62,15 +62,14 @@ public final class KayIntakeAutoConfiguration {
                 properties.inbox().totalLimit());
     }
 
-    /** It comes last, as other customizers may add actor types. */
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE)
-    ActorSystemBuilderCustomizer kayInboundActors(EventsRuntime runtime, StoredMessages messages,
+    LateCustomizer kayInboundActors(EventsRuntime runtime, StoredMessages messages,
             ObjectProvider<Source> source) {
         return builder -> {
             messages.know(builder.actorTypes());
             runtime.add(builder, Intake.class, source.getIfAvailable(() -> Source.NONE), messages,
-                    runtime.isSimulated() ? Duration.ZERO : LINGER);
+                    runtime.host().linger().apply(LINGER));
             runtime.add(builder, Offset.class, messages);
         };
     }
@@ -91,7 +90,8 @@ public final class KayIntakeAutoConfiguration {
             boolean lazyBeans = environment.getProperty("spring.main.lazy-initialization", Boolean.class, false)
                     && environment.getProperty("kay.commits.enabled", Boolean.class, false)
                     && dataSource.getIfUnique() != null;
-            return new Poller(runtime, source, intake.nameOrDefault(environment, kay.name()), lazyBeans);
+            return new Poller(runtime, source, runtime.nameOfRows(intake.nameOrDefault(environment, kay.name())),
+                    lazyBeans);
         }
 
         @Bean
@@ -107,7 +107,7 @@ public final class KayIntakeAutoConfiguration {
             runtime.requireCommits("TransactionalSender");
             if (dataSource.getIfUnique() != null) {
                 return TableSender.of(messages, source, poller);
-            } else if (runtime.isSimulated()) {
+            } else if (runtime.host().slice()) {
                 return TableSender.withoutTable(messages, runtime);
             }
             throw new SetupException("TransactionalSender needs one DataSource for its table, and the application has "
@@ -130,7 +130,7 @@ public final class KayIntakeAutoConfiguration {
             boolean answersEarly =
                     Binder.get(environment).bind("kay.commits.sync", CommitSync.class).orElse(null)
                             == CommitSync.INTERVAL;
-            return new Feed(runtime, messages, new Offsets(runtime, inboxes, answersEarly),
+            return new Feed(runtime.host(), messages, new Offsets(runtime, inboxes, answersEarly),
                     () -> Stream
                             .concat(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()),
                                     beans.getBeansOfType(MessageListenerContainer.class, false, false)

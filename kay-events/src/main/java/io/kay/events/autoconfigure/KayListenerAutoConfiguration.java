@@ -1,7 +1,5 @@
 package io.kay.events.autoconfigure;
 
-import java.time.Duration;
-
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -9,6 +7,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.annotation.Order;
 
+import io.kay.events.lane.BacklogLimit;
 import io.kay.events.lane.Lane;
 import io.kay.events.lane.Lanes;
 import io.kay.events.lane.Page;
@@ -20,15 +19,22 @@ import io.kay.spring.boot.autoconfigure.KayProperties;
 
 /** Delivers events to the methods with {@code @KayListener}. */
 @AutoConfiguration(after = KayEventsAutoConfiguration.class)
-@EnableConfigurationProperties(KayListenerProperties.class)
+@EnableConfigurationProperties({KayListenerProperties.class, KayBacklogProperties.class})
 public final class KayListenerAutoConfiguration {
 
     KayListenerAutoConfiguration() {}
 
     @Bean
+    BacklogLimit kayBacklogLimit(EventsRuntime runtime, KayBacklogProperties properties) {
+        return new BacklogLimit(runtime, properties.limit());
+    }
+
+    @Bean
     Listeners kayListeners(ConfigurableListableBeanFactory beans, EventsRuntime runtime, KayProperties kay,
+            BacklogLimit limit,
             KayListenerProperties properties) {
-        return new Listeners(beans, runtime, kay.name(), properties.idleTransactionTimeout());
+        return new Listeners(beans, runtime, limit, runtime.nameOfRows(kay.name()),
+                properties.idleTransactionTimeout());
     }
 
     @Bean
@@ -36,14 +42,14 @@ public final class KayListenerAutoConfiguration {
     ActorSystemBuilderCustomizer kayLaneTypes(Listeners listeners, EventsRuntime runtime,
             KayListenerProperties properties) {
         return builder -> {
-            runtime.add(builder, Lane.class, listeners, runtime.isSimulated() ? Duration.ZERO : properties.linger());
+            runtime.add(builder, Lane.class, listeners, runtime.host().linger().apply(properties.linger()));
             runtime.add(builder, Page.class);
         };
     }
 
     @Bean
     @Conditional(OnCommits.class)
-    Lanes kayLanes(Listeners listeners, EventsRuntime runtime) {
-        return new Lanes(runtime, listeners.names());
+    Lanes kayLanes(Listeners listeners, BacklogLimit limit, EventsRuntime runtime) {
+        return new Lanes(runtime, listeners.names(), limit);
     }
 }

@@ -26,6 +26,11 @@ public final class Inboxes {
         this.totalLimit = totalLimit;
     }
 
+    /** Whether the handler of a message would send what kay refuses at present, as in a full memory. */
+    public boolean refuse(Class<?> message) {
+        return system.get().inspector().isBlocked(message);
+    }
+
     /** Whether all together hold what one may, or half of their total limit, which is where senders begin to wait. */
     public boolean areFull() {
         Engine engine = system.get();

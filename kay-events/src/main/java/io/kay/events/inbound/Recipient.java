@@ -1,9 +1,7 @@
 package io.kay.events.inbound;
 
 import java.lang.foreign.MemorySegment;
-import java.util.Arrays;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -17,6 +15,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.dispatch.TextLimit;
 import io.kay.events.stored.EventJson;
+import io.kay.extension.KeyText;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
 import io.kay.state.KeyFormat;
@@ -96,9 +95,9 @@ final class Recipient {
 
     /** A record as a JSON object, any other key as a JSON text. Equal keys are written alike. */
     static String writeKey(Object key, EventJson json) {
-        return key instanceof Record ? json.write(key)
+        return key instanceof Record ? json.writePlain(key)
                 : JsonMapper.shared()
-                        .writeValueAsString(key instanceof Enum<?> constant ? constant.name() : key.toString());
+                        .writeValueAsString(KeyText.of(key));
     }
 
     KeyAddress<?> readKey(String stored, EventJson json) {
@@ -107,20 +106,13 @@ final class Recipient {
             json.register(type);
             return new KeyAddress<>(type(), json.read(type.getName(), stored));
         }
-        return new KeyAddress<>(type(), parse(type, JsonMapper.shared().readValue(stored, String.class)));
+        String text = JsonMapper.shared().readValue(stored, String.class);
+        Object key = KeyText.parse(type, text);
+        if (!KeyText.of(key).equals(text)) {
+            throw new IllegalArgumentException(
+                    "The key of " + name() + " was stored as another type, and does not fit " + type.getSimpleName());
+        }
+        return new KeyAddress<>(type(), key);
     }
 
-    private static Object parse(Class<?> type, String text) {
-        if (type.isEnum()) {
-            return Arrays.stream(type.getEnumConstants())
-                    .filter(constant -> ((Enum<?>) constant).name().equals(text))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(type.getSimpleName() + " has no constant " + text));
-        } else if (type == Long.class) {
-            return Long.valueOf(text);
-        } else if (type == Integer.class) {
-            return Integer.valueOf(text);
-        }
-        return type == UUID.class ? UUID.fromString(text) : text;
-    }
 }

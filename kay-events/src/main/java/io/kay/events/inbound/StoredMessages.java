@@ -16,6 +16,7 @@ import io.kay.Message;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
 import io.kay.events.stored.EventJson;
+import io.kay.guard.StoredName;
 import io.kay.message.MessageCodec;
 
 /**
@@ -44,7 +45,7 @@ public final class StoredMessages {
         List<MessageCodec<?>> codecs = own.stream().flatMap(type -> type.handled().stream()).toList();
         Map<String, Class<?>> classes = new HashMap<>();
         codecs.forEach(codec -> codec.formerNames().forEach(former -> classes.put(former, codec.type())));
-        codecs.forEach(codec -> classes.put(codec.type().getName(), codec.type())); // a present name wins
+        codecs.forEach(codec -> classes.put(codec.name(), codec.type())); // a present name wins
         known = new Known(own.stream().map(Recipient::new).toList(), classes);
     }
 
@@ -64,8 +65,8 @@ public final class StoredMessages {
         String recipient =
                 to instanceof Id ? to.toString() : type.name() + " " + Recipient.writeKey(keyOf(to, type), json);
         boolean born = to instanceof KeyedSpawning;
-        StoredMessage stored = new StoredMessage(plain(recipient), born ? to.getClass().getName() : "",
-                born ? plain(json.write(to)) : "", message.getClass().getName(), plain(json.write(message)));
+        StoredMessage stored = new StoredMessage(plain(recipient), born ? StoredName.of(to.getClass()) : "",
+                born ? plain(json.write(to)) : "", StoredName.of(message.getClass()), plain(json.write(message)));
         var _ = read(stored);
         return stored;
     }
@@ -117,7 +118,7 @@ public final class StoredMessages {
 
     private Recipient check(Object to, Object message, int maxBytes) {
         if (!(message instanceof Message)) {
-            throw new IllegalArgumentException(message.getClass().getName() + " is no Message; send one");
+            throw new IllegalArgumentException(StoredName.of(message.getClass()) + " is no Message; send one");
         }
         Recipient recipient = recipientOf(to);
         recipient.check(message, maxBytes);
@@ -143,8 +144,8 @@ public final class StoredMessages {
             case KeyAddress<?> address -> recipient(type -> type.type() == address.type(),
                     () -> address.type().getName() + " is no actor type of this system; use the key of one");
             case KeyedSpawning<?> birth -> recipient(type -> type.handles(birth.getClass()),
-                    () -> birth.getClass().getName() + " spawns no actor type of this system; add its type");
-            default -> throw new IllegalArgumentException("The recipient is a " + to.getClass().getName()
+                    () -> StoredName.of(birth.getClass()) + " spawns no actor type of this system; add its type");
+            default -> throw new IllegalArgumentException("The recipient is a " + StoredName.of(to.getClass())
                     + "; use an Id, a KeyAddress or a KeyedSpawning");
         };
     }

@@ -20,11 +20,13 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.api.UsesReserve;
 import io.kay.events.inbound.Addressed;
 import io.kay.events.inbound.StoredMessages;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.guard.Invariants;
 
 /**
  * Sends what transactions have left in the table. One call sends the messages of some rows and notes these rows, so a
@@ -34,6 +36,7 @@ import io.kay.failure.OnFailure;
  * <p>It remembers no highest id, as transactions commit in another order than they insert.
  */
 @ActorType(name = "KayIntake", partitions = 1)
+@UsesReserve
 @OnFailure(value = FailurePolicy.UNDO, keepOrder = true)
 public abstract class Intake implements Actor<Intake> {
 
@@ -143,6 +146,7 @@ public abstract class Intake implements Actor<Intake> {
 
     @Receive
     void pulled(Pulled pulled, World world) {
+        assert busy() : Invariants.broken("the intake has one pull at a time, so no row is sent twice");
         if (!pulled.failure().isEmpty()) {
             fail(pulled.failure(), world);
             return;

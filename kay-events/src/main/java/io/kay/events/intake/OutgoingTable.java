@@ -9,15 +9,20 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -26,6 +31,7 @@ import io.kay.events.inbound.StoredMessage;
 import io.kay.events.runtime.Operated;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Failure;
+import io.kay.events.runtime.Postgres;
 import io.kay.events.runtime.Reasons;
 import io.kay.events.runtime.SetupException;
 
@@ -74,6 +80,19 @@ final class OutgoingTable {
     /** Some rows, in order, and whether they have reached a limit. */
     record Batch(List<Row> rows, boolean full) {}
 
+    /**
+     * Where the table is that kay reads.
+     *
+     * @param database the URL and the catalog
+     * @param schema as SQL
+     */
+    private record Home(String database, String schema, boolean postgres) {
+
+        String durably() {
+            return postgres ? Postgres.DURABLY : "true";
+        }
+    }
+
     private record Sized(Row row, long bytesSoFar) {}
 
     private final DataSource dataSource;
@@ -81,6 +100,7 @@ final class OutgoingTable {
     private final SecureRandom tokens = new SecureRandom();
     /** Volatile: set by whichever thread has seen the table. */
     private volatile boolean seen;
+    private volatile @Nullable Home home;
 
     OutgoingTable(DataSource given) {
         // A transaction manager binds its connection to the target, too.
@@ -125,10 +145,41 @@ final class OutgoingTable {
 
     /** Throws a {@link SetupException} if the database answers, but refuses. */
     void createIfMissing() {
-        if (seen) {
-            return;
+        var _ = home();
+    }
+
+    private Home home() {
+        Home known = home;
+        return known != null ? known : findHome();
+    }
+
+    /** On a new thread, as the caller's may have chosen a tenant, and those that read the table have not. */
+    private Home findHome() {
+        try {
+            Home found = CompletableFuture
+                    .supplyAsync(this::prepare, Thread.ofVirtual().inheritInheritableThreadLocals(false)::start)
+                    .join();
+            home = found;
+            return found;
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
-        seen = alone(jdbc -> {
+    }
+
+    private static String database(Connection connection) throws SQLException {
+        return connection.getMetaData().getURL() + " " + connection.getCatalog();
+    }
+
+    private Home prepare() {
+        return alone(jdbc -> {
+            String product = jdbc.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());
+            boolean postgres = Postgres.NAME.equals(product);
+            if (!postgres && !"H2".equals(product)) {
+                throw new SetupException(
+                        "TransactionalSender works on PostgreSQL and H2, and the primary DataSource is " + product
+                                + ".",
+                        "Use one of these, or send after the commit, and repeat that with a @RequestId.");
+            }
             try {
                 if (!exists(jdbc)) {
                     jdbc.execute(CREATE);
@@ -142,28 +193,45 @@ final class OutgoingTable {
                                     + CREATE);
                 }
             }
-            return true;
+            String schema = jdbc.queryForObject(postgres
+                    ? "select relnamespace::regnamespace::text from pg_class where oid = 'kay_outgoing'::regclass"
+                    : "select quote_ident(current_schema)", String.class);
+            return new Home(jdbc.execute(OutgoingTable::database), Objects.requireNonNull(schema), postgres);
         });
     }
 
     /** Whether an insert would be committed and rolled back with the calling thread's transaction. */
     boolean isInTransaction() {
         ConnectionCallback<Boolean> autoCommit = Connection::getAutoCommit;
-        return TransactionSynchronizationManager.hasResource(dataSource)
+        // A mere read in another manager's transaction binds a connection too. Only a protected field tells that apart.
+        return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
+                && (!holder.isSynchronizedWithTransaction()
+                        || Boolean.TRUE.equals(new DirectFieldAccessor(holder).getPropertyValue("transactionActive")))
                 && Boolean.FALSE.equals(inTransaction.execute(autoCommit));
     }
 
+    /** It names the schema, as the transaction may have that of a tenant. */
     void insert(String intake, StoredMessage message) {
-        inTransaction.update("""
-                insert into kay_outgoing (token, intake, format, recipient, birth_class, birth, message_class, message)
-                values (?, ?, ?, ?, ?, ?, ?, ?)""", tokens.nextLong(), intake, Row.FORMAT, message.recipient(),
+        String database = inTransaction.execute(OutgoingTable::database);
+        if (!home().database.equals(database) && !findHome().database.equals(database)) {
+            throw new IllegalStateException(
+                    "TransactionalSender.send was called in a transaction on another database than"
+                            + " the DataSource gives by default, such as that of a tenant. kay reads only the default one, so the"
+                            + " message would never be sent. Send after the commit instead, and repeat that with a @RequestId");
+        }
+        inTransaction.update(
+                "insert into " + home().schema + ".kay_outgoing (token, intake, format, recipient, birth_class,"
+                        + " birth, message_class, message) select ?, ?, ?, ?, ?, ?, ?, ? where " + home().durably(),
+                tokens.nextLong(), intake, Row.FORMAT, message.recipient(),
                 message.birthType(), message.birth(), message.type(), message.json());
     }
 
     void delete(List<Long> ids, List<Long> ofTokens) {
         if (!ids.isEmpty()) {
+            String durably = home().durably();
             var _ = alone(jdbc -> jdbc
-                    .update("delete from kay_outgoing where id in " + list(ids) + " and token in " + list(ofTokens)));
+                    .update("delete from kay_outgoing where id in " + list(ids) + " and token in " + list(ofTokens)
+                            + " and " + durably));
         }
     }
 
@@ -220,13 +288,15 @@ final class OutgoingTable {
     }
 
     boolean deleteFailed(String intake, long id) {
-        return alone(
-                jdbc -> jdbc.update("delete from kay_outgoing where intake = ? and failed = true and id = ?", intake,
-                        id) > 0);
+        String durably = home().durably();
+        return alone(jdbc -> jdbc.update(
+                "delete from kay_outgoing where intake = ? and failed = true and id = ? and " + durably, intake,
+                id) > 0);
     }
 
     boolean deleteAll(String intake) {
-        return alone(jdbc -> jdbc.update("delete from kay_outgoing where intake = ?", intake) > 0);
+        String durably = home().durably();
+        return alone(jdbc -> jdbc.update("delete from kay_outgoing where intake = ? and " + durably, intake) > 0);
     }
 
     Backlog backlog(String intake, String shownAs) {

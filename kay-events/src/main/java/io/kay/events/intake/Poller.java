@@ -14,6 +14,7 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 import io.kay.events.TransactionalSender;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.events.runtime.Host;
 import io.kay.events.runtime.Reasons;
 
 /**
@@ -32,6 +33,7 @@ public final class Poller implements SmartLifecycle {
     private static final Duration BETWEEN_WAKES = Duration.ofMillis(10);
 
     private final EventsRuntime runtime;
+    private final Host host;
     private final TableSource source;
     private final String name;
     private final boolean lazyBeans;
@@ -50,6 +52,7 @@ public final class Poller implements SmartLifecycle {
      */
     public Poller(EventsRuntime runtime, TableSource source, String name, boolean lazyBeans) {
         this.runtime = runtime;
+        this.host = runtime.host();
         this.source = source;
         this.name = name;
         this.lazyBeans = lazyBeans;
@@ -89,20 +92,17 @@ public final class Poller implements SmartLifecycle {
     }
 
     private void begin() {
-        if (thread == null && !runtime.isSimulated()) {
+        if (thread == null) {
             Thread polling = Thread.ofPlatform().name("kay-intake").daemon().unstarted(this::poll);
             thread = polling;
-            polling.start();
+            host.threads().accept(polling);
         }
     }
 
     /** Returns at once. */
     void wake() {
-        if (runtime.isSimulated()) {
-            sendWake();
-        } else {
-            wakes.release();
-        }
+        wakes.release();
+        host.withoutThreads().execute(this::sendWake);
     }
 
     private void sendWake() {

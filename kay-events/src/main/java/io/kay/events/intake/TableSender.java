@@ -31,17 +31,11 @@ public final class TableSender implements TransactionalSender {
 
     /** The poller begins to look at the table. */
     public static TransactionalSender of(StoredMessages messages, TableSource source, Poller poller) {
-        // A transaction keeps a set of these, so many messages cause one wake.
-        TransactionSynchronization wake = new TransactionSynchronization() {
-            @Override
-            public void afterCommit() {
-                poller.wake();
-            }
-        };
+        TransactionSynchronization wake = new WakeAfterCommit(poller);
         poller.use();
         return new TableSender(messages, message -> {
             requireTransaction(source.table());
-            source.table().createIfMissing();
+
             source.table().insert(poller.name(), message);
             TransactionSynchronizationManager.registerSynchronization(wake);
         });

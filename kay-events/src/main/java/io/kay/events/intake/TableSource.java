@@ -65,7 +65,7 @@ public final class TableSource implements Source {
 
     /** Whether kay takes further messages. If not, they stay in the table until a later wake. */
     private boolean hasRoom() {
-        return runtime.isRunning() && !inboxes.areFull();
+        return runtime.isRunning() && !inboxes.areFull() && !inboxes.refuse(Intake.Pulled.class);
     }
 
     private Intake.Pulled read(String name) {

@@ -26,14 +26,14 @@ import org.springframework.core.NestedExceptionUtils;
 
 import io.kay.events.KafkaFeed;
 import io.kay.events.runtime.Reasons;
+import io.kay.lifecycle.Pauses;
 
 /** Keeps one consumer from getting ahead of kay's offsets. Only the consumer's thread. */
 final class FedConsumer {
 
     private static final Log logger = LogFactory.getLog(KafkaFeed.class);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LAST_PAUSE = Duration.ofSeconds(1);
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(50), Duration.ofSeconds(1));
     private static final int ATTEMPTS_AT_ASSIGNMENT = 5;
 
     /** The offsets of the first and the last record of a partition in a batch. */
@@ -59,6 +59,11 @@ final class FedConsumer {
 
     boolean is(Consumer<?, ?> other) {
         return consumer.equals(other);
+    }
+
+    /** The offset after the present batch. */
+    long position(TopicPartition partition) {
+        return consumer.assignment().contains(partition) ? consumer.position(partition) : BatchOrder.NO_POSITION;
     }
 
     String group() {
@@ -199,7 +204,6 @@ final class FedConsumer {
 
     /** An exception would reach Spring's error handler, which by default skips the records after ten quick attempts. */
     private <T> T retrying(int attempts, Supplier<T> call) {
-        Duration pause = FIRST_PAUSE;
         String logged = "";
         for (int attempt = 1;; attempt++) {
             try {
@@ -222,11 +226,10 @@ final class FedConsumer {
                 }
             }
             try {
-                Thread.sleep(pause);
+                Thread.sleep(PAUSES.after(attempt));
             } catch (InterruptedException e) {
                 throw new InterruptException(e); // which interrupts the thread again
             }
-            pause = pause.multipliedBy(2).compareTo(LAST_PAUSE) < 0 ? pause.multipliedBy(2) : LAST_PAUSE;
         }
     }
 

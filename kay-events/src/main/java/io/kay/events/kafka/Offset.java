@@ -14,6 +14,7 @@ import io.kay.annotation.Essential;
 import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.api.UsesReserve;
 import io.kay.events.inbound.Addressed;
 import io.kay.events.inbound.StoredMessage;
 import io.kay.events.inbound.StoredMessages;
@@ -35,6 +36,7 @@ public abstract class Offset implements Actor<Offset> {
     /** It has the topic's id, as one that is made anew under its name counts from zero. */
     record Name(String group, UUID topic, int partition) {}
 
+    @UsesReserve
     record Open(@Key Name name) implements KeyedSpawning<Offset> {}
 
     record Entry(long offset, StoredMessage message) {}

@@ -37,6 +37,8 @@ final class TopicIds {
         own.stringPropertyNames().forEach(name -> settings.put(name, own.getProperty(name)));
         own.forEach((name, value) -> settings.put(name.toString(), value));
         settings.remove(ConsumerConfig.CLIENT_ID_CONFIG);
+        // Unlike a consumer, the admin client refuses a value below request.timeout.ms. Each call has its own timeout.
+        settings.remove(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG);
     }
 
     private synchronized Admin admin() {

@@ -1,61 +1,130 @@
 package io.kay.events.lane;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
+import io.kay.ActorSystem;
 import io.kay.events.runtime.EventsRuntime;
-import io.kay.events.runtime.Operated;
-import io.kay.events.runtime.Unthrottled;
-import io.kay.publish.Throttle;
+import io.kay.events.runtime.Operated.Backlog;
+import io.kay.events.stored.StoredEvent;
+import io.kay.extension.Publisher;
+import io.kay.inspect.MemoryView;
 
 /**
- * Refuses changes while a listener has too many waiting events, before these fill the memory. The lanes may be on other
- * pods, so it asks them now and then, in the background, and only while calls arrive or are refused. Any thread.
+ * Refuses the calls that publish for a listener with too many waiting events, before these fill the memory. The lanes may
+ * be on other pods, so it asks them in the background, and only while events are published or refused. Any thread.
+ *
+ * <p>A listener may itself make a call that publishes for it, and could then never shorten its backlog. No handler knows
+ * its caller. But the listener's lane shows the refusal as its failure, and that class of message passes from then on.
  */
-public final class BacklogLimit implements Throttle {
+public final class BacklogLimit {
 
     private static final Log logger = LogFactory.getLog(BacklogLimit.class);
-    private static final long PERIOD_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration WHILE_REFUSING = Duration.ofMillis(250);
+    /** How long a message passes after a listener was last seen to need it. It is longer than a lane's backoff. */
+    private static final Duration EXEMPTION = Duration.ofSeconds(40);
+    /** Even in a full memory, the events of each listener get this part of the limit. */
+    private static final int ALLOWANCE_PART = 64;
+    private static final Pattern REFUSAL = Pattern.compile("(\\S+) publishes for the listener \"([^\"]+)\"");
+    private static final String WAY_OUT = ". Mend the listener, skip its events, or raise the limit";
 
-    private final Operated lanes;
+    /**
+     * What is too much for one listener.
+     *
+     * @param what continues a sentence about the listener
+     * @param publishers the only ones that are refused, as their events are set aside; empty if all are refused
+     */
+    private record Excess(String what, Set<Long> publishers) {}
+
+    private record Exemption(String subject, String listener) {}
+
     private final EventsRuntime runtime;
     private final long limit;
     private final AtomicBoolean looking = new AtomicBoolean();
-    /** Volatile, as is the next field: written by the thread that looks, read by all senders. */
-    private volatile long looked = System.nanoTime() - PERIOD_NANOS;
-    private volatile @Nullable String reason;
+    /** How many more characters may be published before the next look. Large events fill a memory within a period. */
+    private final AtomicLong credit = new AtomicLong();
+    private final Map<Exemption, Long> exemptSince = new ConcurrentHashMap<>();
+    /** Volatile, as is the next field: written by the thread that looks, read by all publishers. */
+    private volatile long looked = System.nanoTime();
+    private volatile Map<String, Excess> excesses = Map.of();
 
-    public BacklogLimit(Operated lanes, EventsRuntime runtime, long limit) {
-        this.lanes = lanes;
+    public BacklogLimit(EventsRuntime runtime, long limit) {
         this.runtime = runtime;
         this.limit = limit;
     }
 
-    @Override
-    public @Nullable String whyFull(Class<?> message) {
-        if (System.nanoTime() - looked >= PERIOD_NANOS && runtime.isRunning() && !isExempt(message)
-                && looking.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("kay-events-limit").start(this::lookUntilThereIsRoom);
+    /** Lets an event in, or fails its publisher's call. Within that call. */
+    public void admit(String listener, StoredEvent event, Publisher from) {
+        if ((credit.addAndGet(-event.json().length()) < 0 || System.nanoTime() - looked >= PERIOD.toNanos())
+                && runtime.isRunning() && looking.compareAndSet(false, true)) {
+            runtime.host()
+                    .threads()
+                    .accept(Thread.ofVirtual()
+                            .name("kay-events-limit")
+                            .inheritInheritableThreadLocals(false)
+                            .unstarted(this::lookUntilThereIsRoom));
         }
-        String full = reason;
-        return full == null || isExempt(message) ? null : full;
+        Excess excess = excesses.get(listener);
+        if (excess == null) {
+            return;
+        }
+        Exemption exemption = new Exemption(from.throttle().subject(), listener);
+        if (exemptSince.containsKey(exemption)) {
+            return;
+        }
+        String reason =
+                exemption.subject + " publishes for the listener \"" + listener + "\", which " + excess.what + WAY_OUT;
+        if (excess.publishers.isEmpty()) {
+            from.throttle()
+                    .refuseAll(reason,
+                            () -> excess.equals(excesses.get(listener)) && !exemptSince.containsKey(exemption));
+        } else if (excess.publishers.contains(event.publisher())) {
+            from.throttle().refuse(reason);
+        }
     }
 
-    /** A listener that was refused could never shorten its backlog. */
-    private static boolean isExempt(Class<?> message) {
-        return EventsRuntime.isInCall() || message.isAnnotationPresent(Unthrottled.class);
+    /** A backlog may be as large as the room that it leaves. So other work, such as its listener's, still finds some. */
+    public long allowance() {
+        MemoryView memory = runtime.memory();
+        return Math.max(memory.roomBytes(), memory.limitBytes() / ALLOWANCE_PART);
+    }
+
+    Optional<String> whyRefusing(Backlog backlog) {
+        return Optional.ofNullable(excesses.get(backlog.name()))
+                .map(Excess::what)
+                .or(() -> Optional.of(tooMany()).filter(_ -> backlog.waiting() > limit))
+                .map(what -> describe(backlog.name(), what));
+    }
+
+    private static String describe(String listener, String what) {
+        return "The listener \"" + listener + "\" " + what + ", so calls that publish for it are refused" + WAY_OUT;
+    }
+
+    private String tooMany() {
+        return "has more than " + limit + " waiting events (kay.events.limit)";
     }
 
     /** Otherwise the first call after a quiet time would be refused for a backlog that is long gone. */
     private void lookUntilThereIsRoom() {
         try {
             look();
-            while (reason != null && runtime.isRunning()) {
-                Thread.sleep(Duration.ofNanos(PERIOD_NANOS));
+            while (!excesses.isEmpty() && runtime.isRunning()) {
+                Thread.sleep(WHILE_REFUSING);
                 look();
             }
         } catch (InterruptedException _) {
@@ -68,22 +137,67 @@ public final class BacklogLimit implements Throttle {
 
     private void look() {
         try {
-            String full = lanes.backlogs()
-                    .stream()
-                    .filter(backlog -> backlog.waiting() > limit)
-                    .map(backlog -> "The listener \"" + backlog.name() + "\" has more than " + limit + " waiting events"
-                            + " (kay.events.limit). Mend the listener, skip its events, or raise the limit")
-                    .findFirst()
-                    .orElse(null);
-            String before = reason;
-            reason = full;
-            if (full != null && before == null) {
-                logger.warn("Changes are refused. " + full);
-            } else if (full == null && before != null) {
-                logger.info("Changes are taken again: no listener has more than " + limit + " waiting events");
-            }
+            credit.set(runtime.memory().limitBytes() / ALLOWANCE_PART / Lanes.COUNT);
+            ActorSystem system = runtime.system();
+            Map<String, List<Lane.Weight>> lanes = system.collect(system.all(Lane.class), new Lane.Weigh(),
+                    Collectors.groupingBy((Lane.Weight lane) -> lane.name().listener())).join();
+            Map<String, Excess> found = new TreeMap<>();
+            lanes.forEach((listener, own) -> excess(own).ifPresent(excess -> found.put(listener, excess)));
+            lanes.keySet().retainAll(found.keySet());
+            exempt(lanes);
+            Map<String, Excess> before = excesses;
+            excesses = Map.copyOf(found);
+            log(before, found);
         } catch (RuntimeException e) { // a domain is away, and the last finding stands
             logger.debug("The backlogs of listeners are not known", e);
         }
+    }
+
+    private Optional<Excess> excess(List<Lane.Weight> lanes) {
+        return whatIsTooMuch(lanes.stream().filter(lane -> !lane.name().isSide()).toList())
+                .map(what -> new Excess(what, Set.of()))
+                .or(() -> whatIsTooMuch(lanes).map(what -> new Excess(what, lanes.stream()
+                        .filter(lane -> lane.name().isSide() && lane.waiting() > 0)
+                        .map(Lane.Weight::publisher)
+                        .collect(Collectors.toSet()))));
+    }
+
+    private Optional<String> whatIsTooMuch(List<Lane.Weight> lanes) {
+        if (lanes.stream().mapToLong(Lane.Weight::waiting).sum() > limit) {
+            return Optional.of(tooMany());
+        }
+        return lanes.stream().mapToDouble(lane -> (double) lane.chars() / lane.allowance()).sum() > 1
+                ? Optional.of("has more waiting events than fit the memory (kay.memory-limit)")
+                : Optional.empty();
+    }
+
+    /** Only full listeners that wait for each other, or for themselves, need an exemption. Any other just waits. */
+    private void exempt(Map<String, List<Lane.Weight>> full) {
+        Set<String> refused = new HashSet<>();
+        Set<Exemption> wanted = new HashSet<>();
+        full.forEach((listener, lanes) -> lanes.forEach(lane -> {
+            Matcher refusal = REFUSAL.matcher(lane.failure());
+            if (refusal.find()) {
+                refused.add(listener);
+                wanted.add(new Exemption(refusal.group(1), refusal.group(2)));
+            }
+        }));
+        long now = System.nanoTime();
+        wanted.stream().filter(one -> refused.contains(one.listener)).forEach(one -> exemptSince.put(one, now));
+        exemptSince.entrySet()
+                .removeIf(
+                        one -> !full.containsKey(one.getKey().listener) || now - one.getValue() > EXEMPTION.toNanos());
+    }
+
+    private static void log(Map<String, Excess> before, Map<String, Excess> found) {
+        found.forEach((listener, excess) -> {
+            if (!before.containsKey(listener)) {
+                logger.warn(describe(listener, excess.what));
+            }
+        });
+        before.keySet()
+                .stream()
+                .filter(listener -> !found.containsKey(listener))
+                .forEach(listener -> logger.info("The listener \"" + listener + "\" takes events again"));
     }
 }

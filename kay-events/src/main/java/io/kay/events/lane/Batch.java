@@ -16,9 +16,15 @@ import io.kay.events.stored.StoredEvent;
  * @param recorded whether the listener's database must have {@code after} or a later position, as it has stored the last one
  * @param accepted a stored position that does not fit, and that an operator has allowed to be replaced
  * @param failedBefore whether the last attempt has ended without getting past the first event
+ * @param lastAttempt whether the first event is to be set aside if it fails
  */
 public record Batch(String listener, int lane, Position after, List<StoredEvent> events, int skipped, boolean recorded,
-        Optional<Position> accepted, boolean failedBefore) {
+        Optional<Position> accepted, boolean failedBefore, boolean lastAttempt) {
+
+    /** The position which says that the first event is set aside. */
+    public Position setAside() {
+        return after.without(events.getFirst());
+    }
 
     /** The position after so many of the events. */
     public Position position(int done) {

@@ -9,4 +9,9 @@ public interface Delivery {
      * come again, perhaps while the former owner of the lane is still at work. The listener need not exist in this version.
      */
     Verdict deliver(Batch batch);
+
+    /** How many characters of one listener's events may wait in this process. It does not block. */
+    default long allowance() {
+        return Long.MAX_VALUE;
+    }
 }

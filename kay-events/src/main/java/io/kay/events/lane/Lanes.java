@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -17,7 +18,7 @@ import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Operated;
 import io.kay.events.stored.StoredEvent;
-import io.kay.publish.Publisher;
+import io.kay.extension.Publisher;
 
 /** The lanes of all listeners, from outside: the way in for events, and the operator's view. */
 public final class Lanes implements Operated {
@@ -27,8 +28,10 @@ public final class Lanes implements Operated {
 
     private final EventsRuntime runtime;
     private final List<String> listeners;
+    private final BacklogLimit limit;
 
-    public Lanes(EventsRuntime runtime, List<String> listeners) {
+    public Lanes(EventsRuntime runtime, List<String> listeners, BacklogLimit limit) {
+        this.limit = limit;
         this.runtime = runtime;
         this.listeners = List.copyOf(listeners);
     }
@@ -58,6 +61,11 @@ public final class Lanes implements Operated {
         return byListener.entrySet().stream().map(entry -> backlog(entry.getKey(), entry.getValue())).toList();
     }
 
+    @Override
+    public Optional<String> whyRefusing(Backlog backlog) {
+        return limit.whyRefusing(backlog);
+    }
+
     private List<Lane.Status> busy() {
         ActorSystem system = runtime.system();
         return system.collect(system.all(Lane.class), new Lane.Look(), Collectors.toList())
@@ -73,7 +81,8 @@ public final class Lanes implements Operated {
                 .sorted(Comparator.comparing(Failure::since))
                 .toList();
         return new Backlog(listener, lanes.stream().mapToLong(Lane.Status::waiting).sum(),
-                lanes.stream().map(Lane.Status::oldest).min(Instant::compareTo), failures.size(), failures);
+                lanes.stream().map(Lane.Status::oldest).min(Instant::compareTo), failures.size(),
+                failures.stream().limit(LISTED).toList());
     }
 
     @Override
@@ -94,7 +103,8 @@ public final class Lanes implements Operated {
     public boolean repair(String name, String id, Repair repair) {
         boolean applied = false;
         for (Lane.Status lane : busy()) {
-            if (lane.name().listener().equals(name)) {
+            if (lane.name().listener().equals(name)
+                    && (repair == Repair.SKIP_ALL || lane.failure().filter(one -> one.id().equals(id)).isPresent())) {
                 applied |= runtime.system()
                         .ask(new KeyAddress<>(Lane.class, lane.name()), new Lane.Mend(id, repair))
                         .join();

@@ -9,18 +9,23 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.api.UsesReserve;
+import io.kay.events.stored.StoredEvent;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.hidden.Hidden;
 
 /** One batch of a lane's backlog. It is written once and read once, so no commit grows with the backlog. */
 @ActorType(name = "KayEventPage", partitions = 1)
+@UsesReserve
 @OnFailure(value = FailurePolicy.UNDO, keepOrder = true)
 public abstract class Page implements Actor<Page> {
 
     record Fill(@Hidden String lines) implements Spawning<Page> {}
 
     record HandBack(Id<Lane> lane) implements Message<Page> {}
+
+    record Seek(Id<Lane> lane, Search search) implements Message<Page> {}
 
     /** Stored events, with line feeds between them. */
     @Hidden
@@ -37,5 +42,10 @@ public abstract class Page implements Actor<Page> {
     Fate handBack(HandBack back, World world) {
         world.send(back.lane(), new Lane.Fetched(lines()));
         return Fate.DIE;
+    }
+
+    @Receive
+    void seek(Seek seek, World world) {
+        world.send(seek.lane(), seek.search().through(StoredEvent.lines(lines())));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param recorded whether the listener's database has the position after them
  * @param failure why the next event was not delivered; empty if it was not tried
  * @param place where that was thrown; empty if nothing was
- * @param found the stored position, if it does not fit the batch
+ * @param found the stored position, if it does not fit the batch. Without a failure, it is {@link Batch#setAside}
  */
 public record Verdict(int done, boolean recorded, String failure, String place, Optional<Position> found) {
 
@@ -31,5 +31,10 @@ public record Verdict(int done, boolean recorded, String failure, String place, 
 
     public static Verdict diverged(Position found, String failure) {
         return new Verdict(0, true, failure, "", Optional.of(found));
+    }
+
+    /** The listener has not taken the first event, and never will from this lane. */
+    public static Verdict setAside(Batch batch, boolean recorded) {
+        return new Verdict(0, recorded, "", "", Optional.of(batch.setAside()));
     }
 }

@@ -1,6 +1,5 @@
 package io.kay.events.lane;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,7 +10,8 @@ import java.util.stream.Stream;
 import io.kay.events.runtime.SetupException;
 import io.kay.events.runtime.Unreadable;
 import io.kay.events.stored.EventJson;
-import io.kay.publish.DryRunCheck;
+import io.kay.events.stored.StoredEvent;
+import io.kay.extension.DryRunCheck;
 
 /** Refuses a dry run if events wait for a listener that this version lacks, or if it cannot read them. */
 public record WaitingEvents(List<String> listeners, EventJson json) implements DryRunCheck {
@@ -26,7 +26,7 @@ public record WaitingEvents(List<String> listeners, EventJson json) implements D
             if (waiting > 0 && !listeners.contains(listener)) {
                 orphans.merge(listener, waiting, Long::sum);
             }
-            lines(field(lane, "head", String.class)).forEach(unreadable::check);
+            StoredEvent.lines(field(lane, "head", String.class)).forEach(unreadable::check);
             List<?> tail = field(lane, "tail", List.class);
             tail.forEach(line -> unreadable.check(line.toString()));
         });
@@ -36,12 +36,8 @@ public record WaitingEvents(List<String> listeners, EventJson json) implements D
                             + " kayevents of the running version.");
         }
         instances.apply(Page.class)
-                .forEach(page -> lines(field(page, "lines", String.class)).forEach(unreadable::check));
+                .forEach(page -> StoredEvent.lines(field(page, "lines", String.class)).forEach(unreadable::check));
         unreadable.refuseIfAny("events");
-    }
-
-    private static Stream<String> lines(String joined) {
-        return joined.isEmpty() ? Stream.empty() : Arrays.stream(joined.split("\n", -1));
     }
 
     private static <T> T field(Map<String, Object> state, String name, Class<T> type) {

@@ -1,12 +1,17 @@
 package io.kay.events.listener;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.InboxFullException;
 import io.kay.events.lane.Batch;
+import io.kay.events.lane.Lanes;
 import io.kay.events.lane.Verdict;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.events.runtime.JobLog;
 import io.kay.events.runtime.Reasons;
 import io.kay.guard.Fingerprint;
 
@@ -22,20 +27,20 @@ final class Attempt {
     private final Batch batch;
     private final Receiver receiver;
     private final EventsRuntime runtime;
-    private final FailureLog log;
-    /** A simulation must not depend on the real clock. */
-    private final boolean timed;
-    private final long begun = System.nanoTime();
+    private final JobLog log;
+    private final LongSupplier clock;
+    private final long begun;
     private int done;
     /** What a step of several events has thrown. */
     private @Nullable Throwable together;
 
-    Attempt(Batch batch, Receiver receiver, EventsRuntime runtime, FailureLog log) {
+    Attempt(Batch batch, Receiver receiver, EventsRuntime runtime, JobLog log) {
         this.batch = batch;
         this.receiver = receiver;
         this.runtime = runtime;
         this.log = log;
-        this.timed = !runtime.isSimulated();
+        this.clock = runtime.host().clock();
+        this.begun = clock.getAsLong();
     }
 
     Verdict run() {
@@ -61,7 +66,9 @@ final class Attempt {
             }
         }
         if (together != null) {
-            log.recovered(batch, together);
+            log.warn("the batches of " + topic(batch.listener(), batch.lane()), "The listener \"" + batch.listener()
+                    + "\" has failed with a batch of its lane " + batch.lane() + ", and gets those events one by one",
+                    together);
         }
         return delivered();
     }
@@ -75,7 +82,7 @@ final class Attempt {
     }
 
     private boolean enough() {
-        return !runtime.isRunning() || (timed && System.nanoTime() - begun > WORK_NANOS);
+        return !runtime.isRunning() || clock.getAsLong() - begun > WORK_NANOS;
     }
 
     private Verdict delivered() {
@@ -83,17 +90,44 @@ final class Attempt {
     }
 
     private Verdict failed(Throwable thrown) {
-        String reason = Reasons.of(thrown);
-        log.stopped(batch, done, reason, thrown);
+        // The limit of events must find its own refusal in the lane's failure, however the listener has wrapped it.
+        Optional<Throwable> full = Reasons.causes(thrown).filter(InboxFullException.class::isInstance).findFirst();
+        String reason = Reasons.of(full.orElse(thrown));
+        if (done == 0 && batch.lastAttempt() && batch.skipped() == 0 && full.isEmpty() && receiver.setAside(batch)) {
+            log.warn(topic(batch.listener(), Lanes.COUNT),
+                    "The listener \"" + batch.listener() + "\" keeps failing at the event " + batch.events().getFirst()
+                            + ". It is set aside with the later events of its instance, and tried again until it is"
+                            + " delivered or skipped. Other instances go on: " + reason,
+                    thrown);
+            return Verdict.setAside(batch, receiver.records());
+        }
+        logStop(log, batch, done, reason, thrown);
         return Verdict.thrown(done, receiver.records(), reason, Fingerprint.place(thrown));
     }
 
     private Verdict diverged(Diverged diverged) {
+        if (diverged.found().equals(batch.setAside())) { // by an attempt whose verdict was lost
+            return Verdict.setAside(batch, true);
+        }
         String reason = String.valueOf(diverged.getMessage());
         // A former owner of the lane also finds a position that does not fit, but is not asked a second time.
         if (batch.failedBefore()) {
-            log.stopped(batch, 0, reason, null);
+            logStop(log, batch, 0, reason, null);
         }
         return Verdict.diverged(diverged.found(), reason);
+    }
+
+    /** Logs that a lane stays at the event with an index. */
+    static void logStop(JobLog log, Batch batch, int index, String reason, @Nullable Throwable thrown) {
+        log.warn(topic(batch.listener(), batch.lane()),
+                "The listener \"" + batch.listener() + "\" has failed at the event " + batch.events().get(index)
+                        + ". Its lane " + batch.lane() + " tries again until the event is delivered or skipped: "
+                        + reason,
+                thrown);
+    }
+
+    /** All side lanes share a topic in the log, as there may be thousands. */
+    private static String topic(String listener, int lane) {
+        return (lane < Lanes.COUNT ? "lane " + lane : "the side lanes") + " of " + listener;
     }
 }

@@ -1,12 +1,9 @@
 package io.kay.events.listener;
 
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
@@ -14,6 +11,7 @@ import org.springframework.scheduling.annotation.Async;
 
 import io.kay.events.EventId;
 import io.kay.events.KayListener;
+import io.kay.events.lane.BacklogLimit;
 import io.kay.events.lane.Lanes;
 import io.kay.events.route.Destination;
 import io.kay.events.runtime.BeanMethod;
@@ -21,9 +19,9 @@ import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.SetupException;
 import io.kay.events.stored.StoredEvent;
+import io.kay.extension.Publisher;
 import io.kay.guard.HiddenComponents;
 import io.kay.guard.UserCode;
-import io.kay.publish.Publisher;
 import io.kay.redact.HiddenValues;
 
 /** One method with {@code @KayListener}. */
@@ -31,12 +29,14 @@ final class Listener implements Destination {
 
     private final BeanMethod<KayListener> method;
     private final EventsRuntime runtime;
+    private final BacklogLimit limit;
     private final String name;
     private final boolean takesList;
     private final Class<?> takes;
 
     /** Refuses the start unless the method can be a listener. */
-    Listener(BeanMethod<KayListener> method, EventsRuntime runtime) {
+    Listener(BeanMethod<KayListener> method, EventsRuntime runtime, BacklogLimit limit) {
+        this.limit = limit;
         this.method = method;
         this.runtime = runtime;
         this.name = method.checkedName(method.annotation().value());
@@ -81,24 +81,6 @@ final class Listener implements Destination {
         }
     }
 
-    /** Refuses the start unless calls reach the bean. Creates the bean if it is lazy, as only then its proxy is known. */
-    void checkProxy() {
-        if (!method.beans().isSingleton(method.bean())) {
-            return;
-        }
-        Object bean = method.beans().getBean(method.bean());
-        Method called = method.method();
-        if (AopUtils.isCglibProxy(bean) && Modifier.isFinal(called.getModifiers())) {
-            throw refusal("is final, so the proxy of its bean cannot pass calls on", "Remove the word final.");
-        }
-        try {
-            AopUtils.selectInvocableMethod(called, bean.getClass());
-        } catch (IllegalStateException _) {
-            throw refusal("cannot be called through the proxy of its bean", "Do not make it private. "
-                    + "With spring.aop.proxy-target-class=false, declare it in an interface of the bean.");
-        }
-    }
-
     /** Whether the method or its class has an annotation, which need not be on the class path. */
     boolean has(String annotation) {
         return Stream.of(method.method(), method.type())
@@ -135,6 +117,7 @@ final class Listener implements Destination {
 
     @Override
     public void send(Object record, StoredEvent event, Publisher from) {
+        limit.admit(name, event, from);
         Lanes.append(name, event, from);
     }
 

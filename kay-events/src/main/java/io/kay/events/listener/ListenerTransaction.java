@@ -1,14 +1,21 @@
 package io.kay.events.listener;
 
+import java.sql.SQLException;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
-import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -17,19 +24,23 @@ import org.springframework.transaction.annotation.AnnotationTransactionAttribute
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.ResourceTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
+
+import io.kay.events.runtime.BeanMethod;
+import io.kay.events.runtime.SetupException;
 
 /**
  * What {@code @Transactional} on a listener stands for. kay begins this transaction itself, and the bean's proxy joins it.
  *
- * @param afterCall leaves the transaction as the next call would find one of its own
+ * @param shared whether several calls may have one transaction. With JPA they may not: a persistence context that is kept
+ *     shows them stale entities, and one that is cleared loses its optimistic locks
  */
 record ListenerTransaction(PlatformTransactionManager manager, TransactionDefinition definition, DataSource dataSource,
-        Runnable afterCall) {
+        boolean shared) {
 
     private static final boolean JPA = isPresent("org.springframework.orm.jpa.JpaTransactionManager")
             && isPresent("jakarta.persistence.EntityManager");
@@ -48,17 +59,59 @@ record ListenerTransaction(PlatformTransactionManager manager, TransactionDefini
         TransactionManager manager = manager(listener, attribute, beans);
         if (manager instanceof ResourceTransactionManager local) {
             if (local.getResourceFactory() instanceof DataSource dataSource) {
-                return new ListenerTransaction(local, definition, dataSource, () -> {});
+                return new ListenerTransaction(local, definition, single(dataSource, listener), true);
             }
             DataSource dataSource = JPA ? Jpa.dataSource(local) : null;
             if (dataSource != null) {
-                return new ListenerTransaction(local, definition, dataSource, () -> Jpa.flushAndClear(local));
+                if (Jpa.hasTenants(local)) {
+                    throw forTenants(listener, "Hibernate's multi-tenancy");
+                }
+                return new ListenerTransaction(local, definition, single(dataSource, listener), false);
             }
         }
         throw listener.refusal(
                 "is @Transactional with a " + ClassUtils.getUserClass(manager).getSimpleName()
                         + ", which has no DataSource where kay could store its position",
                 "Name a transaction manager of JDBC or JPA in @Transactional" + OR_REMOVE);
+    }
+
+    /** kay takes the connection before any code of the application has run, which could have chosen a tenant. */
+    private static DataSource single(DataSource dataSource, Listener listener) {
+        for (DataSource each = dataSource; each != null;
+                each = each instanceof DelegatingDataSource proxy ? proxy.getTargetDataSource() : null) {
+            Class<?> type = AopProxyUtils.ultimateTargetClass(each);
+            boolean ofApplication = Objects.equals(type.getProtectionDomain().getCodeSource(),
+                    listener.method().type().getProtectionDomain().getCodeSource());
+            if (isRouting(each) || (ofApplication && hasAdviceAroundTransaction(listener.method()))) {
+                throw forTenants(listener, "the DataSource " + type.getName());
+            }
+        }
+        return dataSource;
+    }
+
+    private static boolean isRouting(DataSource dataSource) {
+        try {
+            return dataSource instanceof AbstractRoutingDataSource
+                    || dataSource.isWrapperFor(AbstractRoutingDataSource.class);
+        } catch (SQLException | RuntimeException _) { // a wrapper need not tell what it wraps
+            return false;
+        }
+    }
+
+    private static boolean hasAdviceAroundTransaction(BeanMethod<?> method) {
+        return method.beans().getBean(method.bean()) instanceof Advised proxy && Stream.of(proxy.getAdvisors())
+                .takeWhile(advisor -> !(advisor.getAdvice() instanceof TransactionInterceptor))
+                .anyMatch(advisor -> advisor instanceof PointcutAdvisor around
+                        && !around.equals(ExposeInvocationInterceptor.ADVISOR)
+                        && around.getPointcut().getMethodMatcher().matches(method.method(), method.type()));
+    }
+
+    private static SetupException forTenants(Listener listener, String chooser) {
+        return listener.refusal(
+                "is @Transactional, and " + chooser + " may choose a database for each call. kay begins the"
+                        + " transaction before the call, so the listener would write to the wrong one",
+                "Name the transaction manager of a single database in @Transactional. For tenants, remove @Transactional from"
+                        + " the listener, call a transactional method from it, and drop repeated events by their EventId.");
     }
 
     private static TransactionAttribute attribute(Listener listener, ConfigurableListableBeanFactory beans) {
@@ -129,14 +182,10 @@ record ListenerTransaction(PlatformTransactionManager manager, TransactionDefini
             return manager instanceof JpaTransactionManager jpa ? jpa.getDataSource() : null;
         }
 
-        /** Otherwise each event would see the entities of those before it, and each flush would check them all. */
-        static void flushAndClear(ResourceTransactionManager manager) {
-            Object bound = TransactionSynchronizationManager.getResource(manager.getResourceFactory());
-            if (bound instanceof EntityManagerHolder holder) {
-                EntityManager entities = holder.getEntityManager();
-                entities.flush();
-                entities.clear();
-            }
+        static boolean hasTenants(ResourceTransactionManager manager) {
+            return manager.getResourceFactory() instanceof EntityManagerFactory factory
+                    && Stream.of("hibernate.tenant_identifier_resolver", "hibernate.multi_tenant_connection_provider")
+                            .anyMatch(factory.getProperties()::containsKey);
         }
     }
 }

@@ -16,6 +16,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import io.kay.events.lane.Lanes;
 import io.kay.events.lane.Position;
+import io.kay.events.runtime.Postgres;
 
 /** The rows of one listener in {@code kay_position}, one for each lane. Any thread. */
 final class PositionTable {
@@ -50,6 +51,7 @@ final class PositionTable {
     private final Duration idleTimeout;
     /** Whether the table was seen. */
     private volatile boolean ready;
+    private volatile boolean postgres;
     private volatile boolean limitsIdleTime;
 
     PositionTable(ListenerTransaction transaction, String system, String listener, Duration idleTimeout) {
@@ -90,7 +92,8 @@ final class PositionTable {
             apart.executeWithoutResult(_ -> {
                 String product =
                         jdbc.execute((Connection connection) -> connection.getMetaData().getDatabaseProductName());
-                limitsIdleTime = "PostgreSQL".equals(product) && !idleTimeout.isZero();
+                postgres = Postgres.NAME.equals(product);
+                limitsIdleTime = postgres && !idleTimeout.isZero();
                 jdbc.execute("select lane from kay_position where 1 = 0");
             });
             return true;
@@ -167,7 +170,8 @@ final class PositionTable {
     /** Changes a row that the running transaction holds. */
     void advance(int lane, Position position) {
         int rows = jdbc.update("update kay_position set event_number = ?, event_id = ? "
-                + "where system_name = ? and listener = ? and lane = ?", position.number(),
+                + "where system_name = ? and listener = ? and lane = ?" + (postgres ? " and " + Postgres.DURABLY : ""),
+                position.number(),
                 position.event().toString(), system, listener, lane);
         if (rows != 1) {
             throw new IllegalStateException("The lane has " + rows + " rows in kay_position instead of one. The table "

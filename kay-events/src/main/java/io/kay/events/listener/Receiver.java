@@ -23,4 +23,13 @@ interface Receiver {
      * @throws Diverged if the listener's database has a position that does not fit
      */
     int step(Batch batch, int from, int to, BooleanSupplier enough) throws Exception;
+
+    /**
+     * Makes sure that nobody delivers the first event of a batch from its lane any more.
+     *
+     * @return false if it turns out to be delivered, or if that cannot be done at the moment
+     */
+    default boolean setAside(Batch batch) {
+        return true;
+    }
 }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import org.apache.commons.logging.LogFactory;
@@ -19,11 +19,19 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import io.kay.events.KayListener;
+import io.kay.events.intake.WakeAfterCommit;
 import io.kay.events.lane.Batch;
 import io.kay.events.lane.Lane;
+import io.kay.events.lane.Lanes;
 import io.kay.events.lane.Position;
+import io.kay.events.runtime.Reasons;
+import io.kay.events.stored.StoredEvent;
+import io.kay.redact.HiddenValues;
 
 /**
  * A {@code @Transactional} listener. Each step is one transaction, which locks the lane's row, calls the listener with the
@@ -114,6 +122,25 @@ final class TransactionalReceiver implements Receiver {
         }
     }
 
+    @Override
+    public boolean setAside(Batch batch) {
+        try {
+            return new TransactionTemplate(transaction.manager(), transaction.definition()).execute(status -> {
+                try {
+                    if (lock(batch, 0) == 0) {
+                        table.advance(batch.lane(), batch.setAside());
+                        return true;
+                    }
+                } catch (Diverged | Overtaken _) {
+                    status.setRollbackOnly();
+                }
+                return false;
+            });
+        } catch (RuntimeException _) { // the database is at fault, and not the event; the next attempt reads the row
+            return false;
+        }
+    }
+
     private int transact(Batch batch, int from, int to, BooleanSupplier enough) throws Exception {
         TransactionStatus status = transaction.manager().getTransaction(transaction.definition());
         long begun = System.nanoTime();
@@ -132,13 +159,47 @@ final class TransactionalReceiver implements Receiver {
             explainIdleTimeout(thrown, Duration.ofNanos(System.nanoTime() - begun));
             throw thrown;
         }
-        transaction.manager().commit(status); // throws if the listener has marked it for rollback
+        commit(status, batch.events().subList(from, done));
         return done;
+    }
+
+    /** Throws if the listener has marked the transaction for rollback, but not if a callback fails after the commit. */
+    private void commit(TransactionStatus status, List<StoredEvent> events) {
+        AtomicBoolean committed = new AtomicBoolean();
+        if (callbacks() > 0) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int outcome) {
+                    committed.set(outcome == STATUS_COMMITTED);
+                }
+            });
+        }
+        try {
+            transaction.manager().commit(status);
+        } catch (RuntimeException e) {
+            if (!committed.get()) {
+                throw e;
+            }
+            listener.blankHiddenIn(e, events);
+            LogFactory.getLog(KayListener.class)
+                    .error(listener.description() + " has committed the event " + events.getLast()
+                            + ", but a callback has failed after the commit. It is not repeated",
+                            HiddenValues.loggable(e));
+        }
+    }
+
+    /** How many callbacks the running transaction has, other than that of {@code TransactionalSender}. */
+    private static long callbacks() {
+        return !TransactionSynchronizationManager.isSynchronizationActive() ? 0
+                : TransactionSynchronizationManager.getSynchronizations()
+                        .stream()
+                        .filter(one -> !(one instanceof WakeAfterCommit))
+                        .count();
     }
 
     /** Locks the lane's row, and returns how many of the batch's events the database has. */
     private int lock(Batch batch, int from) throws Diverged, Overtaken {
-        Optional<Position> row = table.lock(batch.lane(), takesTurns());
+        Optional<Position> row = table.lock(batch.lane(), batch.lane() < Lanes.COUNT && takesTurns());
         Position found = row.orElse(Position.START);
         long ahead = found.number() - batch.after().number();
         boolean fits = ahead >= from && ahead <= batch.events().size() && found.equals(batch.position((int) ahead));
@@ -161,14 +222,16 @@ final class TransactionalReceiver implements Receiver {
                 || batch.accepted().equals(Optional.of(found));
     }
 
+    /** A call that leaves work for the commit is the last of its transaction, so that this work concerns no other event. */
     private int call(Batch batch, int from, int to, BooleanSupplier enough) throws Exception {
+        long before = callbacks();
         int done = from;
         do {
             int end = listener.takesList() ? to : done + 1;
             listener.call(batch.events().subList(done, end));
-            transaction.afterCall().run();
+
             done = end;
-        } while (done < to && !enough.getAsBoolean());
+        } while (done < to && transaction.shared() && callbacks() == before && !enough.getAsBoolean());
         return done;
     }
 
@@ -201,8 +264,7 @@ final class TransactionalReceiver implements Receiver {
 
     /** Whether the SQLSTATE of an exception or of one of its causes begins so. */
     private static boolean hasState(Throwable thrown, String prefix) {
-        return Stream.iterate(thrown, cause -> cause != null, Throwable::getCause)
-                .limit(20) // causes may form a ring
+        return Reasons.causes(thrown)
                 .anyMatch(cause -> cause instanceof SQLException sql
                         && String.valueOf(sql.getSQLState()).startsWith(prefix));
     }

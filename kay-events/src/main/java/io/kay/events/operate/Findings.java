@@ -14,7 +14,7 @@ import io.kay.events.runtime.Operated.Failure;
 /** What is wrong with the backlogs, in sentences. They have names, ids and classes, and none of the application's data. */
 final class Findings {
 
-    /** The most failures that are named for one listener, which has as many lanes. */
+    /** The most failures that are named for one listener, which may have thousands. */
     private static final int NAMED = 4;
     private static final Pattern EXCEPTION = Pattern.compile("([\\w$]+\\.[\\w$.]+)(?::|$)");
 
@@ -57,6 +57,7 @@ final class Findings {
         String subject = "The " + subject(look, backlog.name());
         Kind kind = look.part().kind();
         int before = problems.size();
+        look.part().whyRefusing(backlog).ifPresent(problems::add);
         Duration lag = known.lag(backlog);
         // The grace period also covers a rolling update, in which other pods serve a name that this one lacks.
         boolean gone = !look.part().names().contains(backlog.name());

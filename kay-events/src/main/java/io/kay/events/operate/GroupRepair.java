@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -18,6 +16,9 @@ import io.kay.NoSuchInstanceException;
 import io.kay.events.runtime.Operated.Failing;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.guard.Fingerprint;
+import io.kay.lifecycle.Pauses;
+import io.kay.spring.boot.actuate.repair.Problem;
+import io.kay.spring.boot.actuate.repair.Seen;
 
 /** One action on what an operator has seen of a group: it chooses, repairs, and watches what follows. One thread. */
 final class GroupRepair {
@@ -27,9 +28,7 @@ final class GroupRepair {
 
     private static final int AT_ONCE = 1000;
     private static final Duration LONGEST = Duration.ofSeconds(30);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LAST_PAUSE = Duration.ofSeconds(1);
-    private static final Pattern SEEN = Pattern.compile("([0-9]{1,9})-([0-9a-z]{1,11})");
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofMillis(50), Duration.ofSeconds(1));
 
     /**
      * What the action has done.
@@ -51,8 +50,7 @@ final class GroupRepair {
     private final SharedLook look;
     private final String group;
     private final Repair repair;
-    private final long seenCount;
-    private final long seenMicros;
+    private final Seen seen;
 
     private final List<Chosen> chosen = new ArrayList<>();
     /** How many attempts were over before the action, by the id of the failure. */
@@ -69,14 +67,11 @@ final class GroupRepair {
 
     /** Throws a {@link Problem} if the action or what was seen is wrong. */
     GroupRepair(SharedLook look, String group, String seen, @Nullable String action) {
-        Matcher parts = SEEN.matcher(seen);
-        if (!parts.matches()) {
-            throw Problem.badRequest(Problem.quote(seen) + " is not the seen of a group; copy it from a GET of groups");
-        }
+        this.seen = Seen.parse(seen)
+                .orElseThrow(() -> Problem
+                        .badRequest(Problem.quote(seen) + " is not the seen of a group; copy it from a GET of groups"));
         this.look = look;
         this.group = group;
-        this.seenCount = Long.parseLong(parts.group(1));
-        this.seenMicros = Long.parseLong(parts.group(2), Character.MAX_RADIX);
         this.repair = switch (action) {
             case "retry" -> Repair.RETRY;
             case "skip" -> Repair.SKIP;
@@ -98,7 +93,7 @@ final class GroupRepair {
     Fingerprint choose() {
         try {
             look.part().failures().filter(this::isOfGroup).forEach(one -> {
-                if (Cause.micros(one.failure().since()) <= seenMicros && ++found <= MOST) {
+                if (seen.covers(one.failure().since()) && ++found <= MOST) {
                     chosen.add(new Chosen(one.failure().id(), one.holder(), one.ended()));
                 }
                 if (one.failure().diverged() && repair == Repair.SKIP) {
@@ -111,16 +106,17 @@ final class GroupRepair {
         } catch (RuntimeException e) {
             throw Problem.unavailable("The failures are unknown, and nothing was changed: " + SharedLook.describe(e));
         }
-        if (found > seenCount) { // an older failure has changed its cause, or the clock of a pod is behind
-            throw Problem.conflict("The group has " + found + " failures where " + seenCount + " were seen, so nothing"
-                    + " was changed. List the groups again");
+        if (found > seen.count()) { // an older failure has changed its cause, or the clock of a pod is behind
+            throw Problem
+                    .conflict("The group has " + found + " failures where " + seen.count() + " were seen, so nothing"
+                            + " was changed. List the groups again");
         }
-        gone = seenCount - found;
+        gone = seen.count() - found;
         return cause;
     }
 
     private boolean isOfGroup(Failing one) {
-        Fingerprint print = Cause.of(look.kind(), one);
+        Fingerprint print = Groups.cause(look, one);
         if (cause == null && print.id().equals(group)) {
             cause = print;
         }
@@ -138,7 +134,7 @@ final class GroupRepair {
         }
         watch();
         return new Result(action(), done.size(), failedAgain, unchanged > 0,
-                seenCount - done.size() - gone - unknown, gone, unknown, remaining,
+                seen.count() - done.size() - gone - unknown, gone, unknown, remaining,
                 unknown == 0 ? null
                         : "The action " + action() + " was applied to " + done.size() + ". For " + unknown + " it may"
                                 + " or may not take effect; list the groups before you repeat it. Cause: "
@@ -172,10 +168,8 @@ final class GroupRepair {
     /** Nothing tells the end of an attempt, so it looks until each has ended or failed again, or the time is over. */
     private void watch() throws InterruptedException {
         long begun = System.nanoTime();
-        Duration pause = FIRST_PAUSE;
-        while (!lookAgain() && System.nanoTime() - begun < look.timeout().toNanos()) {
-            Thread.sleep(pause);
-            pause = pause.compareTo(LAST_PAUSE) < 0 ? pause.multipliedBy(2) : pause;
+        for (int looks = 1; !lookAgain() && System.nanoTime() - begun < look.timeout().toNanos(); looks++) {
+            Thread.sleep(PAUSES.after(looks));
         }
     }
 

@@ -3,7 +3,6 @@ package io.kay.events.operate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -15,10 +14,12 @@ import io.kay.Id;
 import io.kay.events.operate.KayEventsEndpoint.Failed;
 import io.kay.events.operate.KayEventsEndpoint.Unanswered;
 import io.kay.events.runtime.Kind;
+import io.kay.events.runtime.Operated;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Failing;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.guard.Fingerprint;
+import io.kay.spring.boot.actuate.repair.Grouping;
 
 /**
  * The failures of all kinds by cause, the largest group first.
@@ -28,8 +29,6 @@ import io.kay.guard.Fingerprint;
  */
 record Groups(List<Group> groups, long notGrouped, List<Unanswered> unanswered, boolean write)
         implements OperationResponseBody {
-
-    private static final int MOST_OF_A_KIND = 100;
 
     /**
      * The failures with one {@link Fingerprint}.
@@ -75,31 +74,30 @@ record Groups(List<Group> groups, long notGrouped, List<Unanswered> unanswered, 
         if (known.backlogs().stream().allMatch(backlog -> backlog.failing() == 0)) {
             return 0;
         }
-        Map<Fingerprint, Cause> causes = new HashMap<>();
-        long[] leftOut = {0};
-        look.part().failures().forEach(one -> {
-            Fingerprint cause = Cause.of(look.kind(), one);
-            if (causes.size() < MOST_OF_A_KIND || causes.containsKey(cause)) {
-                causes.computeIfAbsent(cause, Cause::new).add(one);
-            } else {
-                leftOut[0]++;
-            }
-        });
-        causes.values().forEach(cause -> groups.add(group(cause, known, describe)));
-        if (look.part().kind() == Kind.INTAKE) { // it gives only the rows that its backlog lists
-            leftOut[0] += known.backlogs().stream().mapToLong(one -> one.failing() - one.failures().size()).sum();
-        }
-        return leftOut[0];
+        Grouping<Failing> grouping = new Grouping<>(Operated.LISTED, one -> one.failure().since());
+        look.part().failures().forEach(one -> grouping.add(cause(look, one), one.failure().since(), () -> one));
+        grouping.tallies().forEach(tally -> groups.add(group(tally, known, describe)));
+        // The intake gives only the rows that its backlog lists.
+        return grouping.notGrouped() + (look.part().kind() != Kind.INTAKE ? 0
+                : known.backlogs().stream().mapToLong(one -> one.failing() - one.failures().size()).sum());
     }
 
-    private static Group group(Cause cause, Sight.Known known, BiFunction<String, Failure, Failed> describe) {
-        Fingerprint print = cause.fingerprint();
-        Failure first = cause.oldest().getFirst().failure();
-        return new Group(print.id(), cause.seen(), print.kind(), print.name(), print.message(), print.exception(),
-                print.place(), cause.count(), first.since(), cause.newest(),
+    static Fingerprint cause(SharedLook look, Failing one) {
+        return new Fingerprint(look.kind(), one.name(), one.failure().type(),
+                Findings.exception(one.failure()).orElse(""),
+                one.failure().diverged() ? "The position in its database has diverged" : one.place());
+    }
+
+    private static Group group(Grouping.Tally<Failing> tally, Sight.Known known,
+            BiFunction<String, Failure, Failed> describe) {
+        Fingerprint print = tally.cause();
+        Failure first = tally.members().getFirst().failure();
+        return new Group(print.id(), tally.seen().toString(), print.kind(), print.name(), print.message(),
+                print.exception(),
+                print.place(), tally.count(), first.since(), tally.newest(),
                 known.of(print.name()).map(Backlog::waiting).orElse(0L),
                 first.diverged() ? List.of("retry") : List.of("retry", "skip"),
-                cause.oldest()
+                tally.members()
                         .stream()
                         .map(one -> new Member(instance(one), describe.apply(one.name(), one.failure())))
                         .toList());

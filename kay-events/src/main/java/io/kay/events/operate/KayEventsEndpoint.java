@@ -1,6 +1,5 @@
 package io.kay.events.operate;
 
-import java.security.Principal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +21,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
+import io.kay.spring.boot.actuate.repair.Audit;
+import io.kay.spring.boot.actuate.repair.Problem;
 import io.kay.spring.boot.autoconfigure.actuate.endpoint.KayEndpointProperties;
 
 /**
@@ -116,8 +117,7 @@ class KayEventsEndpoint {
     @WriteOperation
     WebEndpointResponse<OperationResponseBody> repair(SecurityContext user,
             @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String action, @Nullable String id) {
-        Principal principal = user.getPrincipal();
-        String name = principal == null || principal.getName() == null ? "" : principal.getName();
+        String name = Audit.user(user);
         return respond(() -> {
             if (path.length > 0 && path[0].equals(GROUPS)) {
                 return repairGroup(path, action, id, name);

@@ -1,5 +1,7 @@
 package io.kay.events.operate;
 
+import java.util.List;
+
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -26,6 +28,7 @@ import org.springframework.core.env.Environment;
 
 import io.kay.events.runtime.OnCommits;
 import io.kay.events.runtime.Operated;
+import io.kay.spring.boot.actuate.repair.ParameterCheck;
 import io.kay.spring.boot.autoconfigure.actuate.endpoint.KayEndpointProperties;
 
 /** The meters, the health {@code kayEvents} and the endpoint {@code kayevents}, each if its library is there. */
@@ -56,7 +59,7 @@ public final class KayEventsOperationAutoConfiguration {
     @ConditionalOnClass(Health.class)
     static class WithHealth {
 
-        /** As Spring's own, but its default order has {@code DEGRADED}. A cluster has the same already. */
+        /** As Spring's own, but its default order has {@code DEGRADED}. The health {@code kay} has the same, unless it is switched off. */
         @Bean
         @ConditionalOnEnabledHealthIndicator("kay-events")
         @ConditionalOnMissingBean
@@ -98,7 +101,7 @@ public final class KayEventsOperationAutoConfiguration {
         @Bean
         @ConditionalOnAvailableEndpoint(KayEventsEndpoint.class)
         static ParameterCheck kayEventsParameterCheck() {
-            return new ParameterCheck();
+            return ParameterCheck.ofChanges(KayEventsEndpoint.ID, List.of("action", "id"));
         }
     }
 }

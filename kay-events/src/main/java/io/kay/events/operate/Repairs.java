@@ -6,17 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.actuate.audit.AuditEvent;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -24,6 +24,8 @@ import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.guard.Fingerprint;
+import io.kay.spring.boot.actuate.repair.Audit;
+import io.kay.spring.boot.actuate.repair.Problem;
 
 /** Carries out what an operator asks for, and leaves a record of it in the log and as an audit event. */
 final class Repairs {
@@ -43,10 +45,10 @@ final class Repairs {
     record Change(String action, String kind, String name, @Nullable String id, @Nullable String type, long count)
             implements OperationResponseBody {}
 
-    private final ApplicationEventPublisher audit;
+    private final Audit audit;
 
     Repairs(ApplicationEventPublisher audit) {
-        this.audit = audit;
+        this.audit = new Audit(audit, AUDIT_TYPE);
     }
 
     /** Refuses an unknown action, and one that lacks its id or has one too many. */
@@ -76,7 +78,10 @@ final class Repairs {
         Optional<Failure> failure = backlog.failures().stream().filter(one -> one.id().equals(id)).findFirst();
         Change change = new Change(word(repair), look.kind(), backlog.name(), id,
                 failure.map(Failure::type).orElse(null), id == null ? backlog.waiting() : 1);
-        if (change.count() > 0 && await(look, repair, change, user)) {
+        if (change.count() > 0 && await(look, change.action(), LONGEST,
+                () -> look.part().repair(change.name(), id == null ? "" : id, repair),
+                cause -> record(change, user, "unknown", cause))) {
+            record(change, user, "applied", null);
             return change;
         }
         String subject = Findings.subject(look, backlog.name());
@@ -100,36 +105,20 @@ final class Repairs {
                 + ". It may be done or dropped by now; a GET of this path lists the failures");
     }
 
-    /** Repairs a group, on a thread of its own as a single repair is. The last batch may take long. */
+    /** Repairs a group. The last batch may begin just before its time is over, and take as long again. */
     GroupRepair.Result apply(SharedLook look, GroupRepair repair, String user) {
-        Fingerprint cause = repair.choose();
-        FutureTask<GroupRepair.Result> task = new FutureTask<>(repair::carryOut);
-        Thread.ofVirtual().name("kay-events-repair").inheritInheritableThreadLocals(false).start(task);
-        try {
-            GroupRepair.Result result = task.get(LONGEST.multipliedBy(2).plus(look.timeout()).toNanos(),
-                    TimeUnit.NANOSECONDS);
-            if (cause != null && result.done() + result.unknown() > 0) {
-                record(repair.action(), cause, result, user);
-            }
-            return result;
-        } catch (ExecutionException | TimeoutException | InterruptedException e) {
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt();
-            }
-            if (cause != null) {
-                record(repair.action(), cause, null, user);
-            }
-            throw Problem
-                    .unavailable(repair.action() + " may or may not take effect; look before you repeat it. Cause: "
-                            + SharedLook.describe(e));
-        } finally {
-            look.forget();
+        Optional<Fingerprint> group = Optional.ofNullable(repair.choose());
+        GroupRepair.Result result = await(look, repair.action(), LONGEST.multipliedBy(2).plus(look.timeout()),
+                repair::carryOut, _ -> group.ifPresent(cause -> record(repair.action(), cause, null, user)));
+        if (result.done() + result.unknown() > 0) {
+            group.ifPresent(cause -> record(repair.action(), cause, result, user));
         }
+        return result;
     }
 
     private void record(String action, Fingerprint cause, GroupRepair.@Nullable Result result, String user) {
         String outcome = result == null ? "unknown" : result.unknown() > 0 ? "incomplete" : "applied";
-        logger.warn(action + " by " + name(user) + " for the " + cause.kind() + " \"" + cause.name() + "\": "
+        logger.warn(action + " by " + Audit.shown(user) + " for the " + cause.kind() + " \"" + cause.name() + "\": "
                 + (result == null ? "some" : result.done()) + " of the group " + cause.id() + " of " + cause.message()
                 + "; outcome " + outcome);
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
@@ -140,48 +129,39 @@ final class Repairs {
         data.put("type", cause.message());
         data.put("count", result == null ? null : result.done());
         data.put("outcome", outcome);
-        publish(user, data);
+        audit.publish(user, data);
     }
 
-    private static String name(String user) {
-        return user.isEmpty() ? "an anonymous user" : Problem.quote(user);
-    }
-
-    /** The repair has a thread of its own, as it may block, and as a retried call is no part of the operator's trace. */
-    private boolean await(SharedLook look, Repair repair, Change change, String user) {
-        FutureTask<Boolean> task = new FutureTask<>(
-                () -> look.part().repair(change.name(), change.id() == null ? "" : change.id(), repair));
+    /**
+     * Runs a repair on a thread of its own, as it may block, and as a retried call is no part of the operator's trace.
+     *
+     * @param inDoubt records a repair whose outcome is unknown, with what it has thrown
+     */
+    private static <T> T await(SharedLook look, String action, Duration limit, Callable<T> repair,
+            Consumer<@Nullable Throwable> inDoubt) {
+        FutureTask<T> task = new FutureTask<>(repair);
         Thread.ofVirtual().name("kay-events-repair").inheritInheritableThreadLocals(false).start(task);
-        boolean applied;
         try {
-            applied = task.get(LONGEST.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException e) {
-            throw inDoubt(change, user, SharedLook.describe(e), e.getCause());
-        } catch (TimeoutException _) {
-            throw inDoubt(change, user, "no answer within " + LONGEST.toSeconds() + " s", null);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw inDoubt(change, user, "the request was interrupted", null);
+            return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException | InterruptedException e) {
+            String why = e instanceof TimeoutException ? "no answer within " + limit.toSeconds() + " s"
+                    : SharedLook.describe(e);
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+                why = "the request was interrupted";
+            }
+            inDoubt.accept(e.getCause());
+            throw Problem.unavailable(action + " may or may not take effect; look before you repeat it. Cause: " + why);
         } finally {
             look.forget();
         }
-        if (applied) {
-            record(change, user, "applied", null);
-        }
-        return applied;
-    }
-
-    private Problem inDoubt(Change change, String user, String why, @Nullable Throwable cause) {
-        record(change, user, "unknown", cause);
-        return Problem
-                .unavailable(change.action() + " may or may not take effect; look before you repeat it. Cause: " + why);
     }
 
     private void record(Change change, String user, String outcome, @Nullable Throwable cause) {
         String what = change.id() == null ? "all " + change.count() + " waiting"
                 : (change.type() == null ? "" : change.type() + " ") + change.id();
         logger.warn(
-                change.action() + " by " + name(user) + " for the "
+                change.action() + " by " + Audit.shown(user) + " for the "
                         + change.kind() + " \"" + change.name() + "\": " + what + "; outcome " + outcome,
                 cause);
         Map<String, @Nullable Object> data = new LinkedHashMap<>();
@@ -192,14 +172,7 @@ final class Repairs {
         data.put("type", change.type());
         data.put("count", change.count());
         data.put("outcome", outcome);
-        publish(user, data);
+        audit.publish(user, data);
     }
 
-    private void publish(String user, Map<String, @Nullable Object> data) {
-        try {
-            audit.publishEvent(new AuditApplicationEvent(new AuditEvent(user, AUDIT_TYPE, data)));
-        } catch (RuntimeException e) { // the change is made, and the answer must say so
-            logger.error("The audit event of this " + data.get("action") + " has failed", e);
-        }
-    }
 }

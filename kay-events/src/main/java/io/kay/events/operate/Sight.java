@@ -22,9 +22,13 @@ sealed interface Sight {
             return backlog.oldest().map(this::age).orElse(Duration.ZERO);
         }
 
-        /** Never negative, although the time may come from the clock of another pod. */
+        /**
+         * Never negative, although the time may come from the clock of another pod. One that is far in the future stems
+         * from a clock that was ahead. Its distance counts as its age, or stuck work would look new until then.
+         */
         Duration age(Instant time) {
-            return time.isBefore(at) ? Duration.between(time, at) : Duration.ZERO;
+            return time.isBefore(at) || time.isAfter(at.plus(Duration.ofMinutes(5))) ? Duration.between(time, at).abs()
+                    : Duration.ZERO;
         }
     }
 

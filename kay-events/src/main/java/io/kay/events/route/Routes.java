@@ -3,11 +3,13 @@ package io.kay.events.route;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.kay.dispatch.ActorTypeDefinition;
@@ -15,8 +17,8 @@ import io.kay.events.Publishes;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.SetupException;
 import io.kay.events.stored.StoredEvent;
-import io.kay.publish.EventSink;
-import io.kay.publish.Publisher;
+import io.kay.extension.EventSink;
+import io.kay.extension.Publisher;
 
 /** Which actor type publishes what, and to whom. It does not change once it is made. */
 public final class Routes implements EventSink {
@@ -81,6 +83,13 @@ public final class Routes implements EventSink {
         }
     }
 
+    /** For each published record, whether anybody takes it. */
+    Map<Class<?>, Boolean> heard() {
+        Map<Class<?>, Boolean> heard = new TreeMap<>(Comparator.comparing(Class::getName));
+        routes.values().forEach(records -> records.forEach((record, takers) -> heard.put(record, !takers.isEmpty())));
+        return heard;
+    }
+
     @Override
     public Set<Class<?>> publishers() {
         return routes.keySet();
@@ -96,7 +105,7 @@ public final class Routes implements EventSink {
         }
         // Written even if nobody takes it, so that adding a listener never makes a handler fail.
         StoredEvent stored = new StoredEvent(from.world().newUuid(), from.world().now().truncatedTo(ChronoUnit.MILLIS),
-                event.getClass().getName(), runtime.observer().trace(), runtime.json().write(event));
+                event.getClass().getName(), runtime.observer().trace(), runtime.json().write(event, from));
         for (Destination taker : takers) {
             taker.send(event, stored, from);
         }

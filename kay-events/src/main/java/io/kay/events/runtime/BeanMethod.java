@@ -3,6 +3,7 @@ package io.kay.events.runtime;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +33,7 @@ public record BeanMethod<A extends Annotation>(ConfigurableListableBeanFactory b
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     /** Finds them without creating a bean, as these may need the system that is being built. The order is stable. */
-    static <A extends Annotation> List<BeanMethod<A>> find(ConfigurableListableBeanFactory beans,
+    public static <A extends Annotation> List<BeanMethod<A>> find(ConfigurableListableBeanFactory beans,
             Class<A> annotation) {
         List<BeanMethod<A>> found = new ArrayList<>();
         for (String bean : beans.getBeanNamesForType(Object.class, true, false)) {
@@ -65,6 +66,26 @@ public record BeanMethod<A extends Annotation>(ConfigurableListableBeanFactory b
                     "@" + annotation.annotationType().getSimpleName() + " on " + this
                             + " would never be called, as the declared type of the bean " + bean + " does not show it.",
                     "Declare " + type.getSimpleName() + " as the return type of its @Bean method.");
+        }
+    }
+
+    /** Refuses the start unless calls reach the bean. Creates the bean if it is lazy, as only then its proxy is known. */
+    void checkProxy() {
+        if (!beans.isSingleton(bean)) {
+            return;
+        }
+        Object target = beans.getBean(bean);
+        String subject = "@" + annotation.annotationType().getSimpleName() + " on " + this;
+        if (AopUtils.isCglibProxy(target) && Modifier.isFinal(method.getModifiers())) {
+            throw new SetupException(subject + " is final, so the proxy of its bean cannot pass calls on.",
+                    "Remove the word final.");
+        }
+        try {
+            AopUtils.selectInvocableMethod(method, target.getClass());
+        } catch (IllegalStateException _) {
+            throw new SetupException(subject + " cannot be called through the proxy of its bean.",
+                    "Do not make it private. "
+                            + "With spring.aop.proxy-target-class=false, declare it in an interface of the bean.");
         }
     }
 

@@ -1,16 +1,21 @@
 package io.kay.events.runtime;
 
 import java.lang.annotation.Annotation;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.Ordered;
+import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
 import io.kay.dispatch.ActorTypeDefinitions;
@@ -18,38 +23,72 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.events.stored.EventJson;
-import io.kay.events.stored.StoredEvent;
+import io.kay.inspect.Inspector;
+import io.kay.inspect.MemoryView;
+import io.kay.lifecycle.LogLimit;
+import io.kay.spring.boot.autoconfigure.KayProperties;
 
 /**
  * The application, as the actors of this module see it. They are made before the system, and the application's beans
  * after it, so everything is looked up late. Any thread.
  */
-public final class EventsRuntime implements SmartInitializingSingleton, ApplicationListener<ContextClosedEvent> {
-
-    private static final ScopedValue<Boolean> IN_CALL = ScopedValue.newInstance();
+public final class EventsRuntime
+        implements SmartInitializingSingleton, ApplicationListener<ApplicationContextEvent>, Ordered {
 
     private final ApplicationContext context;
+    private final Supplier<Inspector> inspector;
     private final EventJson json = new EventJson();
+    private final LogLimit logLimit = new LogLimit();
     private final List<Runnable> lateChecks = new CopyOnWriteArrayList<>();
-    private volatile Observer observer = Observer.NONE;
+    private volatile RunningCalls observer = new RunningCalls(Observer.NONE);
     private volatile boolean running;
+    /** Whether a system was built with this module's actor types. */
+    private volatile boolean added;
+    /** One of those that need these types, as the subject of a sentence. */
+    private volatile @Nullable String someUser;
 
     public EventsRuntime(ApplicationContext context) {
         this.context = context;
+        this.inspector = SingletonSupplier.of(() -> context.getBean(Engine.class).inspector())::obtain;
     }
 
     @Override
     public void afterSingletonsInstantiated() {
         lateChecks.forEach(Runnable::run);
-        observer = new Marking(context.getBeanProvider(Observer.class).getIfAvailable(() -> Observer.NONE));
-        running = true;
+        if (someUser != null && context.getBeanProvider(Engine.class).getIfUnique() != null && !added) {
+            throw new SetupException(someUser + " would never work, as the application's own ActorSystem bean lacks"
+                    + " the actor types of kay-events.",
+                    "Let kay make that bean, and adjust the system by an ActorSystemBuilderCustomizer.");
+        }
+        observer = new RunningCalls(context.getBeanProvider(Observer.class).getIfAvailable(() -> Observer.NONE));
+
+    }
+
+    /** Jobs begin when all beans have started, and end while all of them, and kay, still serve. */
+    @Override
+    public void onApplicationEvent(ApplicationContextEvent event) {
+        if (!event.getApplicationContext().equals(context)) {
+            return;
+        }
+        if (event instanceof ContextRefreshedEvent) {
+            running = true;
+        } else if (event instanceof ContextClosedEvent) {
+            running = false;
+            context.getBeanProvider(KayProperties.class)
+                    .ifAvailable(kay -> observer.end(kay.shutdown().drainTimeout()));
+            logLimit.flush();
+        }
+    }
+
+    /** Before Spring's executors, which take no more work once they have heard of the close. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
     }
 
     @Override
-    public void onApplicationEvent(ContextClosedEvent closed) {
-        if (closed.getApplicationContext().equals(context)) {
-            running = false;
-        }
+    public boolean supportsAsyncExecution() {
+        return false;
     }
 
     /**
@@ -65,16 +104,16 @@ public final class EventsRuntime implements SmartInitializingSingleton, Applicat
             Class<A> annotation) {
         List<BeanMethod<A>> known = BeanMethod.find(beans, annotation);
         lateChecks.add(() -> BeanMethod.find(beans, annotation).forEach(method -> method.requireAmong(known)));
+        lateChecks.add(() -> known.forEach(BeanMethod::checkProxy));
         return known;
     }
 
-    /** Whether a test drives the system step by step. Nothing may then poll, sleep or wait on a thread of its own. */
-    public boolean isSimulated() {
-        return OnCommits.isSimulated(context.getEnvironment());
+    public Host host() {
+        return Host.of(context.getEnvironment());
     }
 
     /**
-     * Refuses the start of an application without commits.
+     * Refuses the start of an application without commits, or whose system was built without this module.
      *
      * @param user what needs them, as the subject of a sentence
      */
@@ -83,6 +122,7 @@ public final class EventsRuntime implements SmartInitializingSingleton, Applicat
             throw new SetupException(user + " needs commits, or a crash would lose some work and repeat other.",
                     "Set kay.commits.enabled=true, and kay.snapshot.directory or a store in PostgreSQL.");
         }
+        someUser = user;
     }
 
     /**
@@ -91,6 +131,7 @@ public final class EventsRuntime implements SmartInitializingSingleton, Applicat
      */
     public void add(ActorSystemBuilder builder, Class<?> type, Object... arguments) {
         if (OnCommits.holdsIn(context.getEnvironment())) {
+            added = true;
             builder.actorType(ActorTypeDefinitions.of(type), new Dependencies() {
                 @Override
                 public <T> T get(int index, Class<T> parameter) {
@@ -106,6 +147,19 @@ public final class EventsRuntime implements SmartInitializingSingleton, Applicat
         return engine != null ? engine : context.getBean(ActorSystem.class);
     }
 
+    /**
+     * The name of this system's rows in the application's tables. A test with a state of its own has another name, or it
+     * would take the positions and the messages of the developer's system.
+     */
+    public String nameOfRows(String usual) {
+        return context.getEnvironment().getProperty("io.kay.spring.boot.test.TestState", usual);
+    }
+
+    /** That of this process. Not while the system is built. */
+    public MemoryView memory() {
+        return inspector.get().memory();
+    }
+
     public EventJson json() {
         return json;
     }
@@ -114,23 +168,7 @@ public final class EventsRuntime implements SmartInitializingSingleton, Applicat
         return observer;
     }
 
-    /** Whether this thread runs a listener, a task or a schedule. */
-    public static boolean isInCall() {
-        return IN_CALL.isBound();
-    }
-
-    private record Marking(Observer observer) implements Observer {
-
-        @Override
-        public String trace() {
-            return observer.trace();
-        }
-
-        @Override
-        public <T extends @Nullable Object> T observe(Kind kind, String name, List<StoredEvent> events,
-                Callable<T> call)
-                throws Exception {
-            return ScopedValue.where(IN_CALL, true).call(() -> observer.observe(kind, name, events, call));
-        }
+    public JobLog log(Class<?> logger, Duration period) {
+        return new JobLog(logger, period, logLimit);
     }
 }

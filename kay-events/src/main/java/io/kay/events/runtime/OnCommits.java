@@ -6,18 +6,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if the application has commits, or runs in {@code @KayTest}, where nothing crashes. Otherwise this module adds
+ * Matches if the application has commits, or runs in {@code @KayTest}, which needs none. Otherwise this module adds
  * no actor type, and refuses to be used.
  */
 public final class OnCommits implements Condition {
 
     static boolean holdsIn(Environment environment) {
-        return environment.getProperty("kay.commits.enabled", Boolean.class, false) || isSimulated(environment);
-    }
-
-    static boolean isSimulated(Environment environment) {
-        // Spring Boot gives each test slice a property with the name of its bootstrapper.
-        return environment.containsProperty("io.kay.spring.boot.test.KayTestContextBootstrapper");
+        return environment.getProperty("kay.commits.enabled", Boolean.class, false) || Host.of(environment).slice();
     }
 
     @Override

@@ -69,6 +69,11 @@ public interface Operated {
     /** One for each of the {@link #names}, and one for each other name under which something still waits. */
     List<Backlog> backlogs();
 
+    /** Why a backlog takes no more work, as a sentence; empty if it does. It does not block. */
+    default Optional<String> whyRefusing(Backlog backlog) {
+        return Optional.empty();
+    }
+
     /** Returns false if there is no such failure, or if the repair does not apply to it. */
     boolean repair(String name, String id, Repair repair);
 

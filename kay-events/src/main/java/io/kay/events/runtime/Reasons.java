@@ -1,5 +1,7 @@
 package io.kay.events.runtime;
 
+import java.util.stream.Stream;
+
 import io.kay.guard.BlankedMessages;
 
 /** Why a call has failed, as a text that can be stored. */
@@ -21,5 +23,10 @@ public final class Reasons {
         String text = thrown.getClass().getName() + (message == null ? "" : ": " + message);
         return (text.length() > MAX_CHARS ? text.substring(0, MAX_CHARS) + "…" : text).replaceAll("[\\p{Cc}\\p{Cs}]+",
                 " ");
+    }
+
+    /** An exception and its causes. They may form a ring, so it ends after some. */
+    public static Stream<Throwable> causes(Throwable thrown) {
+        return Stream.iterate(thrown, cause -> cause != null, Throwable::getCause).limit(32);
     }
 }

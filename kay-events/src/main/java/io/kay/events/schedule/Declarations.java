@@ -12,6 +12,7 @@ import org.springframework.context.SmartLifecycle;
 
 import io.kay.events.KaySchedule;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.events.runtime.Host;
 import io.kay.events.runtime.Reasons;
 
 /**
@@ -42,12 +43,15 @@ final class Declarations implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
-        if (runtime.isSimulated()) {
-            methods.all()
-                    .forEach(method -> runtime.system()
-                            .send(new Schedule.Open(method.name()), new Schedule.Declare(method.times(), true)));
-        } else if (!methods.all().isEmpty()) {
-            thread = Thread.ofVirtual().name("kay-schedules").start(this::declareUntilStopped);
+        Host host = runtime.host();
+        if (!methods.all().isEmpty()) {
+            Thread declaring = Thread.ofVirtual().name("kay-schedules").unstarted(this::declareUntilStopped);
+            thread = declaring;
+            host.threads().accept(declaring);
+        }
+        for (ScheduleMethod method : methods.all()) {
+            Schedule.Declare first = new Schedule.Declare(method.times(), true);
+            host.withoutThreads().execute(() -> runtime.system().send(new Schedule.Open(method.name()), first));
         }
     }
 

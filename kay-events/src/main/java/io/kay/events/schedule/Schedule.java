@@ -22,22 +22,25 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.api.UsesReserve;
 import io.kay.events.attempt.Call;
 import io.kay.events.attempt.Outcome;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
-import io.kay.events.runtime.Unthrottled;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.guard.Invariants;
 
 /**
- * One schedule of the cluster. It stores up to which time it is done, and that only rises, so no time runs twice.
+ * One schedule of the cluster. It stores up to which time it is done, so no time runs twice. That goes back only after
+ * a clock that was ahead: by itself into times that were left out, and otherwise when an operator says so.
  *
  * <p>Its times are stored too, and are not those of the pod that happens to have it. Each pod declares its own again and
  * again, which changes nothing while all agree. So the times change once in a rolling update, however the schedule moves.
  */
 @ActorType(name = "KaySchedule", partitions = 1)
+@UsesReserve
 @OnFailure(FailurePolicy.UNDO)
 public abstract class Schedule implements Actor<Schedule> {
 
@@ -45,6 +48,8 @@ public abstract class Schedule implements Actor<Schedule> {
     private static final Duration ABANDONED = Declarations.PERIOD.multipliedBy(4);
     /** A schedule that has had neither a method nor a declaration for so long was removed. */
     private static final Duration REMOVED = Duration.ofMinutes(10);
+    /** The clocks of two pods may differ by less. */
+    private static final Duration FAR_AHEAD = Duration.ofMinutes(1);
     private static final Duration LATER = Duration.ofSeconds(1);
     private static final Duration LOOK_FOR_METHOD = Duration.ofSeconds(5);
 
@@ -58,19 +63,18 @@ public abstract class Schedule implements Actor<Schedule> {
         BACKING_OFF
     }
 
-    @Unthrottled
+    @UsesReserve
     record Open(@Key String name) implements KeyedSpawning<Schedule> {}
 
     /** @param starting whether it is the first declaration of a process */
-    @Unthrottled
+    @UsesReserve
     record Declare(Times.Text times, boolean starting) implements Question<Schedule, Boolean> {}
 
     record Ended(long call, Outcome outcome) implements Message<Schedule> {}
 
-    @Unthrottled
+    @UsesReserve
     record Mend(String run, Repair repair) implements Question<Schedule, Boolean> {}
 
-    @Unthrottled
     record Look() implements Question<Schedule, Status> {}
 
     /** @param oldest the first time that is due and not done */
@@ -115,6 +119,15 @@ public abstract class Schedule implements Actor<Schedule> {
     abstract Instant through();
 
     abstract void through(Instant value);
+
+    /** The times between this one and {@link #gapEnd} were the last that were left out. */
+    abstract Instant gapStart();
+
+    abstract void gapStart(Instant value);
+
+    abstract Instant gapEnd();
+
+    abstract void gapEnd(Instant value);
 
     abstract Phase phase();
 
@@ -174,6 +187,7 @@ public abstract class Schedule implements Actor<Schedule> {
     @Receive
     boolean declare(Declare declared, World world) {
         Instant now = world.now();
+        followClock(now);
         boolean contested = !contestedSince().equals(Instant.EPOCH);
         if (isOrphaned()) {
             wantedAt(now);
@@ -193,6 +207,39 @@ public abstract class Schedule implements Actor<Schedule> {
             contestedSince(now);
         }
         return false;
+    }
+
+    /** Takes back the times that were noted under a clock that was ahead. */
+    private void followClock(Instant now) {
+        Instant limit = now.plus(FAR_AHEAD);
+        if (contestedSince().isAfter(limit)) {
+            contestedSince(now);
+        }
+        if (orphanedSince().isAfter(limit)) {
+            orphanedSince(now);
+        }
+        ScheduleMethod method = methods.named(name());
+        if (isAhead(now) && phase() != Phase.CALLING && !now.isBefore(gapStart()) && now.isBefore(gapEnd())) {
+            rewind(now);
+        } else if (oldest(now) != null && deadline().isSet()
+                && deadline().due().isAfter(method == null ? limit : limit.plus(method.retries().longestWait()))) {
+            deadline().at(now);
+        }
+    }
+
+    private boolean isAhead(Instant now) {
+        return through().isAfter(now.plus(FAR_AHEAD));
+    }
+
+    private void rewind(Instant now) {
+        methods.log()
+                .warn(name(), "The schedule \"" + name() + "\" has run up to " + through()
+                        + " under a clock that was ahead. It goes on from " + now, null);
+        call().get().ifPresent(Call::cancel);
+        call().clear();
+        gapEnd(now);
+        through(now);
+        awaitNext();
     }
 
     private void adopt(Times.Text times, Instant now) {
@@ -269,6 +316,11 @@ public abstract class Schedule implements Actor<Schedule> {
             return;
         }
         due(method.runsEach() ? next : times.latest(next, world.now()));
+        assert due().isAfter(through()) : Invariants.broken("no time of a schedule runs twice");
+        if (due().isAfter(next.plus(FAR_AHEAD))) {
+            gapStart(through());
+            gapEnd(due());
+        }
         through(due());
         attempt(method, world);
     }
@@ -278,6 +330,7 @@ public abstract class Schedule implements Actor<Schedule> {
     }
 
     private void attempt(ScheduleMethod method, World world) {
+        assert phase() != Phase.CALLING : Invariants.broken("a schedule has one attempt at a time");
         phase(Phase.CALLING);
         attempts(attempts() + 1);
         calls(calls() + 1);
@@ -323,7 +376,7 @@ public abstract class Schedule implements Actor<Schedule> {
             failingSince(world.now());
         }
         failure(reason);
-        backOff(method == null ? LATER : method.retries().pauseAfter(attempts()));
+        backOff(method == null ? LATER : method.retries().pauses().after(attempts()));
         methods.log()
                 .warn(name(), title() + " has failed in attempt " + attempts() + ", and is repeated: " + reason,
                         thrown);
@@ -354,6 +407,10 @@ public abstract class Schedule implements Actor<Schedule> {
 
     @Receive
     boolean mend(Mend mend, World world) {
+        if (isAhead(world.now()) && mend.repair() == Repair.RETRY && idOf(through()).toString().equals(mend.run())) {
+            rewind(world.now());
+            return true;
+        }
         Instant oldest = oldest(world.now());
         if (oldest == null || mend.repair() == Repair.ACCEPT
                 || (mend.repair() != Repair.SKIP_ALL && !idOf(oldest).toString().equals(mend.run()))) {
@@ -374,6 +431,14 @@ public abstract class Schedule implements Actor<Schedule> {
     @Receive
     Status look(Look look, World world) {
         Instant now = world.now();
+        if (isAhead(now)) {
+            return new Status(name(), times(), now, Optional.of(now),
+                    Optional.of(new Failure(idOf(through()).toString(),
+                            Instant.class.getName(), 0, through(),
+                            "It has run up to " + through() + ", so a clock was ahead or is"
+                                    + " behind. Check the clock. Then retry, which runs the times from now on again",
+                            true, false)));
+        }
         boolean wanted = now.isBefore(wantedAt().plus(ABANDONED));
         Instant oldest = isOrphaned() && !wanted ? null : oldest(now);
         if (oldest == null || (failure().isEmpty() && !isOrphaned())) {

@@ -115,7 +115,7 @@ final class ScheduleMethod {
         }
         Object[] arguments = parameters.stream().map(type -> type == Instant.class ? due : new EventId(id)).toArray();
         List<StoredEvent> run = List.of(new StoredEvent(id, due, Instant.class.getName(), "", "\"" + due + "\""));
-        return call.make(retries,
+        return call.make(retries, runtime::isRunning,
                 () -> runtime.observer().observe(Kind.SCHEDULE, name, run, () -> bean.invoke(arguments)));
     }
 }

@@ -1,5 +1,6 @@
 package io.kay.events.schedule;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,18 +10,19 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 
 import io.kay.events.KaySchedule;
-import io.kay.events.attempt.FailureLog;
 import io.kay.events.runtime.BeanMethod;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.events.runtime.JobLog;
 import io.kay.events.runtime.SetupException;
 
 /** The application's schedules, without those that are switched off. Any thread. */
 public final class ScheduleMethods {
 
     private final Map<String, ScheduleMethod> byName = new TreeMap<>();
-    private final FailureLog log = new FailureLog(KaySchedule.class);
+    private final JobLog log;
 
     ScheduleMethods(ConfigurableListableBeanFactory beans, Environment environment, EventsRuntime runtime) {
+        this.log = runtime.log(KaySchedule.class, Duration.ofSeconds(10));
         for (BeanMethod<KaySchedule> bean : runtime.methods(beans, KaySchedule.class)) {
             ScheduleMethod method = new ScheduleMethod(bean, environment, runtime);
             ScheduleMethod other = byName.put(method.name(), method);
@@ -46,7 +48,7 @@ public final class ScheduleMethods {
         return List.copyOf(byName.values());
     }
 
-    FailureLog log() {
+    JobLog log() {
         return log;
     }
 }

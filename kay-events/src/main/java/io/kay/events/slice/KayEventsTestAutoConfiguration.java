@@ -6,7 +6,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 import io.kay.events.runtime.Observer;
-import io.kay.publish.DeliveryFailures;
+import io.kay.extension.DeliveryFailures;
 
 /** Lets a {@code @KayTest} fail if a listener, task or schedule throws. */
 @AutoConfiguration(afterName = "io.kay.spring.boot.test.KayTestAutoConfiguration")

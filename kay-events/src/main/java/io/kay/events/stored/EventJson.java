@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
@@ -17,27 +18,51 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.LimitExceededException;
 import io.kay.annotation.Formerly;
+import io.kay.extension.Publisher;
 import io.kay.guard.HiddenComponents;
+import io.kay.state.KeyFormat;
 
 /**
  * Writes and reads the records that this module stores. It has a mapper of its own, so that no setting for the
  * application's HTTP changes what is stored. Any thread.
+ *
+ * <p>JSON 2 begins with a header: the {@linkplain StoredType types} of the components, and for an event a hash of its
+ * publisher. JSON 1 has none. The header is a member, as the release Dogwood drops an unknown one, and so goes on reading
+ * during a rolling update.
+ *
+ * <pre>
+ * {"#2":"(LT)1x9k2 k3j9x0a7b","order":7,"zip":"01067"}
+ * </pre>
  */
 public final class EventJson {
 
     /** The most characters of one record's JSON. */
     public static final int MAX_CHARS = 65_536;
 
+    /** In the place of the hash of a publisher that was not stored. */
+    public static final long NO_PUBLISHER = -1;
+
+    private static final String HEADER = "{\"#2\":\"";
+    /** Nine digits in base 36. */
+    private static final int PUBLISHER_BITS = 46;
+
     private final JsonMapper mapper;
     private final Map<String, Form> forms = new ConcurrentHashMap<>();
 
-    private record Form(Class<?> type, ObjectWriter writer, ObjectReader reader) {}
+    private record Form(Class<?> type, String header, ObjectWriter writer, ObjectReader reader) {}
 
     public EventJson() {
+        // By default, Jackson would not read all numbers and keys that it writes.
+        StreamReadConstraints limits =
+                StreamReadConstraints.builder().maxNumberLength(MAX_CHARS).maxNameLength(MAX_CHARS).build();
         // What is stored is the components, as in a message: no annotation, getter or toString has a say.
-        mapper = JsonMapper.builder()
+        mapper = JsonMapper
+                .builder(JsonFactory.builder()
+                        .streamReadConstraints(limits)
+                        .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+                        .build())
                 .addModule(Addresses.module())
-                .disable(MapperFeature.USE_ANNOTATIONS)
+                .disable(MapperFeature.USE_ANNOTATIONS, MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
                 .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
                 .disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING)
                 .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
@@ -55,7 +80,8 @@ public final class EventJson {
     public void register(Class<?> type) {
         forms.computeIfAbsent(type.getName(), _ -> {
             Storable.require(type);
-            return new Form(type, mapper.writerFor(type), mapper.readerFor(type));
+            return new Form(type, HEADER + StoredType.describe(type) + " ", mapper.writerFor(type),
+                    mapper.readerFor(type));
         });
     }
 
@@ -65,12 +91,43 @@ public final class EventJson {
      * @throws LimitExceededException if it has more than {@link #MAX_CHARS} characters
      */
     public String write(Object record) {
+        return withHeader(record, "");
+    }
+
+    /** As {@link #write(Object)}, for an event. */
+    public String write(Object record, Publisher from) {
+        return withHeader(record, Long.toString(hash(from), Character.MAX_RADIX));
+    }
+
+    private String withHeader(Object record, String publisher) {
+        String plain = writePlain(record);
+        return formOf(record).header() + publisher + (plain.equals("{}") ? "\"" : "\",") + plain.substring(1);
+    }
+
+    /** What the events of one instance have in common. It is stored, so it never changes. */
+    public static long hash(Publisher from) {
+        return KeyFormat.mixed(from.identity()) >>> (Long.SIZE - PUBLISHER_BITS);
+    }
+
+    /** The {@link #hash} in the JSON of an event, or {@link #NO_PUBLISHER}. */
+    static long publisher(String json) {
+        int end = json.startsWith(HEADER) ? json.indexOf('"', HEADER.length()) : 0;
+        int start = json.lastIndexOf(' ', end) + 1;
+        return start == end ? NO_PUBLISHER : Long.parseLong(json, start, end, Character.MAX_RADIX);
+    }
+
+    private Form formOf(Object record) {
         Form form = forms.get(record.getClass().getName());
         if (form == null) {
             register(record.getClass());
-            return write(record);
+            return formOf(record);
         }
-        String json = form.writer().writeValueAsString(record);
+        return form;
+    }
+
+    /** As {@link #write(Object)}, but as JSON 1, for a key: equal keys must have equal texts in all versions. */
+    public String writePlain(Object record) {
+        String json = formOf(record).writer().writeValueAsString(record);
         if (json.length() > MAX_CHARS) {
             throw new LimitExceededException(record.getClass().getSimpleName() + " takes " + json.length()
                     + " characters as JSON, and at most " + MAX_CHARS + " are allowed; leave the large value out");
@@ -107,17 +164,17 @@ public final class EventJson {
     public Object read(String type, String json) {
         Form form = form(type).orElseThrow(() -> new IllegalArgumentException("This version has no class " + type
                 + ". If it was renamed, annotate one record with @Formerly(\"" + type.replace('$', '.') + "\")"));
-        try {
-            return form.reader().readValue(json);
-        } catch (JacksonException _) { // its components may have changed
-            return readUpgraded(form, json);
+        int end = json.startsWith(HEADER) ? json.indexOf('"', HEADER.length()) : -1;
+        if (end < 0 && json.startsWith("{\"#")) {
+            throw new IllegalArgumentException("A newer version of kay has stored this " + type + "; run that version");
         }
-    }
-
-    private Object readUpgraded(Form form, String json) {
+        String plain = end < 0 ? json : "{" + json.substring(end + (json.startsWith(",", end + 1) ? 2 : 1));
         try {
-            JsonNode stored = mapper.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json);
-            return form.reader().readValue(JsonUpgrade.upgraded(stored, form.type()));
+            if (json.startsWith(form.header())) {
+                return form.reader().readValue(plain);
+            }
+            StoredType was = end < 0 ? StoredType.UNKNOWN : StoredType.parse(json.substring(HEADER.length(), end));
+            return form.reader().readValue(new JsonUpgrade(mapper).upgraded(plain, was, form.type()));
         } catch (JacksonException e) {
             String problem = "What was stored does not fit " + form.type().getSimpleName()
                     + "; keep a version that can read it until none waits. ";

@@ -17,7 +17,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.ClassUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,27 +39,121 @@ final class JsonUpgrade {
             Instant.class, Instant.EPOCH.toString(), Duration.class, Duration.ZERO.toString(), LocalDate.class,
             LocalDate.EPOCH.toString(), UUID.class, new UUID(0, 0).toString());
 
-    private JsonUpgrade() {}
+    private final JsonMapper mapper;
 
-    /** Throws an {@link IllegalArgumentException} rather than lose a value that may only have been renamed. */
-    static JsonNode upgraded(JsonNode stored, Type type) {
-        Class<?> raw = Storable.raw(type);
-        if (raw == Optional.class) {
-            return upgraded(stored, Storable.element(type));
-        } else if (stored instanceof ArrayNode elements && (raw.isArray() || raw == List.class)) {
-            ArrayNode array = NODES.arrayNode();
-            elements.forEach(element -> array.add(upgraded(element, Storable.element(type))));
-            return array;
-        } else if (stored instanceof ObjectNode entries && raw == Map.class) {
-            ObjectNode map = NODES.objectNode();
-            entries.forEachEntry((key, value) -> map.set(key, upgraded(value, Storable.element(type))));
-            return map;
-        }
-        return stored instanceof ObjectNode object && raw.isRecord() && raw != KeyAddress.class ? record(object, raw)
-                : stored;
+    JsonUpgrade(JsonMapper mapper) {
+        this.mapper = mapper;
     }
 
-    private static ObjectNode record(ObjectNode stored, Class<?> type) {
+    /** Throws an {@link IllegalArgumentException} rather than change a value, or lose one that may only have been renamed. */
+    JsonNode upgraded(String json, StoredType was, Class<?> record) {
+        try (JsonParser parser = mapper.createParser(json)) {
+            parser.nextToken();
+            return upgraded(tree(parser), was, record, record.getSimpleName());
+        }
+    }
+
+    /** Jackson's own tree would either round decimals, or lose the sign of -0.0. */
+    private static JsonNode tree(JsonParser parser) {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> {
+                ObjectNode object = NODES.objectNode();
+                for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+                    parser.nextToken();
+                    object.set(name, tree(parser));
+                }
+                yield object;
+            }
+            case START_ARRAY -> {
+                ArrayNode array = NODES.arrayNode();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    array.add(tree(parser));
+                }
+                yield array;
+            }
+            case VALUE_NUMBER_FLOAT ->
+                parser.getString().equals("-0.0") ? NODES.numberNode(-0.0) : NODES.numberNode(parser.getDecimalValue());
+            case VALUE_NUMBER_INT -> NODES.numberNode(parser.getBigIntegerValue());
+            case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
+            case VALUE_NULL -> NODES.nullNode();
+            default -> NODES.stringNode(parser.getString());
+        };
+    }
+
+    private JsonNode upgraded(JsonNode stored, StoredType was, Type type, String path) {
+        Class<?> raw = Storable.raw(type);
+        require(was.becomes(raw), was, raw, path);
+        if (stored.isNull()) {
+            return stored;
+        } else if (raw == Optional.class || raw == KeyAddress.class) {
+            return upgraded(stored, was.part(0), raw == Optional.class ? Storable.element(type) : Storable.key(type),
+                    path);
+        } else if (stored.isString() && was.isSequence() && !was.is(raw)) {
+            return upgraded(elementsOf(stored, was), was, type, path);
+        } else if (stored instanceof ArrayNode elements && (raw.isArray() || raw == List.class)) {
+            ArrayNode array = NODES.arrayNode();
+            elements.forEach(element -> array.add(upgraded(element, was.part(0), Storable.element(type), path)));
+            return array;
+        } else if (stored instanceof ObjectNode entries && raw == Map.class) {
+            Class<?> keys = Storable.key(type);
+            ObjectNode map = NODES.objectNode();
+            entries.forEachEntry((key, value) -> {
+                require(was.isKnown() ? was.part(0).becomes(keys)
+                        : rewritten(NODES.stringNode(key), keys).asString("").equals(key),
+                        was.part(0), keys, "A key of " + path);
+                map.set(key, upgraded(value, was.part(1), Storable.element(type), path));
+            });
+            return map;
+        } else if (stored instanceof ObjectNode object && raw.isRecord()) {
+            return record(object, was, raw);
+        } else if (was.is(float.class) && stored.isNumber()) { // its digits, read as a double, would be another number
+            return NODES.numberNode((double) Float.parseFloat(stored.asString()));
+        }
+        require(was.isKnown() || keepsItsValue(stored, raw), was, raw, path);
+        return stored;
+    }
+
+    /** Jackson writes an array of bytes in Base64, and one of chars as their text. */
+    private static ArrayNode elementsOf(JsonNode text, StoredType was) {
+        ArrayNode elements = NODES.arrayNode();
+        if (was.is(char[].class)) {
+            text.asString().chars().forEach(each -> elements.add(String.valueOf((char) each)));
+        } else {
+            for (byte each : text.binaryValue()) {
+                elements.add(each);
+            }
+        }
+        return elements;
+    }
+
+    /** Without a stored type, a value must at least be written again as it was. Jackson would read "01067" as 1067. */
+    private boolean keepsItsValue(JsonNode stored, Class<?> type) {
+        JsonNode again = rewritten(stored, type);
+        return again.isMissingNode() // reading the whole record fails then, and tells more
+                || ((stored.isNumber() && again.isNumber()) ? stored.decimalValue().compareTo(again.decimalValue()) == 0
+                        : stored.equals(again));
+    }
+
+    /** A value as a class reads and writes it; missing if the class cannot read it. */
+    private JsonNode rewritten(JsonNode stored, Class<?> type) {
+        try (JsonParser parser = mapper.createParser(mapper.writeValueAsString(mapper.treeToValue(stored, type)))) {
+            parser.nextToken();
+            return tree(parser);
+        } catch (JacksonException | IllegalArgumentException _) {
+            return NODES.missingNode();
+        }
+    }
+
+    private static void require(boolean fits, StoredType was, Class<?> type, String path) {
+        if (!fits) {
+            throw new IllegalArgumentException(path + " was stored as " + was + ", and does not fit "
+                    + type.getSimpleName()
+                    + "; keep a version that can read it until none waits, or add a component with another name");
+        }
+    }
+
+    private ObjectNode record(ObjectNode stored, StoredType was, Class<?> type) {
+        List<String> order = List.copyOf(stored.propertyNames());
         Set<String> unused = new TreeSet<>(stored.propertyNames());
         Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).forEach(unused::remove);
         List<String> added = new ArrayList<>();
@@ -67,7 +165,8 @@ final class JsonUpgrade {
                 record.set(component.getName(), initial(component));
             } else {
                 unused.remove(name);
-                record.set(component.getName(), upgraded(stored.get(name), component.getGenericType()));
+                record.set(component.getName(), upgraded(stored.get(name), was.part(order.indexOf(name)),
+                        component.getGenericType(), type.getSimpleName() + "." + component.getName()));
             }
         }
         if (!unused.isEmpty() && !added.isEmpty()) {
@@ -84,7 +183,7 @@ final class JsonUpgrade {
                 : Arrays.stream(formerly.value()).filter(unused::contains).findFirst().orElse(null);
     }
 
-    private static JsonNode initial(RecordComponent component) {
+    private JsonNode initial(RecordComponent component) {
         Backfill backfill = component.getAnnotation(Backfill.class);
         Type declared = component.getGenericType();
         if (backfill != null) {
@@ -103,7 +202,7 @@ final class JsonUpgrade {
         } else if (type.isEnum()) {
             return NODES.stringNode(((Enum<?>) type.getEnumConstants()[0]).name());
         } else if (type.isRecord()) {
-            return record(NODES.objectNode(), type);
+            return record(NODES.objectNode(), StoredType.UNKNOWN, type);
         } else if (type == Optional.class) {
             return NODES.nullNode();
         } else if (type == Map.class) {

@@ -19,6 +19,8 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.dispatch.KeyDefinition;
 
 /** Which records are read from JSON exactly as they were written: those that could be messages, but for answer handles. */
 final class Storable {
@@ -83,6 +85,21 @@ final class Storable {
             case Class<?> array when array.isArray() -> array.componentType();
             default -> argument(type, raw(type) == Map.class ? 1 : 0);
         };
+    }
+
+    /** The keys of a map, or the key of a {@code KeyAddress}. */
+    static Class<?> key(Type type) {
+        Class<?> first = raw(argument(type, 0));
+        if (raw(type) == Map.class) {
+            return first;
+        }
+        KeyDefinition key = first.isInterface() ? null : ActorTypeDefinitions.of(first).key();
+        if (key == null) {
+            throw new IllegalArgumentException(
+                    first.getSimpleName() + " has no key, so a KeyAddress of it cannot be read;"
+                            + " name an actor type with a @Key, or use an Id");
+        }
+        return key.type();
     }
 
     private static Type argument(Type type, int index) {

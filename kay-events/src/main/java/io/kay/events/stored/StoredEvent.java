@@ -7,6 +7,7 @@ import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -35,6 +36,11 @@ public record StoredEvent(UUID id, Instant at, String type, String trace, String
                 Long.toString(at.toEpochMilli(), Character.MAX_RADIX), type, URLEncoder.encode(trace, UTF_8), json);
     }
 
+    /** Splits lines that have line feeds between them. */
+    public static List<String> lines(String joined) {
+        return joined.isEmpty() ? List.of() : List.of(joined.split("\n", -1));
+    }
+
     /** Reads what {@link #line} has written. */
     public static StoredEvent parse(String line) {
         String[] parts = line.split(" ", 6);
@@ -46,6 +52,11 @@ public record StoredEvent(UUID id, Instant at, String type, String trace, String
         return new StoredEvent(new UUID(id.getLong(), id.getLong()),
                 Instant.ofEpochMilli(Long.parseLong(parts[2], Character.MAX_RADIX)), parts[3],
                 URLDecoder.decode(parts[4], UTF_8), parts[5]);
+    }
+
+    /** A hash of the instance that has published it, or {@link EventJson#NO_PUBLISHER}. */
+    public long publisher() {
+        return EventJson.publisher(json);
     }
 
     /** Without the JSON, which may be private. */

@@ -21,6 +21,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.api.UsesReserve;
 import io.kay.events.EventId;
 import io.kay.events.TaskFailed;
 import io.kay.events.TaskPublisher;
@@ -28,11 +29,11 @@ import io.kay.events.attempt.Call;
 import io.kay.events.attempt.Outcome;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Reasons;
-import io.kay.events.runtime.Unthrottled;
 import io.kay.events.stored.StoredEvent;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.guard.Fingerprint;
+import io.kay.guard.Invariants;
 import io.kay.hidden.Hidden;
 
 /**
@@ -42,9 +43,11 @@ import io.kay.hidden.Hidden;
  * even a task that kills its process comes to an end.
  */
 @ActorType(name = "KayTask", partitions = 1)
+@UsesReserve
 @OnFailure(FailurePolicy.UNDO)
 public abstract class OpenTask implements Actor<OpenTask> {
 
+    private static final Duration ALARM_PERIOD = Duration.ofMinutes(10);
     private static final Duration LATER = Duration.ofSeconds(1);
     private static final Duration STUCK_PAUSE = Duration.ofSeconds(30);
     /** A room that is gone fails the ask by itself. A short timeout would only add work while the domain is busy. */
@@ -74,13 +77,12 @@ public abstract class OpenTask implements Actor<OpenTask> {
 
     record Ended(long call, Outcome outcome) implements Message<OpenTask> {}
 
-    @Unthrottled
+    @UsesReserve
     record Retry() implements Question<OpenTask, Boolean> {}
 
-    @Unthrottled
+    @UsesReserve
     record Skip() implements Question<OpenTask, Boolean> {}
 
-    @Unthrottled
     record SkipAll(String name) implements Message<OpenTask> {}
 
     private final TaskMethods methods;
@@ -163,6 +165,9 @@ public abstract class OpenTask implements Actor<OpenTask> {
 
     abstract Alarm deadline();
 
+    /** Set only while the deadline is more than its period away, as kay does not pull such an alarm back. */
+    abstract Alarm clockCheck();
+
     abstract External<Call> call();
 
     @Spawn
@@ -203,10 +208,11 @@ public abstract class OpenTask implements Actor<OpenTask> {
     }
 
     private void attempt(TaskMethod method, World world) {
+        assert phase() != Phase.CALLING : Invariants.broken("a task has one attempt at a time");
         phase(Phase.CALLING);
         attempts(attempts() + 1);
         calls(calls() + 1);
-        deadline().after(method.retries().timeout());
+        wakeAfter(method.retries().timeout());
         Call call = new Call();
         call().set(call);
         Id<OpenTask> task = id();
@@ -256,6 +262,7 @@ public abstract class OpenTask implements Actor<OpenTask> {
     }
 
     private Fate end(Outcome outcome, World world) {
+        assert attempts() > 0 : Invariants.broken("an attempt is counted before it is made");
         Call call = call().get().orElse(null);
         call().clear();
         Throwable thrown = call == null ? null : call.thrown();
@@ -297,7 +304,7 @@ public abstract class OpenTask implements Actor<OpenTask> {
             return giveUp(reason, thrown, world);
         }
         note(reason, thrown, false, world);
-        pause(method == null ? LATER : method.retries().pauseAfter(attempts()));
+        pause(method == null ? LATER : method.retries().pauses().after(attempts()));
         methods.log()
                 .warn(name(), title() + " has failed in attempt " + attempts() + ", and is repeated: " + reason,
                         thrown);
@@ -325,7 +332,26 @@ public abstract class OpenTask implements Actor<OpenTask> {
 
     private void pause(Duration delay) {
         phase(Phase.PAUSED);
+        wakeAfter(delay);
+    }
+
+    private void wakeAfter(Duration delay) {
         deadline().after(delay);
+        if (delay.compareTo(ALARM_PERIOD) > 0) {
+            clockCheck().after(ALARM_PERIOD);
+        }
+    }
+
+    /** Brings a deadline back that was set under a clock that was ahead. */
+    @OnAlarm(value = "clockCheck", every = "10m")
+    void checkClock(World world) {
+        TaskMethod method = methods.named(name());
+        Instant latest = world.now().plus(method == null ? ALARM_PERIOD : method.retries().longestWait());
+        if (!deadline().isSet()) {
+            clockCheck().cancel();
+        } else if (deadline().due().isAfter(latest)) {
+            deadline().at(latest);
+        }
     }
 
     private Fate giveUp(String reason, @Nullable Throwable thrown, World world) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 
 import io.kay.Id;
@@ -25,7 +26,7 @@ import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Reasons;
 import io.kay.events.runtime.SetupException;
 import io.kay.events.stored.StoredEvent;
-import io.kay.publish.Publisher;
+import io.kay.extension.Publisher;
 
 /** A method with {@link KayTask}. Any thread. */
 final class TaskMethod implements Destination {
@@ -55,15 +56,16 @@ final class TaskMethod implements Destination {
         }
         Class<?> returned = bean.method().getReturnType();
         results = returned == void.class ? List.of() : records(returned).toList();
-        if (!results.stream().allMatch(result -> result.isRecord() && Message.class.isAssignableFrom(result))) {
+        if (!results.stream()
+                .allMatch(result -> (result.isRecord() || result == Message.class)
+                        && Message.class.isAssignableFrom(result))) {
             throw attributes.refusal("returns " + returned.getSimpleName(),
                     "Return a record that is a Message for the publisher, a sealed interface of such records, or void.");
         }
         retries = attributes.retries(attributes.count("attempts", task.attempts(), task.attemptsString()),
                 task.backoff(), task.multiplier(), task.maxBackoff(), task.timeout(), List.of(task.noRetryFor()));
         concurrency = attributes.count("concurrency", task.concurrency(), task.concurrencyString());
-        // A simulation makes one call at a time, and has no thread that could wait for a permit.
-        permits = new Permits(runtime.isSimulated() ? Integer.MAX_VALUE : concurrency);
+        permits = new Permits(runtime.host().concurrency().applyAsInt(concurrency));
     }
 
     private static Stream<Class<?>> records(Class<?> type) {
@@ -117,7 +119,13 @@ final class TaskMethod implements Destination {
                     + " implement TaskPublisher, and add @Receive void failed(TaskFailed failed).");
         }
         for (Class<?> result : results) {
-            if (!handled.contains(result)) {
+            // The call of a plain class's method has no class that a task could name.
+            if (result == Message.class
+                    ? !ResolvableType.forMethodReturnType(bean.method())
+                            .getGeneric()
+                            .toClass()
+                            .isAssignableFrom(publisher)
+                    : !handled.contains(result)) {
                 throw new SetupException(
                         publishes + ", but does not handle " + result.getSimpleName() + ", which " + bean + " returns.",
                         "Return a Message<" + publisher.getSimpleName()
@@ -154,7 +162,7 @@ final class TaskMethod implements Destination {
             return new Outcome(Outcome.Ending.UNREADABLE, Reasons.of(e));
         }
         Object[] arguments = Arrays.copyOf(new Object[] {record, new EventId(event.id())}, parameters.size());
-        return call.make(retries,
+        return call.make(retries, runtime::isRunning,
                 () -> runtime.observer().observe(Kind.TASK, name, List.of(event), () -> bean.invoke(arguments)));
     }
 }

@@ -1,5 +1,6 @@
 package io.kay.events.task;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,11 +12,11 @@ import org.springframework.core.env.Environment;
 
 import io.kay.events.KayTask;
 import io.kay.events.Task;
-import io.kay.events.attempt.FailureLog;
 import io.kay.events.route.Destination;
 import io.kay.events.route.Destinations;
 import io.kay.events.runtime.BeanMethod;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.events.runtime.JobLog;
 import io.kay.events.runtime.SetupException;
 
 /** The application's methods for tasks, and what the tasks of this process share. Any thread. */
@@ -23,10 +24,11 @@ public final class TaskMethods implements Destinations {
 
     private final Map<String, TaskMethod> byName = new TreeMap<>();
     private final Rooms rooms = new Rooms();
-    private final FailureLog log = new FailureLog(KayTask.class);
+    private final JobLog log;
     private final EventsRuntime runtime;
 
     TaskMethods(ConfigurableListableBeanFactory beans, Environment environment, EventsRuntime runtime) {
+        this.log = runtime.log(KayTask.class, Duration.ofSeconds(10));
         this.runtime = runtime;
         for (BeanMethod<KayTask> bean : runtime.methods(beans, KayTask.class)) {
             TaskMethod method = new TaskMethod(bean, environment, runtime);
@@ -55,7 +57,7 @@ public final class TaskMethods implements Destinations {
         List<TaskMethod> takers =
                 byName.values().stream().filter(method -> method.takes().isAssignableFrom(task)).toList();
         // A test of only the actors has no components, and sends the results itself.
-        if (takers.isEmpty() && !runtime.isSimulated()) {
+        if (takers.isEmpty() && !runtime.host().slice()) {
             throw new SetupException("No bean carries out the task " + task.getName() + ".",
                     "Annotate a bean's method that takes " + task.getSimpleName() + " with @KayTask. If it is an event"
                             + " for listeners, do not let it implement Task.");
@@ -82,7 +84,7 @@ public final class TaskMethods implements Destinations {
         return rooms;
     }
 
-    FailureLog log() {
+    JobLog log() {
         return log;
     }
 }

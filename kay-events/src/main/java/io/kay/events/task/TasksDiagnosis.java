@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
-import io.kay.diagnosis.DiagnosisPart;
-import io.kay.diagnosis.Listing;
 import io.kay.events.TaskPublisher;
+import io.kay.extension.DiagnosisPart;
+import io.kay.extension.Listing;
 import io.kay.query.Matches;
 import io.kay.query.Query;
 import io.kay.query.Row;

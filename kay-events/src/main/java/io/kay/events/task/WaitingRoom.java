@@ -18,6 +18,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.api.UsesReserve;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
@@ -29,6 +30,7 @@ import io.kay.failure.OnFailure;
  * <p>It holds up to a thousand ids. After a crash or a move, its {@code orElseSend} makes it wait again on its new pod.
  */
 @ActorType(name = "KayTaskWaitingRoom", partitions = 1)
+@UsesReserve
 @OnFailure(FailurePolicy.UNDO)
 public abstract class WaitingRoom implements Actor<WaitingRoom> {
 
@@ -38,6 +40,7 @@ public abstract class WaitingRoom implements Actor<WaitingRoom> {
 
     record Open(String name) implements Spawning<WaitingRoom> {}
 
+    @UsesReserve
     record Enter(String name, Id<OpenTask> task) implements Question<WaitingRoom, Boolean> {}
 
     record Leave(Id<OpenTask> task) implements Message<WaitingRoom> {}

@@ -17,12 +17,16 @@ public final class ClockAhead implements AutoCloseable {
     public ClockAhead(ActorSystemBuilder builder) {
         system = clock.drive(builder.workers(1)).start();
         pass(Duration.ofSeconds(1));
-        clock.wrongBy(Duration.ofDays(365));
+        jump();
         pass(Duration.ofSeconds(2));
     }
 
     public Engine system() {
         return system;
+    }
+
+    public void jump() {
+        clock.wrongBy(Duration.ofDays(365));
     }
 
     public void correct() {

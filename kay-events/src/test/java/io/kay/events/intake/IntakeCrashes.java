@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import com.example.intake.Ledger;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -43,8 +44,10 @@ public final class IntakeCrashes implements IntConsumer {
     public void accept(int seeds) {
         AtomicReference<ActorTestKit> current = new AtomicReference<>();
         Supplier<Engine> system = () -> (Engine) current.get().system();
-        EventsRuntime runtime = new EventsRuntime(application());
+        var context = application();
+        EventsRuntime runtime = new EventsRuntime(context);
         runtime.afterSingletonsInstantiated();
+        runtime.onApplicationEvent(new ContextRefreshedEvent(context));
         StoredMessages messages = new StoredMessages(runtime.json(), system);
         messages.know(List.of(ActorTypeDefinitions.of(Ledger.class)));
         var database = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");

@@ -49,7 +49,7 @@ abstract class Account implements Actor<Account> {
         }
 
         static Changed parse(String text) {
-            String[] parts = text.split(" ", -1);
+            String[] parts = text.substring(text.lastIndexOf('"') + 1).split(" ", -1);
             return new Changed(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), Long.parseLong(parts[2]),
                     parts[3].length());
         }

@@ -28,8 +28,8 @@ import io.kay.engine.Engine;
 import io.kay.events.lane.Account.Changed;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.events.stored.StoredEvent;
-import io.kay.publish.EventSink;
-import io.kay.publish.Publisher;
+import io.kay.extension.EventSink;
+import io.kay.extension.Publisher;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.Trace;
@@ -55,11 +55,14 @@ public final class LaneRun implements EventSink, Delivery, Account.Outside, Auto
         SKIP,
         SKIP_ALL,
         PAGE,
-        FULL_BATCH
+        FULL_BATCH,
+        SET_ASIDE,
+        RETURN_FROM_SIDE_LANE
     }
 
     private static final List<String> LISTENERS = List.of("mail", "revenue");
-    private static final int ACCOUNTS = 3;
+    private static final int ACCOUNTS = 5;
+    private static final int BAD_ONE_IN = 7;
     private static final int ACTIONS = 24;
     private static final int RARELY = 600;
     private static final int MAX_STEPS = 100_000;
@@ -150,7 +153,8 @@ public final class LaneRun implements EventSink, Delivery, Account.Outside, Auto
     @Override
     public void accept(Object event, Publisher from) {
         var stored =
-                new StoredEvent(from.world().newUuid(), from.world().now(), "Changed", "", ((Changed) event).text());
+                new StoredEvent(from.world().newUuid(), from.world().now(), "Changed", "",
+                        "{\"#2\":\"() " + ((Changed) event).account() + "\"" + ((Changed) event).text());
         LISTENERS.forEach(listener -> Lanes.append(listener, stored, from));
     }
 
@@ -176,6 +180,9 @@ public final class LaneRun implements EventSink, Delivery, Account.Outside, Auto
             return Verdict.LATER;
         }
         Ledger ledger = ledger(batch.listener());
+        if (ledger.position(batch.lane()).equals(batch.setAside())) {
+            return Verdict.setAside(batch, true);
+        }
         Optional<Integer> has = ledger.has(batch);
         if (has.isEmpty()) {
             violations.add("Nothing was restored from a backup, but " + ledger.position(batch.lane())
@@ -218,7 +225,13 @@ public final class LaneRun implements EventSink, Delivery, Account.Outside, Auto
         }
         int failsAt = listenersDown ? from : oneIn(6) ? random.nextInt(from, end + 1) : end;
         for (int i = from; i < end; i++) {
-            if (i >= failsAt && i >= batch.skipped()) {
+            boolean bad = faults && Changed.parse(batch.events().get(i).json()).stamp() % BAD_ONE_IN == 0 && !oneIn(5);
+            if ((i >= failsAt || bad) && i >= batch.skipped()) {
+                if (i == 0 && batch.lastAttempt()) {
+                    seen.add(Seen.SET_ASIDE);
+                    ledger(batch.listener()).setAside(batch);
+                    return Verdict.setAside(batch, true);
+                }
                 seen.add(Seen.FAILURE);
                 failing.put(new Lane.Name(batch.listener(), batch.lane()), batch.events().get(i).id());
                 return Verdict.failed(i, true, "as the seed says");
@@ -353,6 +366,8 @@ public final class LaneRun implements EventSink, Delivery, Account.Outside, Auto
         for (Trace.Event event : simulation.trace().events()) {
             note(event.kind() == Trace.Kind.HANDLED && event.message() instanceof Lane.Interrupted, Seen.VERDICT_LOST);
             note(event.kind() == Trace.Kind.HANDLED && event.message() instanceof Lane.Fetched, Seen.PAGE);
+            note(event.kind() == Trace.Kind.HANDLED && event.message() instanceof Lane.Drained,
+                    Seen.RETURN_FROM_SIDE_LANE);
         }
     }
 

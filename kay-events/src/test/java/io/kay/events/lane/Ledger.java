@@ -46,6 +46,10 @@ final class Ledger {
         positions.put(batch.lane(), batch.position(index + 1));
     }
 
+    void setAside(Batch batch) {
+        positions.put(batch.lane(), batch.setAside());
+    }
+
     void allowSkipping(UUID event) {
         maySkip.add(event);
     }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 import com.example.listeners.Till;
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -106,7 +110,7 @@ class EventJsonTests {
 
     @Test
     void annotationsAndGettersForHttpChangeNothingThatIsStored() {
-        assertThat(json.write(new Annotated("kept", 5))).isEqualTo("{\"secret\":\"kept\",\"cents\":5}");
+        assertThat(json.writePlain(new Annotated("kept", 5))).isEqualTo("{\"secret\":\"kept\",\"cents\":5}");
         assertThat(copy(new Annotated("kept", 5))).isEqualTo(new Annotated("kept", 5));
     }
 
@@ -152,9 +156,11 @@ class EventJsonTests {
 
     @Test
     void aRecordAboveTheLimitIsRefused() {
-        int fits = EventJson.MAX_CHARS - json.write(new Single("")).length();
+        // The header does not count, so all that earlier releases took still fits.
+        UnaryOperator<String> plain = text -> json.write(new Single(text)).replaceFirst("\"#2\":\"[^\"]*\",", "");
+        int fits = EventJson.MAX_CHARS - plain.apply("").length();
 
-        assertThat(json.write(new Single("x".repeat(fits)))).hasSize(EventJson.MAX_CHARS);
+        assertThat(plain.apply("x".repeat(fits))).hasSize(EventJson.MAX_CHARS);
         assertThatThrownBy(() -> json.write(new Single("x".repeat(fits + 1))))
                 .isInstanceOf(LimitExceededException.class)
                 .hasMessageContainingAll("Single", "65537", "65536");
@@ -171,5 +177,64 @@ class EventJsonTests {
         assertThat(event.line()).isEqualTo(line);
         assertThatIllegalStateException().isThrownBy(() -> StoredEvent.parse("2" + line.substring(1)))
                 .withMessageContaining("format 1");
+    }
+
+    record Whole(long value) {}
+
+    record Small(int value) {}
+
+    record Word(String value) {}
+
+    record Moment(Instant value) {}
+
+    record Rough(float value) {}
+
+    record Fine(double value) {}
+
+    record ByWord(Map<String, BigDecimal> value) {}
+
+    record ByNumber(Map<Long, BigDecimal> value) {}
+
+    record Tree(List<Tree> children, int value) {}
+
+    record WideTree(long value, List<WideTree> children) {}
+
+    @Test
+    void aChangedComponentIsConvertedExactlyOrRefused() {
+        assertThat(read(Whole.class, json.write(new Small(7)))).isEqualTo(new Whole(7));
+        assertThat(read(Fine.class, json.write(new Rough(0.1f)))).isEqualTo(new Fine(0.1f));
+        assertThat(read(Fine.class, json.write(new Rough(-0f)))).isEqualTo(new Fine(-0.0));
+        assertThat(read(WideTree.class, json.write(new Tree(List.of(new Tree(List.of(), 2)), 1))))
+                .isEqualTo(new WideTree(1, List.of(new WideTree(2, List.of()))));
+        assertThatThrownBy(() -> read(Small.class, json.write(new Whole(7))))
+                .hasMessageContaining("Small.value was stored as Long");
+
+        Map.of(new Whole(1767225600000L), Moment.class, new Word("01067"), Small.class, new Small(7), Word.class,
+                new Whole(Long.MAX_VALUE - 1), Fine.class, new Fine(0.123456789012), Rough.class, new Word("17"),
+                Moment.class,
+                new ByWord(Map.of("01", BigDecimal.ONE)), ByNumber.class).forEach((stored, type) -> {
+                    assertThatThrownBy(() -> read(type, json.write(stored))).hasMessageContaining("does not fit");
+                    assertThatThrownBy(() -> read(type, json.writePlain(stored))).hasMessageContaining("does not fit");
+                });
+    }
+
+    @Test
+    void whateverIsWrittenIsReadWithAndWithoutItsHeader() {
+        for (Object record : List.of(new ByWord(Map.of("k".repeat(60_000), new BigDecimal("1.0001").pow(365))),
+                new ByWord(Map.of("", new BigDecimal("1E+999999999"))), new Fine(-0.0), new Fine(Double.MIN_VALUE),
+                new Rough(Float.NaN), new Rough(0.1f), new Moment(Instant.MAX), new Moment(Instant.MIN),
+                new Word("\ud83d"))) {
+            assertThat(copy(record)).isEqualTo(record);
+            assertThat(read(record.getClass(), json.writePlain(record))).isEqualTo(record);
+        }
+    }
+
+    @Test
+    void aStoredLineWithJson2IsRead() throws IOException {
+        StoredEvent event =
+                StoredEvent.parse(Files.readString(Path.of("src/test/resources/stored/json-2.txt")).strip());
+
+        assertThat(event.publisher()).isEqualTo(Long.parseLong("k3j9x0a7b", 36));
+        assertThat(read(WideTree.class, event.json())).isEqualTo(new WideTree(1, List.of(new WideTree(2, List.of()))));
     }
 }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 
@@ -23,7 +25,7 @@ class TaskClockTests {
 
     final class FailingOnce {
 
-        @KayTask(name = "charge", backoff = "5m")
+        @KayTask(name = "charge", backoff = "${backoff}", maxBackoff = "1h")
         Payer.Charged charge(Payer.Charge task) {
             if (calls.incrementAndGet() == 1) {
                 throw new IllegalStateException("once");
@@ -32,29 +34,31 @@ class TaskClockTests {
         }
     }
 
-    @Test
-    void aBackoffThatBeganUnderAClockThatWasAheadEndsAfterTheCorrection() {
+    @ParameterizedTest
+    @CsvSource({"5m, 11", "1h, 71"})
+    void aBackoffThatBeganUnderAClockThatWasAheadEndsAfterTheCorrection(String backoff, int minutes) {
         try (GenericApplicationContext context = new GenericApplicationContext();
-                ClockAhead machine = new ClockAhead(builder(context))) {
+                ClockAhead machine = new ClockAhead(builder(context, backoff))) {
             machine.system().send(new Payer.Open(1), new Payer.Pay(false));
             machine.pass(Duration.ofMillis(10));
             assertThat(calls).hasValue(1);
 
             machine.correct();
-            machine.pass(Duration.ofMinutes(11));
+            machine.pass(Duration.ofMinutes(minutes));
             assertThat(calls).hasValue(2);
         }
     }
 
-    private ActorSystemBuilder builder(GenericApplicationContext context) {
+    private ActorSystemBuilder builder(GenericApplicationContext context, String backoff) {
         context.getEnvironment()
                 .getPropertySources()
                 .addFirst(new MapPropertySource("as in @KayTest",
-                        Map.of("io.kay.spring.boot.test.KayTestContextBootstrapper", true)));
+                        Map.of("io.kay.spring.boot.test.KayTestContextBootstrapper", true, "backoff", backoff)));
         context.getBeanFactory().registerSingleton("provider", new FailingOnce());
         context.refresh();
         EventsRuntime runtime = new EventsRuntime(context);
         runtime.afterSingletonsInstantiated();
+        runtime.onApplicationEvent(new ContextRefreshedEvent(context));
         TaskMethods methods = new TaskMethods(context.getBeanFactory(), context.getEnvironment(), runtime);
         ActorSystemBuilder builder = new ActorSystemBuilder();
         runtime.add(builder, Payer.class, (Payer.Stamps) () -> 1);

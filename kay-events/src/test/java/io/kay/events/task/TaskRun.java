@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 
@@ -68,6 +69,7 @@ public final class TaskRun implements AutoCloseable {
         context.getBeanFactory().registerSingleton("provider", new Provider());
         context.refresh();
         runtime.afterSingletonsInstantiated();
+        runtime.onApplicationEvent(new ContextRefreshedEvent(context));
         system = new CrashingSystem(simulation,
                 directory -> builder().snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false)));
         system.inject(this::crashesNow, _ -> false);

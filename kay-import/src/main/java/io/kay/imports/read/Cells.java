@@ -15,6 +15,8 @@ import de.siegmar.fastcsv.reader.RecordType;
 final class Cells extends CsvCallbackHandler<Cells> {
 
     final List<String> texts = new ArrayList<>();
+    /** The same with their padding. */
+    final List<String> padded = new ArrayList<>();
     private final BitSet quoted = new BitSet();
     private final long linesAbove;
     private long line;
@@ -63,20 +65,25 @@ final class Cells extends CsvCallbackHandler<Cells> {
     protected void beginRecord(long startingLineNumber) {
         line = linesAbove + startingLineNumber;
         texts.clear();
+        padded.clear();
         quoted.clear();
         chars = 0;
     }
 
     @Override
     protected void addField(char[] buffer, int offset, int length, boolean inQuotes) {
-        chars += length;
+        add(new String(buffer, offset, length), inQuotes);
+    }
+
+    void add(String text, boolean inQuotes) {
+        chars += text.length();
         if (chars > Limits.ROW_CHARS) {
             throw Limits.rowTooLong(line);
         }
         if (texts.size() == Limits.COLUMNS) {
             throw Limits.tooManyColumns(line);
         }
-        String text = new String(buffer, offset, length);
+        padded.add(text);
         if (inQuotes) {
             quoted.set(texts.size());
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -25,11 +26,16 @@ final class CsvRows<B> implements RowReader<B> {
     /** What a spreadsheet writes without quotes. */
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("(?!\\h)[^,;|\"\\t\\r\\n]++(?<!\\h)");
 
+    private static final List<String> NO_VALUE = List.of("NA", "N/A", "n/a", "null", "None");
+
     private final FileText text;
     private final Births<B> births;
     private final char separator;
     private final Cells cells;
     private final Iterator<Cells> rows;
+    /** Reads in their place; null unless the file is a database's dump. */
+    private final @Nullable DumpRows dump;
+    private final CellOptions options;
     private final List<String> names;
     private final Binding binding;
     private final boolean headerInQuotes;
@@ -48,7 +54,9 @@ final class CsvRows<B> implements RowReader<B> {
         String beginning = text.beginning();
         text.drop(header.offset());
         cells = Cells.below(header.linesAbove());
-        rows = cells.rows(text, separator);
+        options = births.options.cells();
+        dump = Boolean.TRUE.equals(options.backslashEscapes()) ? new DumpRows(text, separator, cells) : null;
+        rows = dump == null ? cells.rows(text, separator) : Collections.emptyIterator();
         advance();
         names = cells.texts.stream().limit(cells.filled()).map(Names::trim).toList();
         headerInQuotes = cells.isQuoted(0);
@@ -59,7 +67,7 @@ final class CsvRows<B> implements RowReader<B> {
         unnamed = IntStream.range(0, names.size()).filter(column -> names.get(column).isEmpty()).toArray();
         Shape last = binding.shapeOf(Math.max(0, names.size() - 1));
         endsWithValue = last != null && !last.mayBeEmpty();
-        width = width(cells.texts.size(), header.below(beginning));
+        width = dump != null ? cells.texts.size() : width(cells.texts.size(), header.below(beginning));
         requireNoRowAbove(header.above(beginning));
     }
 
@@ -121,6 +129,9 @@ final class CsvRows<B> implements RowReader<B> {
     }
 
     private boolean advance() throws IOException {
+        if (dump != null) {
+            return dump.advance();
+        }
         try {
             boolean found = rows.hasNext();
             if (found) {
@@ -151,7 +162,8 @@ final class CsvRows<B> implements RowReader<B> {
         }
         return new UnreadableFileException(cells.line(), "a quote in cell " + (cells.texts.size() + 1)
                 + " of the row is not closed, or text follows the closing quote",
-                "close it, and double each quote inside a cell; if the file is cut off, fetch it again");
+                "close it, and double each quote inside a cell; if the file is cut off, fetch it again;"
+                        + " for a database's dump, set the option backslashEscapes");
     }
 
     @Override
@@ -170,6 +182,9 @@ final class CsvRows<B> implements RowReader<B> {
             throw new UnreadableFileException(cells.line(), "the export ends inside a row, so it may be cut off",
                     "export again, or end the line if it is whole");
         }
+        if (options.backslashEscapes() == null && !exported) {
+            requireNoDump();
+        }
         try {
             requireData();
             requireWidth();
@@ -179,6 +194,7 @@ final class CsvRows<B> implements RowReader<B> {
             for (int column = 0; column < names.size(); column++) {
                 Shape shape = binding.shapeOf(column);
                 if (shape != null) {
+                    applyOptions(column, shape);
                     prepare(column, shape, exported);
                 }
             }
@@ -192,6 +208,51 @@ final class CsvRows<B> implements RowReader<B> {
         }
         births.numbers.usualSign(separator == ',' ? '.' : exported && separator == ';' ? ',' : Numbers.NO_SIGN);
         return births.row(cells.line(), binding, cells.texts);
+    }
+
+    /** It concerns the whole file, as other rows of a dump are misread without a sign. */
+    private void requireNoDump() {
+        for (int column = 0; column < cells.texts.size(); column++) {
+            if (!cells.isQuoted(column) && DumpRows.mayBeOfDump(cells.texts.get(column), separator)) {
+                throw new UnreadableFileException(cells.line(),
+                        "cell " + (column + 1) + " has a backslash, as in a dump of"
+                                + " PostgreSQL or MySQL, where \\N is null",
+                        "set the option backslashEscapes: true for a dump, or"
+                                + " false to keep backslashes as they are");
+            }
+        }
+    }
+
+    private void applyOptions(int column, Shape shape) {
+        String cell = cells.texts.get(column);
+        Shape inner = shape instanceof Shape.Wrapper wrapper ? wrapper.inner : shape;
+        if (cells.isQuoted(column) && !isNeverAWord(inner)) {
+            return;
+        }
+        if (!cell.isEmpty() && options.emptyWords().contains(cell)) {
+            cells.texts.set(column, "");
+        } else if (options.emptyWords().isEmpty() && shape.mayBeEmpty() && mayMeanNothing(cell, inner)) {
+            throw shape.about(cell, new BadValue("may stand for a missing value",
+                    "name it in the option emptyWord"
+                            + (isNeverAWord(inner) ? "" : ", or put it in quotes if it is meant")))
+                    .in(names.get(column));
+        } else if (inner instanceof Shape.Text && (options.keepBlanks() || dump != null)) {
+            cells.texts.set(column, cells.padded.get(column));
+        }
+    }
+
+    /** MySQL's client writes NULL. R writes NA, and puts all texts in quotes, so elsewhere that is Namibia. */
+    private boolean mayMeanNothing(String cell, Shape shape) {
+        if (shape instanceof Shape.Word && !isNeverAWord(shape)) {
+            return false;
+        }
+        return cell.equals("NULL")
+                || (shape instanceof Shape.Text ? headerInQuotes && cell.equals("NA") : NO_VALUE.contains(cell));
+    }
+
+    /** As numbers and times. Quotes change nothing about those. */
+    private static boolean isNeverAWord(Shape shape) {
+        return shape instanceof Shape.Word word && !word.type.isEnum() && word.type != byte[].class;
     }
 
     private void requireData() {
@@ -237,7 +298,7 @@ final class CsvRows<B> implements RowReader<B> {
     private void prepare(int column, Shape shape, boolean exported) {
         String cell = cells.texts.get(column);
         try {
-            if (!exported && !cells.isQuoted(column)) {
+            if (!exported && dump == null && !cells.isQuoted(column)) {
                 requireIntact(column, cell);
             }
             Boolean option = births.options.dropApostrophes();

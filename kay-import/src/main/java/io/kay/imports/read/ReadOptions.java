@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +29,10 @@ import io.kay.imports.DateOrder;
  */
 public record ReadOptions(@Nullable Character separator, @Nullable Charset charset, @Nullable Character decimalSign,
         @Nullable DateOrder dateOrder, @Nullable ZoneId zone, @Nullable Boolean dropApostrophes, Set<String> ignore,
-        Map<String, String> rename) {
+        Map<String, String> rename, CellOptions cells) {
 
-    public static final ReadOptions NONE = new ReadOptions(null, null, null, null, null, null, Set.of(), Map.of());
+    public static final ReadOptions NONE =
+            new ReadOptions(null, null, null, null, null, null, Set.of(), Map.of(), CellOptions.NONE);
 
     /** Sorts the names, so that equal options have equal texts. */
     public ReadOptions {
@@ -47,40 +49,46 @@ public record ReadOptions(@Nullable Character separator, @Nullable Charset chars
     }
 
     public ReadOptions withSeparator(char value) {
-        return new ReadOptions(value, charset, decimalSign, dateOrder, zone, dropApostrophes, ignore, rename);
+        return new ReadOptions(value, charset, decimalSign, dateOrder, zone, dropApostrophes, ignore, rename, cells);
     }
 
     public ReadOptions withCharset(Charset value) {
-        return new ReadOptions(separator, value, decimalSign, dateOrder, zone, dropApostrophes, ignore, rename);
+        return new ReadOptions(separator, value, decimalSign, dateOrder, zone, dropApostrophes, ignore, rename, cells);
     }
 
     public ReadOptions withDecimalSign(char value) {
-        return new ReadOptions(separator, charset, value, dateOrder, zone, dropApostrophes, ignore, rename);
+        return new ReadOptions(separator, charset, value, dateOrder, zone, dropApostrophes, ignore, rename, cells);
     }
 
     public ReadOptions withDateOrder(DateOrder value) {
-        return new ReadOptions(separator, charset, decimalSign, value, zone, dropApostrophes, ignore, rename);
+        return new ReadOptions(separator, charset, decimalSign, value, zone, dropApostrophes, ignore, rename, cells);
     }
 
     public ReadOptions withZone(ZoneId value) {
-        return new ReadOptions(separator, charset, decimalSign, dateOrder, value, dropApostrophes, ignore, rename);
+        return new ReadOptions(separator, charset, decimalSign, dateOrder, value, dropApostrophes, ignore, rename,
+                cells);
     }
 
     public ReadOptions withDropApostrophes(boolean value) {
-        return new ReadOptions(separator, charset, decimalSign, dateOrder, zone, value, ignore, rename);
+        return new ReadOptions(separator, charset, decimalSign, dateOrder, zone, value, ignore, rename, cells);
     }
 
     /** Ignores one more column. */
     public ReadOptions withIgnore(String column) {
         SortedSet<String> more = new TreeSet<>(ignore);
         more.add(column);
-        return new ReadOptions(separator, charset, decimalSign, dateOrder, zone, dropApostrophes, more, rename);
+        return new ReadOptions(separator, charset, decimalSign, dateOrder, zone, dropApostrophes, more, rename, cells);
     }
 
     /** Renames one more column. */
     public ReadOptions withRename(String column, String component) {
         SortedMap<String, String> more = new TreeMap<>(rename);
         more.put(column, component);
-        return new ReadOptions(separator, charset, decimalSign, dateOrder, zone, dropApostrophes, ignore, more);
+        return new ReadOptions(separator, charset, decimalSign, dateOrder, zone, dropApostrophes, ignore, more, cells);
+    }
+
+    public ReadOptions withCells(UnaryOperator<CellOptions> change) {
+        return new ReadOptions(separator, charset, decimalSign, dateOrder, zone, dropApostrophes, ignore, rename,
+                change.apply(cells));
     }
 }

@@ -12,70 +12,63 @@ import io.kay.failure.Refusal;
 /** Gives its stock back when it expires, but lives on for as long as a request may be repeated. */
 @ActorType
 @ExpireWhenIdle("24h")
-public abstract class Cart implements Actor<Cart> {
+public class Cart {
 
-    public record Open(@Key String customer) implements KeyedSpawning<Cart> {}
-    public record Add(@RequestId(keep = "24h") String request, Id<Product> product, int count)
-            implements Question<Cart, Content> {}
-    public record Checkout(@RequestId(keep = "24h") String request) implements Question<Cart, Wallet.Receipt> {}
-    public record Put(Line line, Answer<Content> answer) implements Message<Cart> {}
-    public record Unpaid(List<Line> lines, Wallet.TooLittle reason, Answer<Wallet.Receipt> answer)
-            implements Message<Cart> {}
-    public record Read() implements Question<Cart, Content> {}
+    // These two are answered later, by other instances. For that, a handler takes a record and an answer handle.
+    public record Add(@RequestId String request, Id<Product> product, int count) implements Question<Cart, Content> {}
+    public record Checkout(@RequestId String request) implements Question<Cart, Wallet.Receipt> {}
+
     public record Content(List<Line> lines) {}
-    public record Line(@MaxLength(20) String sku, int count, int cents) {
-        KeyAddress<Product> product() { return new KeyAddress<>(Product.class, sku); }
-    }
+    public record Line(@MaxLength(20) String sku, int count, int cents) {}
 
     @Refusal(status = 409) public record EmptyCart() {
         @Override public String toString() { return "The cart is empty or has expired; add an item first"; }
     }
 
     private final Duration hold;
+    private World world;
+    @Key @MaxLength(40) private String customer;
+    private List<Line> lines;
+    private Alarm expiry;
 
-    protected Cart(@Value("${shop.hold}") Duration hold) { this.hold = hold; }
+    Cart(@Value("${shop.hold}") Duration hold) { this.hold = hold; }
 
-    protected abstract @Key @MaxLength(40) String customer();
-    protected abstract RecordList<Line> lines();
-    protected abstract Alarm expiry();
-
-    @Spawn void open(Open open) {}
-
-    @Receive void add(Add add, Answer<Content> answer, World world) {
+    @Receive void add(Add add, Answer<Content> answer) {
         if (add.count() < 1 || add.count() > 1000) {
             throw new RefusedException("count must be 1 to 1000, and is " + add.count());
         }
-        expiry().after(hold);
-        world.send(add.product(), new Product.Hold(customer(), add.count(), answer));
+        expiry.after(hold);
+        world.send(Product.class, add.product(), product -> product.hold(customer, add.count(), answer));
     }
 
-    @Receive void put(Put put, World world) {
-        lines().add(put.line());
-        expiry().after(hold);
-        world.answer(put.answer(), new Content(lines().toList()));
+    public void put(Line line, Answer<Content> answer) {
+        lines.add(line);
+        expiry.after(hold);
+        world.answer(answer, read());
     }
 
     /** The lines leave with the message, so they can neither expire nor be paid twice meanwhile. */
-    @Receive void checkout(Checkout checkout, Answer<Wallet.Receipt> answer, World world) {
-        if (lines().isEmpty()) {
+    @Receive void checkout(Checkout checkout, Answer<Wallet.Receipt> answer) {
+        if (lines.isEmpty()) {
             throw new RefusedException(new EmptyCart());
         }
-        world.send(new Wallet.Open(customer()), new Wallet.Pay(lines().toList(), answer));
-        lines().clear();
-        expiry().cancel();
+        world.send(Wallet.class, customer, wallet -> wallet.pay(lines, answer));
+        lines.clear();
+        expiry.cancel();
     }
 
-    @Receive void unpaid(Unpaid unpaid, World world) {
-        unpaid.lines().forEach(lines()::add);
-        expiry().after(hold);
-        world.refuse(unpaid.answer(), unpaid.reason());
+    public void unpaid(List<Line> lines, Wallet.TooLittle reason, Answer<Wallet.Receipt> answer) {
+        this.lines.addAll(lines);
+        expiry.after(hold);
+        world.refuse(answer, reason);
     }
 
-    @OnAlarm("expiry") void expire(World world) {
-        lines().forEach(line -> world.send(line.product(), new Product.Release(line.count())));
-        lines().clear();
+    @OnAlarm("expiry") void expire() {
+        lines.forEach(line -> world.send(Product.class, line.sku(), product -> product.release(line.count())));
+        lines.clear();
     }
 
-    @OnAlarm("idle") Fate idle()         { return lines().isEmpty() ? Fate.DIE : Fate.LIVE; }
-    @Receive Content read(Read question) { return new Content(lines().toList()); }
+    @OnAlarm("idle") Fate idle() { return lines.isEmpty() ? Fate.DIE : Fate.LIVE; }
+
+    public Content read() { return new Content(lines); }
 }

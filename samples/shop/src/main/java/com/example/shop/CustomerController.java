@@ -7,18 +7,19 @@ import org.springframework.web.bind.annotation.*;
 import org.springframework.web.server.ResponseStatusException;
 
 import io.kay.*;
+import io.kay.plain.Calls;
 import io.kay.scroll.*;
 import io.kay.unique.Claims;
 
 @RestController
 @RequestMapping("/customers")
-record CustomerController(ActorSystem system, Claims claims, Orders orders) {
+record CustomerController(Actors<Customer> customers, Claims claims, Orders orders) {
 
     record Address(String email) {}
 
     @PostMapping
-    CompletableFuture<Id<Customer>> register(@RequestBody Customer.Register register) {
-        return claims.trySpawn(register);
+    CompletableFuture<Id<Customer>> register(@RequestBody Customer.Profile profile) {
+        return claims.trySpawn(Calls.birth(Customer.class, profile.name(), born -> born.register(profile.email())));
     }
 
     @PutMapping("/{customer}/email")
@@ -30,7 +31,7 @@ record CustomerController(ActorSystem system, Claims claims, Orders orders) {
     CompletableFuture<Customer.Profile> find(@RequestParam String email) {
         return claims.find(Customer.EMAIL, email)
                 .thenApply(owner -> owner.orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
-                .thenCompose(owner -> system.ask(owner, new Customer.Read()));
+                .thenCompose(owner -> customers.ask(owner, Customer::read));
     }
 
     @GetMapping("/{customer}/orders")

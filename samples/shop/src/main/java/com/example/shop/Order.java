@@ -9,23 +9,20 @@ import io.kay.index.Index;
 
 /** An instance of its own, so that a wallet stays small however much its customer buys. */
 @ActorType
-public abstract class Order implements Actor<Order> {
+public class Order {
 
-    public record Place(String customer, List<Cart.Line> lines, long cents) implements Spawning<Order> {}
     public record Summary(Instant placed, List<Cart.Line> lines, long cents) {}
 
-    protected abstract @Index @MaxLength(40) String customer();
-    protected abstract void customer(String value);
-    protected abstract Instant placed();
-    protected abstract void placed(Instant value);
-    protected abstract long cents();
-    protected abstract void cents(long value);
-    protected abstract RecordList<Cart.Line> lines();
+    private World world;
+    @Index @MaxLength(40) private String customer;
+    private Instant placed;
+    private long cents;
+    private List<Cart.Line> lines;
 
-    @Spawn void place(Place place, World world) {
-        customer(place.customer());
-        placed(world.now());
-        cents(place.cents());
-        place.lines().forEach(lines()::add);
+    @Spawn public void place(String customer, List<Cart.Line> lines, long cents) {
+        this.customer = customer;
+        this.placed = world.now();
+        this.cents = cents;
+        this.lines = lines;
     }
 }

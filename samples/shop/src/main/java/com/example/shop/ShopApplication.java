@@ -8,7 +8,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
-import io.kay.ActorSystem;
+import io.kay.*;
 
 @SpringBootApplication
 public class ShopApplication {
@@ -19,7 +19,8 @@ public class ShopApplication {
 
     /** Runs at every start. The name makes it one timer, which keeps its rhythm. */
     @Bean
-    ApplicationRunner restock(ActorSystem system, @Value("${shop.restock}") Duration period) {
-        return _ -> system.timer("restock").sendEvery(period, system.all(Product.class), new Product.Restock(100));
+    ApplicationRunner restock(ActorSystem system, Actors<Product> products,
+            @Value("${shop.restock}") Duration period) {
+        return _ -> system.timer("restock").sendEvery(period, products.all(), products.message(p -> p.restock(100)));
     }
 }

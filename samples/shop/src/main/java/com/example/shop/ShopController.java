@@ -7,46 +7,51 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.*;
 
 import io.kay.*;
+import io.kay.plain.Calls;
 import io.kay.web.*;
 
 @RestController
-record ShopController(ActorSystem system, Bookkeeping books) {
+record ShopController(ActorSystem system, Actors<Product> products, Actors<Wallet> wallets, Actors<Cart> carts,
+        Bookkeeping books) {
+
+    record Offer(String sku, int cents, int stock) {}
+    record Amount(int cents) {}
 
     @PostMapping("/products")
-    CompletableFuture<Id<Product>> offer(@RequestBody Product.Offer offer) {
-        return system.trySpawn(offer);
+    void offer(@RequestBody Offer offer) {
+        products.of(offer.sku()).offer(offer.cents(), offer.stock());
     }
 
-    @GetMapping("/products/{product}")
-    CompletableFuture<Product.Stock> stock(@PathVariable KeyAddress<Product> product) {
-        return system.ask(product, new Product.Read());
+    @GetMapping("/products/{sku}")
+    Product.Stock stock(@PathVariable String sku) {
+        return products.of(sku).read();
     }
 
     @PostMapping("/wallets/{customer}/deposits")
-    CompletableFuture<Long> deposit(@PathVariable String customer, @RequestBody Wallet.Deposit deposit) {
-        return system.ask(new Wallet.Open(customer), deposit);
+    long deposit(@PathVariable String customer, @IdempotencyKey String request, @RequestBody Amount amount) {
+        return wallets.of(customer).deposit(request, amount.cents());
     }
 
     @PostMapping("/wallets/{customer}/top-ups")
     @ResponseStatus(HttpStatus.ACCEPTED)
-    CompletableFuture<Wallet.Charge> topUp(@PathVariable String customer, @RequestBody Wallet.TopUp topUp) {
-        return system.ask(new Wallet.Open(customer), topUp);
+    Wallet.Charge topUp(@PathVariable String customer, @IdempotencyKey String request, @RequestBody Amount amount) {
+        return wallets.of(customer).topUp(request, amount.cents());
     }
 
-    @GetMapping("/wallets/{wallet}")
-    CompletableFuture<Long> balance(@PathVariable KeyAddress<Wallet> wallet) {
-        return system.ask(wallet, new Wallet.Read());
+    @GetMapping("/wallets/{customer}")
+    long balance(@PathVariable String customer) {
+        return wallets.existing(customer).read();
     }
 
     @PostMapping("/carts/{customer}/items")
     CompletableFuture<Cart.Content> add(@PathVariable String customer, @IdempotencyKey String request,
             @ByKey("sku") Id<Product> product, @RequestParam int count) {
-        return system.ask(new Cart.Open(customer), new Cart.Add(request, product, count));
+        return system.ask(Calls.birth(Cart.class, customer), new Cart.Add(request, product, count));
     }
 
-    @GetMapping("/carts/{cart}")
-    CompletableFuture<Cart.Content> content(@PathVariable KeyAddress<Cart> cart) {
-        return system.ask(cart, new Cart.Read());
+    @GetMapping("/carts/{customer}")
+    Cart.Content content(@PathVariable String customer) {
+        return carts.existing(customer).read();
     }
 
     @PostMapping("/carts/{cart}/checkout")

@@ -9,61 +9,52 @@ import io.kay.failure.Refusal;
 
 @ActorType
 @Publishes({Wallet.Charge.class, Wallet.Paid.class})
-public abstract class Wallet implements Actor<Wallet>, TaskPublisher {
+public class Wallet implements TaskPublisher {
 
-    public record Open(@Key String customer) implements KeyedSpawning<Wallet> {}
-    public record Deposit(@RequestId(keep = "24h") String request, int cents) implements Question<Wallet, Long> {}
-    public record TopUp(@RequestId(keep = "24h") String request, int cents) implements Question<Wallet, Charge> {}
     public record Charge(String customer, int cents) implements Task {}
-    public record Charged(int cents) implements Message<Wallet> {}
-    public record Pay(List<Cart.Line> lines, Answer<Receipt> answer) implements Message<Wallet> {}
     public record Paid(String customer, List<Cart.Line> lines, long cents) {}
-    public record Read() implements Question<Wallet, Long> {}
     public record Receipt(List<Cart.Line> lines, long paid, long balance) {}
 
     @Refusal(status = 402) public record TooLittle(long balance, long total) {
         @Override public String toString() { return "The wallet has " + balance + " of " + total + " cents"; }
     }
 
-    protected abstract @Key @MaxLength(40) String customer();
-    protected abstract long balance();
-    protected abstract void balance(long value);
+    private World world;
+    @Key @MaxLength(40) private String customer;
+    private long balance;
     /** The keys of charges whose outcome somebody must look up at the provider. */
-    protected abstract TextList inDoubt();
+    private List<String> inDoubt;
 
-    @Spawn void open(Open open) {}
-
-    @Receive long deposit(Deposit deposit) {
-        requirePositive(deposit.cents());
-        balance(balance() + deposit.cents());
-        return balance();
+    public long deposit(@RequestId String request, int cents) {
+        requirePositive(cents);
+        balance += cents;
+        return balance;
     }
 
-    @Receive Charge topUp(TopUp topUp, World world) {
-        requirePositive(topUp.cents());
-        Charge charge = new Charge(customer(), topUp.cents());
+    public Charge topUp(@RequestId String request, int cents) {
+        requirePositive(cents);
+        Charge charge = new Charge(customer, cents);
         world.publish(charge);
         return charge;
     }
 
-    @Receive void charged(Charged charged)  { balance(balance() + charged.cents()); }
-    @Receive void failed(TaskFailed failed) { inDoubt().add(failed.id().toString()); }
+    public void charged(int cents)          { balance += cents; }
+    @Receive void failed(TaskFailed failed) { inDoubt.add(failed.id().toString()); }
 
-    @Receive void pay(Pay pay, World world) {
-        long total = pay.lines().stream().mapToLong(line -> (long) line.count() * line.cents()).sum();
-        if (total > balance()) {
-            TooLittle reason = new TooLittle(balance(), total);
-            world.send(new Cart.Open(customer()), new Cart.Unpaid(pay.lines(), reason, pay.answer()));
+    public void pay(List<Cart.Line> lines, Answer<Receipt> answer) {
+        long total = lines.stream().mapToLong(line -> (long) line.count() * line.cents()).sum();
+        if (total > balance) {
+            world.send(Cart.class, customer, cart -> cart.unpaid(lines, new TooLittle(balance, total), answer));
             return;
         }
-        balance(balance() - total);
-        pay.lines().forEach(line -> world.send(line.product(), new Product.Sell(line.count())));
-        world.spawn(new Order.Place(customer(), pay.lines(), total));
-        world.publish(new Paid(customer(), pay.lines(), total));
-        world.answer(pay.answer(), new Receipt(pay.lines(), total, balance()));
+        balance -= total;
+        lines.forEach(line -> world.send(Product.class, line.sku(), product -> product.sell(line.count())));
+        world.create(Order.class, order -> order.place(customer, lines, total));
+        world.publish(new Paid(customer, lines, total));
+        world.answer(answer, new Receipt(lines, total, balance));
     }
 
-    @Receive long read(Read question) { return balance(); }
+    public long read() { return balance; }
 
     private static void requirePositive(int cents) {
         if (cents < 1) {

@@ -10,32 +10,35 @@ import com.example.shop.Product.Stock;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.KeyedSpawning;
 import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.events.EventId;
 import io.kay.events.TaskFailed;
 import io.kay.failure.FailurePolicy;
+import io.kay.plain.Calls;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** The actors alone, in virtual time and in many orders. */
 class CartTests {
 
-    private static final Cart.Open CART = new Cart.Open("ann");
-    private static final Wallet.Open WALLET = new Wallet.Open("ann");
+    private static final KeyedSpawning<Cart> CART = Calls.birth(Cart.class, "ann");
 
     private final ActorTestKitBuilder shop = ActorTestKit.of(Cart.class, Order.class, Product.class, Wallet.class)
             .failurePolicy(FailurePolicy.UNDO)
             .dependency(Duration.class, Duration.ofMinutes(30));
 
+    private static Wallet wallet(ActorTestKit kay) { return kay.actors(Wallet.class).of("ann"); }
+
     private static Id<Product> addThreePears(ActorTestKit kay) {
-        Id<Product> pear = kay.findOrSpawn(new Product.Offer("pear", 50, 10));
+        Id<Product> pear = kay.findOrSpawn(Calls.birth(Product.class, "pear", born -> born.offer(50, 10)));
         kay.ask(CART, new Cart.Add("add", pear, 3));
         return pear;
     }
 
     private static void assertStock(ActorTestKit kay, Id<Product> product, long available, long held, long sold) {
-        assertThat(kay.ask(product, new Product.Read())).extracting(Stock::available, Stock::held, Stock::sold)
+        assertThat(kay.actors(Product.class).of(product).read()).extracting(Stock::available, Stock::held, Stock::sold)
                 .containsExactly(available, held, sold);
     }
 
@@ -61,14 +64,14 @@ class CartTests {
     void aCheckoutThatIsRepeatedWhileItRunsIsPaidOnce() {
         shop.seeds(100, kay -> {
             Id<Product> pear = addThreePears(kay);
-            kay.ask(WALLET, new Wallet.Deposit("deposit", 500));
+            wallet(kay).deposit("deposit", 500);
 
             var first = kay.system().ask(CART, new Cart.Checkout("pay"));
             var second = kay.system().ask(CART, new Cart.Checkout("pay"));
 
             assertThat(second.join()).isEqualTo(first.join());
             kay.run();
-            assertThat(kay.ask(WALLET, new Wallet.Read())).isEqualTo(350);
+            assertThat(wallet(kay).read()).isEqualTo(350);
             assertStock(kay, pear, 7, 0, 3);
             assertThat(kay.count(Order.class)).isOne();
             assertThat(kay.published()).containsExactly(new Wallet.Paid("ann", first.join().lines(), 150));
@@ -81,7 +84,7 @@ class CartTests {
             addThreePears(kay);
             assertRefused(kay, new Cart.Checkout("pay"), new Wallet.TooLittle(0, 150));
 
-            kay.ask(WALLET, new Wallet.Deposit("deposit", 500));
+            wallet(kay).deposit("deposit", 500);
 
             assertRefused(kay, new Cart.Checkout("pay"), new Wallet.TooLittle(0, 150));
             assertThat(kay.published()).isEmpty();
@@ -94,27 +97,27 @@ class CartTests {
     @Test
     void aRepeatedTopUpAsksForOneChargeAndWaitsForIt() {
         shop.seeds(20, kay -> {
-            kay.ask(WALLET, new Wallet.TopUp("top-up", 500));
-            kay.ask(WALLET, new Wallet.TopUp("top-up", 500));
-            assertThatThrownBy(() -> kay.ask(WALLET, new Wallet.TopUp("none", 0))).hasMessageContaining("1 or more");
+            wallet(kay).topUp("top-up", 500);
+            wallet(kay).topUp("top-up", 500);
+            assertThatThrownBy(() -> wallet(kay).topUp("none", 0)).hasMessageContaining("1 or more");
 
             assertThat(kay.published()).containsExactly(new Wallet.Charge("ann", 500));
-            assertThat(kay.ask(WALLET, new Wallet.Read())).isZero();
+            assertThat(wallet(kay).read()).isZero();
 
-            kay.send(kay.findOrSpawn(WALLET), new Wallet.Charged(500));
-            assertThat(kay.ask(WALLET, new Wallet.Read())).isEqualTo(500);
+            wallet(kay).charged(500);
+            assertThat(wallet(kay).read()).isEqualTo(500);
         });
     }
 
     @Test
     void aChargeWithoutAnOutcomeIsNotedAndAddsNothing() {
         shop.seeds(1, kay -> {
-            Id<Wallet> wallet = kay.findOrSpawn(WALLET);
+            Id<Wallet> wallet = kay.findOrSpawn(Calls.birth(Wallet.class, "ann"));
             EventId key = new EventId(new UUID(1, 2));
 
             kay.send(wallet, new TaskFailed("charge", key, "", 20, "timed out"));
 
-            assertThat(kay.ask(WALLET, new Wallet.Read())).isZero();
+            assertThat(wallet(kay).read()).isZero();
             assertThat(kay.state(wallet).get("inDoubt")).asString().contains(key.toString());
         });
     }

@@ -72,7 +72,7 @@ class CrashTests {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "test.tier", matches = "soak")
+    @EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.CrashTests.*")
     void withTheJournalKillsLoseNoMoneyAndNoStock() throws IOException {
         shop.replace(withoutEvents("Wallet"), withoutEvents("Payments"), withoutEvents("Mailer"),
                 withoutEvents("Bookkeeping"));

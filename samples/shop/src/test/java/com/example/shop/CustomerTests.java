@@ -13,6 +13,7 @@ import org.springframework.data.domain.Window;
 
 import io.kay.Id;
 import io.kay.index.Explanation;
+import io.kay.plain.Calls;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 import io.kay.unique.Claims;
@@ -27,8 +28,9 @@ class CustomerTests {
 
     @Test
     void anAddressHasOneOwnerUntilItIsChanged() {
-        Id<Customer> ann = claims.trySpawn(new Customer.Register("ann", "Ann@example.com")).join();
-        Customer.Register rival = new Customer.Register("bob", "ann@EXAMPLE.com");
+        Id<Customer> ann =
+                claims.trySpawn(Calls.birth(Customer.class, "ann", born -> born.register("Ann@example.com"))).join();
+        var rival = Calls.birth(Customer.class, "bob", born -> born.register("ann@EXAMPLE.com"));
 
         assertThatThrownBy(() -> claims.trySpawn(rival).join()).hasMessageContaining("is taken");
         assertThat(claims.find(EMAIL, "ann@example.com").join()).contains(ann);
@@ -37,7 +39,7 @@ class CustomerTests {
         Id<Customer> bob = claims.trySpawn(rival).join();
 
         assertThat(claims.find(EMAIL, "ann@example.com").join()).contains(bob);
-        assertThat(kay.ask(ann, new Customer.Read())).isEqualTo(new Customer.Profile("ann", "ann@example.org"));
+        assertThat(kay.actors(Customer.class).of(ann).read()).isEqualTo(new Customer.Profile("ann", "ann@example.org"));
     }
 
     @Test
@@ -64,9 +66,10 @@ class CustomerTests {
 
     private void buy(String customer, int cents) {
         String sku = "for-" + cents;
-        kay.ask(new Wallet.Open(customer), new Wallet.Deposit("deposit " + sku, cents));
-        kay.ask(new Cart.Open(customer), new Cart.Add(sku, kay.findOrSpawn(new Product.Offer(sku, cents, 1)), 1));
-        kay.ask(new Cart.Open(customer), new Cart.Checkout("pay " + sku));
+        kay.actors(Wallet.class).of(customer).deposit("deposit " + sku, cents);
+        kay.ask(Calls.birth(Cart.class, customer),
+                new Cart.Add(sku, kay.findOrSpawn(Calls.birth(Product.class, sku, born -> born.offer(cents, 1))), 1));
+        kay.ask(Calls.birth(Cart.class, customer), new Cart.Checkout("pay " + sku));
         kay.advance(Duration.ofSeconds(1));
     }
 }

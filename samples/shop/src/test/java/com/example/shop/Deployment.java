@@ -64,9 +64,10 @@ final class Deployment implements Shop, AutoCloseable {
 
     /** New pods prefer these classes to those of the first version, and have these settings. */
     void update(Path classes, String... settings) {
-        template =
-                new Template(classes + File.pathSeparator + System.getProperty("java.class.path"), List.of(settings));
+        update(classes + File.pathSeparator + System.getProperty("java.class.path"), settings);
     }
+
+    void update(String classPath, String... settings) { template = new Template(classPath, List.of(settings)); }
 
     /** Starts a new pod, and returns it when it is ready or its start has failed. */
     Pod tryAdd() throws IOException {

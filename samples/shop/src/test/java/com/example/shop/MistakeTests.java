@@ -19,15 +19,15 @@ import org.junit.jupiter.api.io.TempDir;
 class MistakeTests {
 
     private static final Path WALLET = Path.of("src/main/java/com/example/shop/Wallet.java");
-    private static final String MISTAKE = "long _ = 1 / (balance() - 13);";
+    private static final String MISTAKE = "long _ = 1 / (balance - 13);";
     private static final String PARKED = "/actuator/kay/parked";
 
     @Test
     void aMistakeCostsOneRequest(@TempDir Path folder) throws IOException {
         try (ShopProcess shop = new ShopProcess(folder)) {
             shop.replace(Files.writeString(folder.resolve("Wallet.java"), Files.readString(WALLET)
-                    .replace("+ deposit.cents());\n        return", "+ deposit.cents());" + MISTAKE + "return")
-                    .replace("total, balance()));", "total, balance()));" + MISTAKE)));
+                    .replace("+= cents;\n        return", "+= cents;" + MISTAKE + "return")
+                    .replace("total, balance));", "total, balance));" + MISTAKE)));
             shop.start();
             shop.post("/products", "1", "{\"sku\": \"pear\", \"cents\": 50, \"stock\": 10}");
 

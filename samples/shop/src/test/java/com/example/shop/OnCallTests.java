@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 
 /** An operator's night with three pods, whose wallets keep the order of messages, and fail while a file exists. */
-@EnabledIfSystemProperty(named = "test.tier", matches = "soak")
+@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.OnCallTests.*")
 @EnabledOnOs(OS.LINUX)
 @Timeout(1800)
 class OnCallTests {
@@ -81,15 +81,14 @@ class OnCallTests {
 
     private void deploy() throws Exception {
         String wallet = Files.readString(Path.of("src/main/java/com/example/shop/Wallet.java"))
-                .replace("@Spawn void open(Open open) {}", """
-                        protected abstract @io.kay.hidden.Hidden String pin();
-                        protected abstract void pin(String value);
-                        @Spawn void open(Open open) { pin("%s"); }
+                .replace("private long balance;", """
+                        private long balance;
+                        @io.kay.hidden.Hidden private String pin = "%s";
                         """.formatted(PIN))
-                .replace("void pay(Pay pay, World world) {", """
-                        void pay(Pay pay, World world) {
+                .replace("Answer<Receipt> answer) {", """
+                        Answer<Receipt> answer) {
                         if (new java.io.File("%s").exists()) {
-                            throw new IllegalStateException("No tax rate for " + customer() + " with " + pin());
+                            throw new IllegalStateException("No tax rate for " + customer + " with " + pin);
                         }
                         """.formatted(outage()));
         ShopProcess.compile(folder.resolve("classes"), Files.writeString(folder.resolve("Wallet.java"), wallet));

@@ -68,9 +68,13 @@ final class ShopProcess implements Shop, AutoCloseable {
     }
 
     void start(String... settings) throws IOException {
+        startFrom(classes() + File.pathSeparator + System.getProperty("java.class.path"), settings);
+    }
+
+    void startFrom(String classPath, String... settings) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-                "-cp", classes() + File.pathSeparator + System.getProperty("java.class.path"),
+                "-cp", classPath,
                 ShopApplication.class.getName(), "--server.port=0", "--server.address=127.0.0.1",
                 "--kay.snapshot.directory=" + folder.resolve("data")));
         command.addAll(List.of(settings));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(600)
-@EnabledIfSystemProperty(named = "test.tier", matches = "soak")
+@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.UpgradeTests.*")
 class UpgradeTests {
 
     @ParameterizedTest
@@ -37,8 +37,8 @@ class UpgradeTests {
             }
 
             String product = Files.readString(Path.of("version-2/Product.java")) // also the message of the timer changes
-                    .replace("Restock(int count)", "Restock(@Formerly(\"count\") long pieces)")
-                    .replace("restock.count()", "restock.pieces()");
+                    .replace("restock(int count) { change(count",
+                            "restock(@Formerly(\"count\") long pieces) { change(pieces");
             shop.replace(Files.writeString(folder.resolve("Product.java"), product),
                     Path.of("version-2/RevenueController.java"));
             shop.start();

@@ -29,7 +29,7 @@ import org.testcontainers.rabbitmq.RabbitMQContainer;
 
 /** The application as a process of its own, which is killed while it works. */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "test.tier", matches = "soak")
+@EnabledIfSystemProperty(named = "test.share", matches = "all|.*telemetry.CrashTests.*")
 @Testcontainers(disabledWithoutDocker = true)
 class CrashTests {
 

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.World;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.SOAK)
 class StageTest {
 
     private static final long SEED = 4711;

@@ -8,6 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.SOAK)
 class CorrectionTest {
 
     private final Correction correction = new Correction("Sheep", "wrong();", "Wsg_SIZE.right();");

@@ -9,7 +9,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 import io.kay.benchmarks.models.statistics.Sample.Observable;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.SOAK)
 class AgreementTest {
 
     private static final long SEED = 4711;

@@ -7,7 +7,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 import io.kay.benchmarks.models.activation.Performance;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 
+@FromTier(Tier.SOAK)
 class PastureTest {
 
     @Test

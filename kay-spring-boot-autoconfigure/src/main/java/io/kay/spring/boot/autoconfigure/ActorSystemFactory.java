@@ -1,6 +1,7 @@
 package io.kay.spring.boot.autoconfigure;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +16,13 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.core.env.Environment;
 
 import io.kay.JournalSettings;
+import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
 import io.kay.route.GuestType;
 
 /**
@@ -68,9 +71,11 @@ final class ActorSystemFactory {
         if (pages || !inBrowser.isEmpty()) { // handlers may send to pages even where none can join
             builder.guests(inBrowser);
         }
-        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        customizers.orderedStream()
+                .sorted(Comparator.comparing(LateCustomizer.class::isInstance))
+                .forEach(customizer -> customizer.customize(builder));
         if (builder.actorTypes().isEmpty()) {
-            logger.warn("No actor type was found in " + packages() + ". Annotate abstract classes with"
+            logger.warn("No actor type was found in " + packages() + ". Annotate classes with"
                     + " io.kay.annotation.ActorType, or set kay.packages to their packages");
         }
         return builder;
@@ -79,6 +84,19 @@ final class ActorSystemFactory {
     /** The actor types and traits whose instances live in pages. */
     List<GuestType> inBrowser() {
         return inBrowser;
+    }
+
+    Engine build(ActorSystemBuilder builder) {
+        try {
+            return builder.buildUnclaimed();
+        } catch (SnapshotException refusal) {
+            Path directory = properties.snapshot().directory();
+            if (directory == null
+                    || !StateReset.setsAside(directory, refusal, beanFactory.getBean(Environment.class))) {
+                throw refusal;
+            }
+            return builder(directory).buildUnclaimed();
+        }
     }
 
     private List<String> packages() {

@@ -14,6 +14,7 @@ import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView;
 import io.kay.persistence.Snapshots;
 import io.kay.route.Fronts;
+import io.kay.spring.boot.release.Release;
 
 /**
  * Starts the workers before the web server accepts requests, and drains the inboxes after it has stopped. A stopped
@@ -54,12 +55,15 @@ final class ActorSystemLifecycle implements SmartLifecycle {
         }
         running = true;
         SystemView system = inspector.system();
+        // The snapshot's own number lacks what the commits after it have restored.
+        long instances = system.types().stream().mapToLong(type -> type.counters().instances()).sum();
         logger.info(system.name() + ": " + counted(system.types().size(), "actor type") + ", "
                 + counted(system.workers().size(), "worker") + ", started" + engine.restored()
                         .filter(_ -> !isFront()) // each of its domains tells that for itself
                         .map(snapshot -> ", resumed from snapshot " + snapshot.name() + " with "
-                                + counted(snapshot.instances(), "instance"))
-                        .orElse(""));
+                                + counted(instances, "instance"))
+                        .orElse("")
+                + " (release " + Release.NAME + ", commit " + Release.COMMIT + ")");
         logger.info(system.name() + ": " + engine.crashCost());
     }
 

@@ -1,6 +1,7 @@
 package io.kay.spring.boot.autoconfigure;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -15,15 +16,22 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
+import io.kay.LimitExceededException;
 import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.guard.ActorClasses;
+import io.kay.jackson.InvalidMessageException;
+import io.kay.jackson.MessageCheck;
 import io.kay.lifecycle.EngineModule;
+import io.kay.plain.CallingActors;
 
 /**
  * Registers the result of the scan for actor types: {@link ActorTypeClasses}, and for each class {@code Car} a lazy
- * bean {@code Actors<Car>}.
+ * bean {@code Actors<Car>}. It also notes the {@link FixedSettings}.
  */
 final class ActorsRegistrar implements ImportBeanDefinitionRegistrar {
 
@@ -52,6 +60,7 @@ final class ActorsRegistrar implements ImportBeanDefinitionRegistrar {
         classes.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
         classes.getConstructorArgumentValues().addIndexedArgumentValue(0, types.toArray(Class<?>[]::new));
         registry.registerBeanDefinition(ActorTypeClasses.class.getName(), classes);
+        registry.registerBeanDefinition(FixedSettings.class.getName(), FixedSettings.definition(environment));
         types.stream()
                 .filter(type -> !ActorTypeDefinitions.livesInPages(type))
                 .forEach(type -> registry.registerBeanDefinition("actors-" + type.getName(), definition(type)));
@@ -78,7 +87,23 @@ final class ActorsRegistrar implements ImportBeanDefinitionRegistrar {
     }
 
     /** Factory method of the {@code Actors} beans. */
-    static <A> Actors<A> handle(ActorSystem system, Class<A> type) {
-        return system.actors(type);
+    static <A> Actors<A> handle(ActorSystem system, Class<A> type, BeanFactory beans) {
+        Actors<A> actors = system.actors(type);
+        if (!(actors instanceof CallingActors<A> calling) || ActorClasses.withAccessors(type) == type) {
+            return actors;
+        }
+        // The validator is looked up late, as it may need beans that need these actors.
+        SingletonSupplier<Consumer<Object>> validation = SingletonSupplier
+                .of(() -> ClassUtils.isPresent("jakarta.validation.Validator", ActorsRegistrar.class.getClassLoader())
+                        ? CallValidation.of(actors, beans)
+                        : _ -> {});
+        return calling.callingThrough(system, message -> {
+            validation.obtain().accept(message);
+            try {
+                MessageCheck.requireValues(message);
+            } catch (InvalidMessageException e) {
+                throw new LimitExceededException(String.valueOf(e.getMessage()));
+            }
+        });
     }
 }

@@ -41,7 +41,8 @@ final class IneffectiveProperties {
             }
         }
         // Conditions compare the text, so what Spring otherwise reads as true leaves these off.
-        for (String name : List.of("kay.cluster.enabled", "kay.browser.enabled", "kay.problem-details.enabled")) {
+        for (String name : List.of("kay.cluster.enabled", "kay.browser.enabled", "kay.tracing.enabled",
+                "kay.problem-details.enabled")) {
             binder.bind(name, String.class).ifBound(value -> {
                 if (!value.matches("(?i)true|(false|off|no|0)\\s*")) {
                     warnings.add(name + " is [" + value + "], which leaves it off. Write " + name + "=true, or false");

@@ -43,10 +43,20 @@ public final class KayAutoConfiguration {
     KayAutoConfiguration() {}
 
     @Bean
+    IgnoredSettings kayIgnoredSettings(KayProperties properties, FixedSettings fixed, Environment environment,
+            ConfigurableListableBeanFactory beanFactory) {
+        return new IgnoredSettings(properties, fixed, environment, beanFactory);
+    }
+
+    @Bean
     @Lazy
     ActorSystemFactory kayActorSystemFactory(KayProperties properties, ActorTypeClasses types,
-            ConfigurableListableBeanFactory beanFactory, ObjectProvider<ActorSystemBuilderCustomizer> customizers) {
+            ConfigurableListableBeanFactory beanFactory, ObjectProvider<ActorSystemBuilderCustomizer> customizers,
+            IgnoredSettings ignored) {
+        ignored.checkBeforeBuilding();
         Environment environment = beanFactory.getBean(Environment.class);
+        StorageDefaults.requireApplied(environment);
+        StateReset.requireDirectory(environment);
         PropertyWarnings.log(environment, properties);
         MachineProperty.check(properties, environment);
         boolean pages = environment.getProperty("kay.browser.enabled", Boolean.class, false);
@@ -55,13 +65,18 @@ public final class KayAutoConfiguration {
 
     @Bean(name = SYSTEM_BEAN_NAME, destroyMethod = "close")
     @ConditionalOnMissingBean(ActorSystem.class)
-    Engine kayActorSystem(ActorSystemFactory factory, KayProperties properties, @Nullable DomainStore store) {
+    Engine kayActorSystem(ActorSystemFactory factory, KayProperties properties, @Nullable DomainStore store,
+            @Nullable SimulatedSystem simulated, IgnoredSettings ignored) {
+        if (simulated != null) {
+            return simulated.build(() -> factory.builder(null));
+        }
         ActorSystemBuilder builder = store == null ? factory.builder(properties.snapshot().directory())
                 : factory.builder(Path.of("")).store(store); // a store replaces the directory with its cache
+        ignored.checkSingle(builder);
         if (properties.snapshot().dryRun()) {
             throw new DryRunException(builder.dryRun());
         }
-        return builder.buildUnclaimed();
+        return factory.build(builder);
     }
 
     @Bean

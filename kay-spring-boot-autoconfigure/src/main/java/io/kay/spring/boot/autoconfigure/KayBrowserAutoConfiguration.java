@@ -127,6 +127,7 @@ public final class KayBrowserAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnMissingClass("org.springframework.web.socket.server.support.WebSocketHandlerMapping")
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    @Lazy(false)
     static class Missing {
 
         Missing() {

@@ -34,6 +34,11 @@ public final class KayClusterAutoConfiguration {
 
     KayClusterAutoConfiguration() {}
 
+    static ClusterStartException missingModule() {
+        return new ClusterStartException("kay.cluster.enabled is true, but kay-cluster is not on the class path.",
+                "Add the dependency io.kay:kay-cluster, or remove kay.cluster.enabled.");
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ClusteredSystem.class)
     @ConditionalOnMissingBean(ActorSystem.class)
@@ -43,7 +48,8 @@ public final class KayClusterAutoConfiguration {
         @Bean(destroyMethod = "close")
         ClusteredSystem kayClusteredSystem(KayClusterProperties cluster, KayProperties properties,
                 ActorSystemFactory factory, ObjectProvider<SslBundles> bundles, ObjectProvider<DataSource> dataSource,
-                ObjectProvider<RecentDeadLetters> deadLetters, @Nullable DomainStore store) {
+                ObjectProvider<RecentDeadLetters> deadLetters, @Nullable DomainStore store, IgnoredSettings ignored) {
+            ignored.checkStore();
             return new ClusterJoining(cluster, properties, factory, deadLetters.getIfAvailable())
                     .join(bundles, dataSource, store);
         }
@@ -76,8 +82,7 @@ public final class KayClusterAutoConfiguration {
     static class Missing {
 
         Missing() {
-            throw new ClusterStartException("kay.cluster.enabled is true, but kay-cluster is not on the class path.",
-                    "Add the dependency io.kay:kay-cluster, or remove kay.cluster.enabled.");
+            throw missingModule();
         }
     }
 }

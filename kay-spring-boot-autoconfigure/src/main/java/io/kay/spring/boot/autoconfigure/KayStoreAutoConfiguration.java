@@ -24,9 +24,12 @@ import io.kay.remote.DomainStore;
 @EnableConfigurationProperties(KayProperties.class)
 public final class KayStoreAutoConfiguration {
 
+    static final String CONNECTIONS = "kayStoreConnections";
+    static final String MISSING = "kayMissingStore";
+
     KayStoreAutoConfiguration() {}
 
-    @Bean
+    @Bean(MISSING)
     @ConditionalOnMissingBean
     @SuppressWarnings("DoNotCallSuggester") // Spring calls it
     DomainStore kayMissingStore() {
@@ -43,8 +46,6 @@ public final class KayStoreAutoConfiguration {
     @ConditionalOnClass({JdbcStore.class, DelegatingDataSource.class, DependsOnDatabaseInitialization.class})
     @ConditionalOnMissingBean(DomainStore.class)
     static class Jdbc {
-
-        private static final String CONNECTIONS = "kayStoreConnections";
 
         @Bean(CONNECTIONS)
         StoreConnections kayStoreConnections(KayProperties properties, ConfigurableListableBeanFactory beans) {

@@ -17,9 +17,11 @@ import io.kay.engine.ActorSystemBuilder;
  * @param discardFields Removed fields whose values may be dropped although others are added, such as Wallet.balance.
  * @param keepBeforeUpgrade How long the state from before a start that drops values is kept, 1s to 3650d. With 0, none
  *     is kept.
+ * @param discardOnMismatch Whether to start empty if the stored state does not fit the classes or cannot be read. For development in a directory; the files are moved to its folder discarded.
  */
 @ConfigurationProperties(KayUpgradeProperties.PREFIX)
-record KayUpgradeProperties(@DefaultValue Set<String> discardFields, @DefaultValue("7d") Duration keepBeforeUpgrade) {
+record KayUpgradeProperties(@DefaultValue Set<String> discardFields, @DefaultValue("7d") Duration keepBeforeUpgrade,
+        @DefaultValue("false") boolean discardOnMismatch) {
 
     static final String PREFIX = "kay.snapshot";
 

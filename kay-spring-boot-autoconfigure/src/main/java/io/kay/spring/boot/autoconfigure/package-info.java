@@ -10,7 +10,9 @@
  * <h2>Warnings at the start</h2>
  *
  * <p>The start fails for a value out of range and for the name of an unknown actor type, and describes the property,
- * its value and the allowed values. It only warns, and says what to write, for these settings:
+ * its value and the allowed values. It also fails if AOT processing, an excluded auto-configuration or a bean of the
+ * application keeps a setting such as the store from taking effect. It only warns, and says what to write, for
+ * these settings:
  * <ul>
  * <li>a duration or size without a unit, which means milliseconds or bytes; YAML reads {@code 1:30} as 90;
  * <li>an unresolved placeholder, and what only a shell would expand or strip, such as {@code ~/state},

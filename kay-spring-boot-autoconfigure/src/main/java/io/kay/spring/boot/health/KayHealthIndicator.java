@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 
 import io.kay.JournalStatistics;
 import io.kay.Panic;
@@ -17,6 +19,7 @@ import io.kay.SlowCall;
 import io.kay.Snapshot;
 import io.kay.guard.Durations;
 import io.kay.inspect.Inspector;
+import io.kay.inspect.MemoryView;
 import io.kay.inspect.PersistenceView;
 import io.kay.inspect.SystemView;
 import io.kay.inspect.TypeView;
@@ -24,14 +27,18 @@ import io.kay.parking.run.Parked;
 
 /**
  * The health of an actor system. It is up while the system runs, and down while the system is panicked or cannot save
- * its state. It is out of service before the start and as soon as stopping begins. Details name types, ids, classes and
+ * its state. It is degraded while its memory is full.
+ * It is out of service before the start and as soon as stopping begins. Details name types, ids, classes and
  * code locations, but contain no values of messages or state.
  */
 public final class KayHealthIndicator extends AbstractHealthIndicator {
 
+    private static final Status DEGRADED = new Status("DEGRADED");
+
     private final Inspector inspector;
     private final @Nullable Duration oldestSnapshot;
     private final PanicScope smallestScope;
+    private final Status whenFull;
 
     /**
      * Creates an indicator that ignores the age of the last snapshot, and panics of single instances.
@@ -50,7 +57,21 @@ public final class KayHealthIndicator extends AbstractHealthIndicator {
      * @param smallestScope the smallest scope of a panic that takes the health down
      */
     public KayHealthIndicator(Inspector inspector, @Nullable Duration oldestSnapshot, PanicScope smallestScope) {
+        this(inspector, oldestSnapshot, smallestScope, StatusAggregator.of(DEGRADED, Status.UP));
+    }
+
+    /**
+     * Creates an indicator for an application with its own order of statuses.
+     *
+     * @param inspector inspects the system
+     * @param oldestSnapshot the age above which the last snapshot is too old, more than zero; null for any age
+     * @param smallestScope the smallest scope of a panic that takes the health down
+     * @param aggregator that of the application. If it ignores {@code DEGRADED}, the indicator is down instead
+     */
+    public KayHealthIndicator(Inspector inspector, @Nullable Duration oldestSnapshot, PanicScope smallestScope,
+            StatusAggregator aggregator) {
         super("kay health check failed");
+        this.whenFull = aggregator.getAggregateStatus(DEGRADED, Status.UP).equals(DEGRADED) ? DEGRADED : Status.DOWN;
         this.inspector = inspector;
         this.oldestSnapshot =
                 oldestSnapshot == null ? null : Durations.requirePositive("oldestSnapshot", oldestSnapshot);
@@ -95,6 +116,13 @@ public final class KayHealthIndicator extends AbstractHealthIndicator {
 
     private void running(Health.Builder builder, SystemView system) {
         builder.up();
+        MemoryView memory = inspector.memory();
+        if (memory.full()) { // not down: reads go on, and a restart would not help
+            builder.status(whenFull)
+                    .withDetail("memory", "New work fails, as " + (memory.usedBytes() >> 20) + " of "
+                            + (memory.limitBytes() >> 20)
+                            + " MB are taken. Raise kay.memory-limit, or let instances end");
+        }
         inspector.persistence().ifPresent(kept -> {
             kept.last().ifPresent(last -> builder.withDetail("snapshot", last.name()));
             String problem = problem(kept, system.started());

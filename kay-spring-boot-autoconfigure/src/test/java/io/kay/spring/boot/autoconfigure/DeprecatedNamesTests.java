@@ -98,7 +98,8 @@ class DeprecatedNamesTests {
             "9000,kay.browser.enabled=true,a system with pages needs the numbers from 8192",
             "16383,kay.name=town,must be 0 to 16382", "-1,kay.name=town,must be 0 to 16382"})
     void refusesAMachineThatCannotBe(int machine, String other, String reason) {
-        city.withPropertyValues("kay.machine=" + machine, other)
+        city.withConfiguration(AutoConfigurations.of(KayBrowserAutoConfiguration.class))
+                .withPropertyValues("kay.machine=" + machine, other)
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining(reason));
     }
 

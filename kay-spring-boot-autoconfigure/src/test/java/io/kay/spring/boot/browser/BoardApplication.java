@@ -29,6 +29,7 @@ import reactor.netty.http.server.HttpServer;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.city.RunningCity;
+import io.kay.city.SharedApplications;
 
 /** A web application with one board. A header says who is signed in, as {@code name} or {@code name:authority}. */
 final class BoardApplication implements AutoCloseable {
@@ -65,6 +66,11 @@ final class BoardApplication implements AutoCloseable {
         netty = server == Server.WEBFLUX_ON_NETTY ? startNetty() : null;
     }
 
+    /** One with the usual settings, for tests that bring their own board. Closing it does nothing. */
+    static BoardApplication shared(Server server) {
+        return SharedApplications.of(BoardApplication.class, server, own -> new BoardApplication(server, own));
+    }
+
     /** A second web server for the same application. */
     private DisposableServer startNetty() {
         return HttpServer.create()
@@ -94,6 +100,9 @@ final class BoardApplication implements AutoCloseable {
 
     @Override
     public void close() {
+        if (SharedApplications.has(this)) {
+            return;
+        }
         context.close();
         if (netty != null) {
             netty.disposeNow();

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,12 +29,7 @@ class BrowserGatewayTests {
 
     @BeforeParameterizedClassInvocation
     static void start(Server server) {
-        application = new BoardApplication(server);
-    }
-
-    @AfterParameterizedClassInvocation
-    static void stop() {
-        application.close();
+        application = BoardApplication.shared(server);
     }
 
     private static void awaitReceived(TestPage page, String... expected) {

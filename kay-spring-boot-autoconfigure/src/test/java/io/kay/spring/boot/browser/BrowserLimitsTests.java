@@ -21,7 +21,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** What the gateway allows no page to take. */
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class BrowserLimitsTests {
 
     private static void awaitClosed(TestPage page, int code) {
@@ -173,7 +173,7 @@ class BrowserLimitsTests {
 
     @Test
     void anotherProtocolIsRefused() {
-        try (BoardApplication application = new BoardApplication();
+        try (BoardApplication application = BoardApplication.shared(Server.MVC);
                 TestPage page = new TestPage(application.address(), Map.of())) {
             page.hello(2);
 
@@ -194,7 +194,8 @@ class BrowserLimitsTests {
 
     @Test
     void aPageIsClosedWhenItsUserSignsOut() throws Exception {
-        try (BoardApplication application = new BoardApplication(); HttpClient client = HttpClient.newHttpClient()) {
+        try (BoardApplication application = BoardApplication.shared(Server.MVC);
+                HttpClient client = HttpClient.newHttpClient()) {
             URI address = URI.create(application.address().toString().replace("ws:", "http:"));
             String cookie = client
                     .send(HttpRequest.newBuilder(address.resolve(BoardApplication.SIGN_IN)).build(),
@@ -217,7 +218,7 @@ class BrowserLimitsTests {
 
     @Test
     void aPingIsAnswered() {
-        try (BoardApplication application = new BoardApplication(); TestPage page = application.page()) {
+        try (BoardApplication application = BoardApplication.shared(Server.MVC); TestPage page = application.page()) {
             page.raw(Wire.record(0, 22, 0, new byte[0]));
 
             await().until(page.heartbeat::isDone);

@@ -31,7 +31,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** A page ends with its HTTP session, whoever stores that and however it ends. */
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class BrowserSessionEndTests {
 
     @EnableSpringHttpSession

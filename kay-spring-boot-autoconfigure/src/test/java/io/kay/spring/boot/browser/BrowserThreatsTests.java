@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,12 +33,7 @@ class BrowserThreatsTests {
 
     @BeforeParameterizedClassInvocation
     static void start(Server server) {
-        application = new BoardApplication(server);
-    }
-
-    @AfterParameterizedClassInvocation
-    static void stop() {
-        application.close();
+        application = BoardApplication.shared(server);
     }
 
     private int posts() {

@@ -8,6 +8,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.autoconfigure.OverrideAutoConfiguration;
 import org.springframework.boot.test.context.PropertyMapping;
@@ -38,7 +39,8 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * }
  * }</pre>
  *
- * <p>Each test method has its own context, so each starts without instances and at the first step.
+ * <p>Each test method has its own context, so each starts without instances and at the first step. If JUnit runs
+ * tests in parallel, classes run side by side, and the methods of one class take turns.
  *
  * <p>It uses no snapshots, journal or commits of the application. Each call of a listener, task or schedule is a step
  * on the test's thread, in an order that the seed decides. {@code run()} delivers what was published, and
@@ -52,6 +54,10 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * <li>The {@code concurrency} of a task has no effect.
  * <li>{@code trace()} shows events and the results of tasks.
  * </ul>
+ *
+ * <p>With the property {@code kay.test.commits=true}, the system has {@linkplain io.kay.test.ActorTestKitBuilder#commits()
+ * commits on a simulated disk}, and the test can crash it. Only the system restarts: beans stay, and lead to the new one.
+ * Any listener may then get an event again, also a {@code @Transactional} one.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -63,6 +69,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 @TypeExcludeFilters(KayTypeExcludeFilter.class)
 @ImportAutoConfiguration
 @DirtiesContext(classMode = DirtiesContext.ClassMode.AFTER_EACH_TEST_METHOD)
+@ResourceLock(providers = ContextPerClass.Locks.class)
 public @interface KayTest {
 
     /**

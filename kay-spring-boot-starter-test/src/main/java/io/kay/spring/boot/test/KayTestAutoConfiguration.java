@@ -7,7 +7,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 import io.kay.engine.Engine;
-import io.kay.publish.DeliveryFailures;
+import io.kay.extension.DeliveryFailures;
 import io.kay.simulation.Simulation;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -18,6 +18,7 @@ import io.kay.test.ActorTestKit;
 public final class KayTestAutoConfiguration {
 
     static final String SEED_PROPERTY = "kay.test.seed";
+    private static final String COMMITS_PROPERTY = "kay.test.commits";
 
     private static final int WORKERS = 3;
 
@@ -53,13 +54,17 @@ public final class KayTestAutoConfiguration {
     }
 
     @Bean
-    DeliveryFailures kayDeliveryFailures(Simulation simulation) {
-        return simulation.faults()::deliveryFailed;
+    SystemUnderTest kaySystemUnderTest(Simulation simulation, Environment environment) {
+        return new SystemUnderTest(simulation, environment.getProperty(COMMITS_PROPERTY, Boolean.class, false));
     }
 
     @Bean
-    ActorTestKit actorTestKit(Engine engine, Simulation simulation, Environment environment) {
-        long seed = seed(environment);
-        return new ActorTestKit(engine, simulation, "seed " + seed, "@KayTest(seed = " + seed + ")");
+    DeliveryFailures kayDeliveryFailures(SystemUnderTest system) {
+        return system::deliveryFailed;
+    }
+
+    @Bean
+    ActorTestKit actorTestKit(Engine engine, SystemUnderTest system, Environment environment) {
+        return system.kit(engine, seed(environment));
     }
 }

@@ -18,6 +18,7 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.ResumeAction;
 import io.kay.api.Internal;
+import io.kay.guard.StoredName;
 
 /**
  * Publishes an audit event for each panic and for each resume. Events name the instance and what happened to it. They
@@ -59,7 +60,7 @@ public final class PanicAuditListener implements PanicListener {
     public void onPanic(Panic panic) {
         Map<String, @Nullable Object> data = about(panic);
         data.put("scope", panic.scope().name());
-        data.put("message", panic.message().getClass().getName());
+        data.put("message", StoredName.of(panic.message().getClass()));
         data.put("exception", panic.cause().getClass().getName());
         publish(panic.time(), "", PANIC, data);
     }

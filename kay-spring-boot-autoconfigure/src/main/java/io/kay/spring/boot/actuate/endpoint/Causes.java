@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Panic;
 import io.kay.SlowCall;
-import io.kay.diagnosis.InstanceView;
-import io.kay.diagnosis.Listing;
-import io.kay.diagnosis.Pause;
+import io.kay.extension.Listing;
+import io.kay.inspect.diagnosis.InstanceView;
+import io.kay.inspect.diagnosis.Pause;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Cause;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Kind;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.ParkedEntry;

@@ -26,14 +26,15 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.KayException;
 import io.kay.SlowCall;
-import io.kay.diagnosis.DiagnosisPart;
-import io.kay.diagnosis.InstanceProbe;
-import io.kay.diagnosis.InstanceView;
-import io.kay.diagnosis.Listing;
-import io.kay.diagnosis.Pause;
 import io.kay.engine.Engine;
+import io.kay.extension.DiagnosisPart;
+import io.kay.extension.Listing;
+import io.kay.guard.StoredName;
 import io.kay.inspect.DeadLettersView;
 import io.kay.inspect.RowReader;
+import io.kay.inspect.diagnosis.InstanceProbe;
+import io.kay.inspect.diagnosis.InstanceView;
+import io.kay.inspect.diagnosis.Pause;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;
 import io.kay.parking.run.ParkingLot;
@@ -93,8 +94,9 @@ final class Diagnosis {
         parts.put("answers", ofView(InstanceView::answers));
         OF_MODULES.forEach(part -> add(part, causes, now));
         parts.put("alarms", ofView(seen -> alarms(seen.instance())));
-        parts.put("timers", attempt(() -> byIdAndKey(probe.timers()).map(timer -> new Timer(timer.message().getName(),
-                timer.due(), timer.period().isZero() ? null : timer.period().toMillis()))));
+        parts.put("timers",
+                attempt(() -> byIdAndKey(probe.timers()).map(timer -> new Timer(StoredName.of(timer.message()),
+                        timer.due(), timer.period().isZero() ? null : timer.period().toMillis()))));
         parts.put("deadLetters", attempt(() -> deadLetters(now)));
 
         Causes.Conclusion conclusion = causes.conclude(type, view, parts, probe.nextDomain() != null);

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +14,8 @@ import io.kay.KayException;
 import io.kay.inspect.TypeView;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Group;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Unanswered;
+import io.kay.spring.boot.actuate.repair.Grouping;
+import io.kay.spring.boot.actuate.repair.Seen;
 
 /** Groups the panics and parked messages of one domain by cause, and repairs a group. */
 record GroupOperations(KayEndpoint endpoint) {
@@ -19,7 +23,7 @@ record GroupOperations(KayEndpoint endpoint) {
     private static final int DEFAULT_MEMBERS = 10;
 
     /** What a POST to {@code repair/{id}/{seen}} asks for. */
-    record Request(String group, Seen seen, String action) {
+    record Request(String group, SortedMap<Integer, Seen> seen, String action) {
 
         /** Throws an {@link IllegalArgumentException} if the path or the action is wrong. */
         static Request parse(Target.Repair path, @Nullable String action) {
@@ -28,10 +32,22 @@ record GroupOperations(KayEndpoint endpoint) {
                         "A group is repaired at repair/{id}/{seen}; copy both from a GET of repair");
             }
             String group = path.below().getFirst();
-            return new Request(group, Seen.parse(path.below().getLast()),
+            return new Request(group, byDomain(path.below().getLast()),
                     group.startsWith(ParkedGroups.KIND) ? ParkedOperations.action(action)
                             : PanicOperations.DROP.equals(action) ? PanicOperations.DROP
                                     : PanicOperations.name(PanicOperations.action(action)));
+        }
+
+        private static SortedMap<Integer, Seen> byDomain(String text) {
+            SortedMap<Integer, Seen> all = new TreeMap<>();
+            for (String part : text.split("_", -1)) {
+                String[] halves = part.split("-", 2);
+                Seen seen = Seen.parse(part.matches("[0-9]{1,4}-.*") ? halves[1] : "")
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "The last part of the path is not the seen of a group; copy it from a GET of repair"));
+                all.put(Integer.valueOf(halves[0]), seen);
+            }
+            return all;
         }
     }
 
@@ -47,12 +63,14 @@ record GroupOperations(KayEndpoint endpoint) {
         int members = members(path, query);
         Duration timeout = query.secondsNumber() == null ? endpoint.timeout()
                 : Duration.ofSeconds(NumberParameter.SECONDS.orDefault(query.secondsNumber(), 0));
-        PanicGroups ofPanics = new PanicGroups(this);
-        Grouping panics = ofPanics.group(members, show);
-        List<Group> groups = new ArrayList<>(panics.groups(ofPanics.actions()));
+        GroupsDescriptor panics = new PanicGroups(this).list(members, show);
+        List<Group> groups = new ArrayList<>(panics.groups());
         try {
-            Grouping parked = new ParkedGroups(this).group(members, timeout, show);
-            groups.addAll(parked.groups(ParkedGroups.ACTIONS));
+            Grouping<GroupsDescriptor.Member> parked = new ParkedGroups(this).group(members, timeout, show);
+            parked.tallies()
+                    .map(tally -> Group.of(domain(), tally, null, ParkedGroups.ACTIONS))
+                    .sorted(Group.ORDER)
+                    .forEach(groups::add);
             return new GroupsDescriptor(groups, panics.notGrouped() + parked.notGrouped(), List.of());
         } catch (KayEndpointException e) {
             return new GroupsDescriptor(groups, panics.notGrouped(),
@@ -61,7 +79,7 @@ record GroupOperations(KayEndpoint endpoint) {
     }
 
     RepairedDescriptor repair(Request request) {
-        Seen.Mark seen = request.seen().of(domain());
+        Seen seen = request.seen().getOrDefault(domain(), Seen.NOTHING);
         return request.group().startsWith(ParkedGroups.KIND)
                 ? new ParkedGroups(this).repair(request.group(), seen, request.action())
                 : new PanicGroups(this).repair(request.group(), seen, request.action());

@@ -15,6 +15,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import io.kay.cluster.ClusterDomain;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Group;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Unanswered;
+import io.kay.spring.boot.actuate.repair.Grouping;
 
 /** Joins the groups of all domains of a cluster, and has each domain repair its part of one. */
 final class GroupsInCluster {
@@ -39,7 +40,7 @@ final class GroupsInCluster {
         long notGrouped = 0;
         for (Map<String, Object> view : answers.domains()) {
             GroupsDescriptor part = Json.MAPPER.convertValue(view, GroupsDescriptor.class);
-            part.groups().forEach(group -> groups.merge(group.id(), group, (a, b) -> Grouping.merge(a, b, members)));
+            part.groups().forEach(group -> groups.merge(group.id(), group, (a, b) -> a.plus(b, members)));
             part.unanswered()
                     .forEach(one -> unanswered
                             .add(new Unanswered(one.domain(), String.valueOf(view.get("machine")), one.reason())));
@@ -47,9 +48,9 @@ final class GroupsInCluster {
         }
         answers.unanswered()
                 .forEach(one -> unanswered.add(new Unanswered(one.domain(), one.machine(), reason(one.reason()))));
-        List<Group> all = groups.values().stream().sorted(Grouping.ORDER).toList();
-        return new GroupsDescriptor(all.stream().limit(GroupsDescriptor.MAX_GROUPS).toList(),
-                notGrouped + all.stream().skip(GroupsDescriptor.MAX_GROUPS).mapToLong(Group::count).sum(), unanswered);
+        List<Group> all = groups.values().stream().sorted(Group.ORDER).toList();
+        return new GroupsDescriptor(all.stream().limit(Grouping.MAX_GROUPS).toList(),
+                notGrouped + all.stream().skip(Grouping.MAX_GROUPS).mapToLong(Group::count).sum(), unanswered);
     }
 
     private static String reason(String detail) {
@@ -71,11 +72,11 @@ final class GroupsInCluster {
     static RepairedDescriptor repair(ClusterOperations cluster, GroupOperations.Request request,
             IntFunction<OperationResponseBody> repair) {
         Map<Integer, String> machines = cluster.owners(null);
-        if (!machines.keySet().containsAll(request.seen().marks().keySet())) {
+        if (!machines.keySet().containsAll(request.seen().keySet())) {
             throw new IllegalArgumentException("seen names a domain that this cluster lacks; list the groups again");
         }
         Map<Integer, CompletableFuture<OperationResponseBody>> asked = new LinkedHashMap<>();
-        for (int domain : request.seen().marks().keySet()) {
+        for (int domain : request.seen().keySet()) {
             asked.put(domain, CompletableFuture.supplyAsync(() -> repair.apply(domain), Thread::startVirtualThread)
                     .exceptionally(failure -> failed(domain, failure)));
         }

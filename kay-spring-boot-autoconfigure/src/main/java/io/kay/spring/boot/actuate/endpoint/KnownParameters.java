@@ -2,18 +2,16 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.Spelling;
+import io.kay.spring.boot.actuate.repair.ParameterCheck;
 
 /** The parameters of each route. One that was ignored would make an answer look filtered, or a change apply to all. */
 final class KnownParameters {
 
-    /** Those of Spring Security, and the one that defeats caches. */
-    private static final Set<String> OF_OTHERS = Set.of("_csrf", "access_token", "continue", "_");
     private static final int MAX_SHOWN = 64;
 
     private KnownParameters() {}
@@ -78,12 +76,10 @@ final class KnownParameters {
     }
 
     static void require(Collection<String> given, List<String> known) {
-        for (String name : given) {
-            if (!known.contains(name) && !OF_OTHERS.contains(name)) {
-                String shown = name.substring(0, Math.min(name.length(), MAX_SHOWN)).replaceAll("\\p{Cntrl}", "?");
-                throw new IllegalArgumentException("This route has no parameter '" + shown + "'"
-                        + Spelling.hint(name, known) + "; it takes " + String.join(", ", known));
-            }
-        }
+        ParameterCheck.firstUnknown(given, known).ifPresent(name -> {
+            String shown = name.substring(0, Math.min(name.length(), MAX_SHOWN)).replaceAll("\\p{Cntrl}", "?");
+            throw new IllegalArgumentException("This route has no parameter '" + shown + "'"
+                    + Spelling.hint(name, known) + "; it takes " + String.join(", ", known));
+        });
     }
 }

@@ -1,7 +1,9 @@
 package io.kay.spring.boot.actuate.endpoint;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -13,7 +15,10 @@ import io.kay.ResumeAction;
 import io.kay.guard.Fingerprint;
 import io.kay.guard.Text;
 import io.kay.inspect.PersistenceView;
+import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Group;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Member;
+import io.kay.spring.boot.actuate.repair.Grouping;
+import io.kay.spring.boot.actuate.repair.Seen;
 
 /** The panics of one domain by cause. There are few: a hundred for each type, and a hundred more. */
 record PanicGroups(GroupOperations domain) {
@@ -41,24 +46,31 @@ record PanicGroups(GroupOperations domain) {
     }
 
     /** A journal cannot record a rollback. */
-    List<String> actions() {
+    private List<String> actions() {
         boolean journal = domain.instances().inspector().persistence().flatMap(PersistenceView::journal).isPresent();
         return Stream.concat(journal ? Stream.empty() : Stream.of(PanicOperations.DROP),
                 Stream.of(ResumeAction.values()).map(PanicOperations::name)).toList();
     }
 
-    Grouping group(int members, boolean show) {
-        Grouping grouping = new Grouping(domain.domain(), members);
+    GroupsDescriptor list(int members, boolean show) {
+        Map<Fingerprint, String> scopes = new HashMap<>();
+        Grouping<Member> grouping = new Grouping<>(members, Member::time);
         for (Panic panic : system().panics()) {
-            grouping.add(cause(panic), panic.time(), panic.scope().name(),
+            Fingerprint cause = cause(panic);
+            scopes.merge(cause, panic.scope().name(), Group::wider);
+            grouping.add(cause, panic.time(),
                     () -> new Member(domain.domain(), "panics/" + panic.number(), panic.time(),
                             panic.id().isNone() || panic.id().isAll() ? null : panic.id().toString(),
                             domain.key(panic.type(), panic.before(), show)));
         }
-        return grouping;
+        List<String> actions = actions();
+        return new GroupsDescriptor(grouping.tallies()
+                .map(tally -> Group.of(domain.domain(), tally, scopes.get(tally.cause()), actions))
+                .sorted(Group.ORDER)
+                .toList(), grouping.notGrouped(), List.of());
     }
 
-    RepairedDescriptor repair(String group, Seen.Mark seen, String action) {
+    RepairedDescriptor repair(String group, Seen seen, String action) {
         List<Panic> before = system().panics();
         List<Panic> chosen = of(group, before).filter(panic -> seen.covers(panic.time())).limit(seen.count()).toList();
         List<Panic> done = resolve(chosen, action);

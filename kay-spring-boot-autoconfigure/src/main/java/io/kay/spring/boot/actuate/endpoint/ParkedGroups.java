@@ -20,6 +20,8 @@ import io.kay.guard.Fingerprint;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Member;
+import io.kay.spring.boot.actuate.repair.Grouping;
+import io.kay.spring.boot.actuate.repair.Seen;
 
 /**
  * The parked messages of one domain by cause, for one request. They are read page by page and not kept. The filters run
@@ -62,10 +64,10 @@ final class ParkedGroups {
         return ids.computeIfAbsent(cause(one), Fingerprint::id).equals(group);
     }
 
-    Grouping group(int members, Duration timeout, boolean show) {
-        Grouping grouping = new Grouping(domain.domain(), members);
+    Grouping<Member> group(int members, Duration timeout, boolean show) {
+        Grouping<Member> grouping = new Grouping<>(members, Member::time);
         var _ = walk(ParkedMessages::count, timeout, one -> {
-            grouping.add(cause(one), one.firstFailure(), null, () -> member(one, show));
+            grouping.add(cause(one), one.firstFailure(), () -> member(one, show));
             return false;
         });
         return grouping;
@@ -79,7 +81,7 @@ final class ParkedGroups {
     }
 
     /** A message keeps its first failure through its retries, and no two of a domain share one. */
-    RepairedDescriptor repair(String group, Seen.Mark seen, String action) {
+    RepairedDescriptor repair(String group, Seen seen, String action) {
         boolean retry = action.equals("retry");
         Set<Instant> chosen = new HashSet<>();
         AtomicReference<String> type = new AtomicReference<>("");

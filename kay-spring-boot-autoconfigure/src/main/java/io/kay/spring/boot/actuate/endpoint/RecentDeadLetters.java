@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import io.kay.DeadLetter;
+import io.kay.guard.StoredName;
 import io.kay.spring.boot.actuate.endpoint.DeadLettersDescriptor.Letter;
 
 /** Remembers the last dead letters of each domain of this machine for {@link KayEndpoint}. Any thread. */
@@ -32,7 +33,8 @@ public final class RecentDeadLetters {
         domains.put(domain, ring);
         return letter -> ring.add(new Letter(Instant.now(), letter.type(),
                 letter.key() == null ? letter.recipient().toString() : null,
-                letter.message() instanceof String unreadable ? unreadable : letter.message().getClass().getName()));
+                letter.message() instanceof String unreadable ? unreadable
+                        : StoredName.of(letter.message().getClass())));
     }
 
     /** Newest first. */

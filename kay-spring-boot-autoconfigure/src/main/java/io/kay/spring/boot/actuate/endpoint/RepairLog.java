@@ -9,11 +9,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.actuate.audit.AuditEvent;
-import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 
 import io.kay.guard.Text;
+import io.kay.spring.boot.actuate.repair.Audit;
 
 /**
  * Leaves one line in the log and one audit event for each change through the endpoint, on the machine that got the
@@ -81,11 +80,7 @@ record RepairLog(ApplicationEventPublisher audit) {
             return;
         }
         data.put("by", request.by());
-        try {
-            audit.publishEvent(new AuditApplicationEvent(new AuditEvent(request.user(), AUDIT_TYPE, data)));
-        } catch (RuntimeException e) { // the change is made, and the answer must say so
-            LOG.error("The audit event of this change has failed", e);
-        }
+        new Audit(audit, AUDIT_TYPE).publish(request.user(), data);
     }
 
     /** Those have their audit events already: a {@code KAY_RESUME} for each panic. */

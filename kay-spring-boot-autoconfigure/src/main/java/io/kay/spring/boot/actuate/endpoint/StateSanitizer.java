@@ -24,6 +24,7 @@ import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.Instance;
 import io.kay.Panic;
+import io.kay.guard.StoredName;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.inspect.FieldStatistics;
@@ -188,7 +189,7 @@ final class StateSanitizer {
     WatchDescriptor.Message describe(String type, WatchedMessage seen, boolean showValues) {
         String alarm = seen.message() instanceof String text && text.startsWith("alarm ") ? text : null;
         return new WatchDescriptor.Message(seen.number(), seen.at().toNanos() / 1e6,
-                alarm == null ? seen.message().getClass().getName() : alarm,
+                alarm == null ? StoredName.of(seen.message().getClass()) : alarm,
                 alarm == null ? message(type, seen.message(), showValues) : null, seen.outcome().name(),
                 seen.thrown() == null ? null : seen.thrown().getClass().getName(),
                 seen.changes()

@@ -3,10 +3,12 @@ package io.kay.spring.boot.actuate.endpoint;
 import java.time.Instant;
 import java.util.List;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 import io.kay.inspect.WorkerView;
+import io.kay.spring.boot.release.Release;
 
 /**
  * An actor system as JSON. Ids are strings as written by {@code Id.toString()}, durations are numbers whose name
@@ -21,6 +23,18 @@ import io.kay.inspect.WorkerView;
 public record SystemDescriptor(String name, String state, @Nullable Instant started, long allocatedBytes,
         long deadToNobody, long instances, List<TypeSummaryDescriptor> types,
         List<Worker> workers, List<PanicDescriptor> panics) implements OperationResponseBody {
+
+    /** {@return the name of kay's release, with a plus if this build has later changes} */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public String release() {
+        return Release.NAME;
+    }
+
+    /** {@return the commit of kay that this process runs, or {@code unknown}} */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public String commit() {
+        return Release.COMMIT;
+    }
 
     /**
      * One worker.

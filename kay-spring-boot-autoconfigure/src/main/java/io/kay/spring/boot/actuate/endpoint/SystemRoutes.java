@@ -29,6 +29,7 @@ final class SystemRoutes {
                 delegate.top(type, field, query.kNumber(), query.orderName(), query.secondsNumber(), show);
             case Target.Queue(String type, String partition) ->
                 delegate.queues(type, number(partition), query.messagesNumber(), show);
+            case Target.Memory() -> MemoryDescriptor.of(delegate.instanceOperations().inspector().memory());
             case Target.Rates() -> delegate.samples().rates();
             case Target.Flow() -> delegate.samples().flow(query.secondsNumber());
             case Target.Handlers() -> delegate.samples().handlers(null, query.secondsNumber());
@@ -69,7 +70,7 @@ final class SystemRoutes {
                 + " types/{type}/export.csv, types/{type}/export.jsonl, pages,"
                 + " types/{type}/keys/{key}, types/{type}/statistics/{field}, types/{type}/top/{field}, timers,"
                 + " hot, backlogged, large, each also below types/{type},"
-                + " due, rates, flow, handlers, types/{type}/handlers, dead-letters,"
+                + " due, rates, memory, flow, handlers, types/{type}/handlers, dead-letters,"
                 + " types/{type}/partitions/{n}/queue, panics, panics/{number}, parked, parked/{id},"
                 + " repair,"
                 + " parked/types/{type}, parked/classes/{class}, snapshots, snapshots/{name}, cluster,"

@@ -46,7 +46,8 @@ sealed interface Target {
     record Pages() implements Target {}
 
     /**
-     * {@code GET kay}, {@code GET kay/system}: Shows the system's state, memory, types, workers and panics.
+     * {@code GET kay}, {@code GET kay/system}: Shows kay's release and commit, and the system's state, memory, types,
+     * workers and panics.
      *
      * <p>The second path is for places where a path cannot be empty.
      */
@@ -78,6 +79,9 @@ sealed interface Target {
 
     /** {@code GET kay/rates}: Gives the load of each type in each of the last 60 seconds. */
     record Rates() implements Target {}
+
+    /** {@code GET kay/memory}: Gives the memory that the process has taken outside the heap, and its limit. */
+    record Memory() implements Target {}
 
     /** {@code GET kay/flow}: Says who has sent what to whom in the last {@code seconds}, by default 10. */
     record Flow() implements Target {}
@@ -265,6 +269,7 @@ sealed interface Target {
             };
             case "timers" -> path.length == 1 ? new Timers()
                     : new Timer(String.join("/", Arrays.copyOfRange(path, 1, path.length)));
+            case "memory" -> path.length == 1 ? new Memory() : new Nothing();
             case "rates" -> path.length == 1 ? new Rates() : new Nothing();
             case "flow" -> path.length == 1 ? new Flow() : new Nothing();
             case "handlers" -> path.length == 1 ? new Handlers() : new Nothing();

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.ActorSystem;
 import io.kay.KayException;
 import io.kay.NamedTimer;
+import io.kay.guard.StoredName;
 
 /** Lists and cancels the timers of one domain for {@link KayEndpoint}. */
 final class TimerOperations {
@@ -53,7 +54,7 @@ final class TimerOperations {
     private Optional<TimerDescriptor> describe(NamedTimer timer, boolean showUnsanitized) {
         return available(timer::pending).map(set -> new TimerDescriptor(
                 sanitizer.timerName(timer.name(), showUnsanitized), set.due(),
-                set.period().isZero() ? null : set.period(), set.recipient(), set.message().getName()));
+                set.period().isZero() ? null : set.period(), set.recipient(), StoredName.of(set.message())));
     }
 
     private static <T> T available(Supplier<T> call) {

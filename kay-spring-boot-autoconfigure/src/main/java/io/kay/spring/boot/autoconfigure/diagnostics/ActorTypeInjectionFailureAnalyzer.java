@@ -79,7 +79,7 @@ final class ActorTypeInjectionFailureAnalyzer extends AbstractInjectionFailureAn
         return new FailureAnalysis(
                 who + " required Actors<" + type.getSimpleName() + ">, but " + type.getName()
                         + " is not an actor type: it has no annotation @ActorType.",
-                "Use an abstract class with @ActorType. To send to all instances with a trait, use"
+                "Use a class with @ActorType. To send to all instances with a trait, use"
                         + " ActorSystem.all(" + type.getSimpleName() + ".class).",
                 cause);
     }

@@ -39,10 +39,23 @@ public final class KayHealthContributorAutoConfiguration {
 
     KayHealthContributorAutoConfiguration() {}
 
+    /** As Spring's own, but its default order has {@code DEGRADED}. */
+    @Bean
+    @ConditionalOnMissingBean
+    StatusAggregator kayStatusAggregator(Environment environment) {
+        return Binder.get(environment)
+                .bind("management.endpoint.health.status.order", Bindable.listOf(String.class))
+                .map(order -> StatusAggregator.of(order))
+                .orElseGet(() -> StatusAggregator.of(Status.DOWN, Status.OUT_OF_SERVICE, new Status("DEGRADED"),
+                        Status.UP, Status.UNKNOWN));
+    }
+
     @Bean
     @ConditionalOnMissingBean(name = "kayHealthIndicator")
-    KayHealthIndicator kayHealthIndicator(Inspector inspector, KayProperties properties) {
-        return new KayHealthIndicator(inspector, properties.snapshot().oldest(), properties.panic().healthScope());
+    KayHealthIndicator kayHealthIndicator(Inspector inspector, KayProperties properties,
+            ObjectProvider<StatusAggregator> aggregator) {
+        return new KayHealthIndicator(inspector, properties.snapshot().oldest(), properties.panic().healthScope(),
+                aggregator.getIfUnique(StatusAggregator::getDefault));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -62,17 +75,6 @@ public final class KayHealthContributorAutoConfiguration {
     @ConditionalOnEnabledHealthIndicator("kay-cluster")
     @ConditionalOnBean(ClusteredSystem.class)
     static class Clustered {
-
-        /** As Spring's own, but its default order has {@code DEGRADED}. */
-        @Bean
-        @ConditionalOnMissingBean
-        StatusAggregator kayStatusAggregator(Environment environment) {
-            return Binder.get(environment)
-                    .bind("management.endpoint.health.status.order", Bindable.listOf(String.class))
-                    .map(order -> StatusAggregator.of(order))
-                    .orElseGet(() -> StatusAggregator.of(Status.DOWN, Status.OUT_OF_SERVICE,
-                            KayClusterHealthIndicator.DEGRADED, Status.UP, Status.UNKNOWN));
-        }
 
         @Bean
         @ConditionalOnMissingBean(name = "kayClusterHealthIndicator")

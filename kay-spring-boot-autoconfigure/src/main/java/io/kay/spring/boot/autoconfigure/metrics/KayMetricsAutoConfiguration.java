@@ -51,6 +51,20 @@ public final class KayMetricsAutoConfiguration {
     }
 
     @Bean
+    MeterBinder kayMemoryMetrics(Inspector inspector) {
+        return registry -> {
+            Gauge.builder("kay.memory.limit", inspector, one -> one.memory().limitBytes())
+                    .description("Off-heap memory that this process's domains and links may take")
+                    .baseUnit(BaseUnits.BYTES)
+                    .register(registry);
+            Gauge.builder("kay.memory.used", inspector, one -> one.memory().usedBytes())
+                    .description("Off-heap memory that this process's domains and links have taken")
+                    .baseUnit(BaseUnits.BYTES)
+                    .register(registry);
+        };
+    }
+
+    @Bean
     @ConditionalOnBean(Engine.class)
     KayParkingMetrics kayParkingMetrics(Engine engine, ObjectProvider<DomainsOfMachine> domains) {
         DomainsOfMachine alone = () -> List.of(engine);
@@ -87,16 +101,8 @@ public final class KayMetricsAutoConfiguration {
         }
 
         @Bean
-        MeterBinder kayMemoryMetrics(ClusteredSystem clustered) {
+        MeterBinder kayMissingPodsMetrics(ClusteredSystem clustered) {
             return registry -> clustered.whenJoined(() -> { // reading a gauge would make a pod join
-                Gauge.builder("kay.memory.limit", clustered, all -> all.system().machineMemoryLimit())
-                        .description("Off-heap memory that this process's domains and links may take")
-                        .baseUnit(BaseUnits.BYTES)
-                        .register(registry);
-                Gauge.builder("kay.memory.used", clustered, all -> all.system().machineMemoryBytes())
-                        .description("Off-heap memory that this process's domains and links have taken")
-                        .baseUnit(BaseUnits.BYTES)
-                        .register(registry);
                 Gauge.builder("kay.cluster.pods.missing", clustered, all -> all.table().missingPods())
                         .description("Further pods needed for the domains that fit nowhere")
                         .register(registry);

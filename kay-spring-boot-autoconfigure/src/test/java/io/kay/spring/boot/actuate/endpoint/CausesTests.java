@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.Instance;
-import io.kay.diagnosis.InstanceView;
-import io.kay.diagnosis.Listing;
+import io.kay.extension.Listing;
+import io.kay.inspect.diagnosis.InstanceView;
 import io.kay.message.MessageKind;
 import io.kay.route.MessageSample;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Verdict;

@@ -103,9 +103,10 @@ class ClusterRoutesTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"system", "pages", "rates", "flow", "handlers", "due", "dead-letters", "types/Safe",
-            "types/Safe/handlers", "types/Safe/statistics/weight", "types/Safe/top/weight",
-            "types/Safe/partitions/0/queue"})
+    @ValueSource(
+            strings = {"system", "pages", "rates", "memory", "flow", "handlers", "due", "dead-letters", "types/Safe",
+                    "types/Safe/handlers", "types/Safe/statistics/weight", "types/Safe/top/weight",
+                    "types/Safe/partitions/0/queue"})
     void eachDomainAnswersAnyView(String path) throws Exception {
         assertThat(kay.json("cluster/" + path).get("domains")).map(one -> one.get("machine").asString())
                 .containsExactlyInAnyOrder("city-0", "city-1", "city-2");

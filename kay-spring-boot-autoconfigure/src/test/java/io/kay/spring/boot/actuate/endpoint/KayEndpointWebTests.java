@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Principal;
 import java.time.Instant;
@@ -98,6 +99,16 @@ class KayEndpointWebTests {
         assertThat(system.get("types").get(0).get("counters").get("instances").asLong()).isEqualTo(CARS);
         assertThat(system.get("workers")).hasSize(2);
         assertThat(system.get("panics")).isEmpty();
+    }
+
+    @Test
+    void saysWhichBuildOfKayRuns() throws Exception {
+        JsonNode system = city.json("/actuator/kay");
+        String lastRelease = Files.readString(Path.of("../CHANGELOG.md")).replaceAll("(?s).*?\n## (\\w+)\n.*", "$1");
+
+        assertThat(system.get("release").asString()).isIn(lastRelease, lastRelease + "+");
+        assertThat(system.get("commit").asString())
+                .matches(Files.exists(Path.of("../.git")) ? "[0-9a-f]{8}" : "unknown");
     }
 
     @Test
@@ -229,7 +240,7 @@ class KayEndpointWebTests {
 
     @Test
     void hidesValuesByDefault() throws Exception {
-        try (RunningCity discreet = run()) {
+        try (RunningCity discreet = RunningCity.shared(webApplicationType())) {
             Id<Car> hidden = discreet.system().spawn(Enter.at(12345));
             discreet.system().ask(hidden, new Where()).get(5, TimeUnit.SECONDS);
 
@@ -353,15 +364,16 @@ class KayEndpointWebTests {
 
     @Test
     void changesNothingUnlessWritingIsAllowed() throws Exception {
-        try (RunningCity panicked = run()) {
+        try (RunningCity panicked = RunningCity.shared(webApplicationType())) {
             panicked.system().send(panicked.system().spawn(Enter.at(0)), new Explode("confidential"));
             await().until(panicked.system()::isPanicked);
 
-            int status = panicked.post("/actuator/kay/panics/1", "{\"action\":\"skip-message\"}").statusCode();
+            String panic = "/actuator/kay/panics/" + panicked.system().panics().getFirst().number();
+            int status = panicked.post(panic, "{\"action\":\"skip-message\"}").statusCode();
 
             assertThat(status).isIn(404, 405);
             assertThat(panicked.system().isPanicked()).isTrue();
-            assertThat(panicked.get("/actuator/kay/panics/1").body()).doesNotContain("confidential");
+            assertThat(panicked.json(panic).toString()).doesNotContain("confidential");
         }
     }
 
@@ -394,7 +406,7 @@ class KayEndpointWebTests {
 
     @Test
     void showsAPanicAndHidesWhatIsPrivate() throws Exception {
-        try (RunningCity panicked = run()) {
+        try (RunningCity panicked = RunningCity.shared(webApplicationType())) {
             Id<Car> unlucky = panicked.system().spawn(Enter.at(0));
             panicked.system().send(unlucky, new Explode("confidential"));
             await().until(panicked.system()::isPanicked);

@@ -91,7 +91,8 @@ class KayInspectionWebTests {
 
     @Test
     void showsNoValuesWhereThereAreNone() throws Exception {
-        try (RunningCity empty = run("management.endpoint.kay.show-values=always")) {
+        try (RunningCity empty =
+                RunningCity.shared(webApplicationType(), "management.endpoint.kay.show-values=always")) {
             JsonNode found = empty.json("/actuator/kay/types/Car/statistics/position");
 
             assertThat(found.get("count").asLong()).isZero();
@@ -120,7 +121,8 @@ class KayInspectionWebTests {
 
     @Test
     void showsAQueueThatWaitsAfterAPanic() throws Exception {
-        try (RunningCity panicked = run("management.endpoint.kay.show-values=always", "kay.partitions=1")) {
+        try (RunningCity panicked =
+                RunningCity.shared(webApplicationType(), "management.endpoint.kay.show-values=always")) {
             Id<Car> unlucky = panicked.system().spawn(Enter.at(0));
             panicked.system().send(unlucky, new Explode("rust"));
             await().until(panicked.system()::isPanicked);
@@ -240,7 +242,7 @@ class KayInspectionWebTests {
 
     @Test
     void hidesValuesByDefault() throws Exception {
-        try (RunningCity discreet = run("kay.partitions=1")) {
+        try (RunningCity discreet = RunningCity.shared(webApplicationType())) {
             Id<Car> hidden = discreet.system().spawn(Enter.at(12345));
             discreet.system().ask(hidden, new Where()).get(5, TimeUnit.SECONDS);
 

@@ -52,7 +52,7 @@ class MarkerTests {
             "types/Safe/keys/" + TEXT + "/events", "types/Safe/column/-/events");
     private static final String WATCH = "types/Safe/instances/{id}/watch?events=2&seconds=60";
     private static final List<String> WITHOUT_VALUES =
-            List.of("access", "pages", "types", "types/Safe", "types/Safe/conditions", "rates", "flow",
+            List.of("access", "pages", "types", "types/Safe", "types/Safe/conditions", "rates", "memory", "flow",
                     "handlers", "types/Safe/handlers", "due", "snapshots", "types/Safe/groups", "types/Safe/column");
     private static final List<String> REVEALING = List.of("top/weight", "column/weight", "column/check",
             "column?where=weight > 1", "find?where=note = 'MARKER'", "find?where=note = 'other'", "find?order=name",

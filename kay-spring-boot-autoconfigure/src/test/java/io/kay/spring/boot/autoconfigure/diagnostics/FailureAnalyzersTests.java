@@ -461,7 +461,7 @@ class FailureAnalyzersTests {
         assertThat(report(output))
                 .contains("required Actors<String>, but java.lang.String is not an actor type: it has no"
                         + " annotation @ActorType.")
-                .contains("Use an abstract class with @ActorType.");
+                .contains("Use a class with @ActorType.");
     }
 
     private static void snapshot(Path directory) throws Exception {

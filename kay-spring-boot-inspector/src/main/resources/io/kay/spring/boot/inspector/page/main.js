@@ -5,7 +5,8 @@ import { settings } from "./http.js";
 import { html, nothing } from "./lit-html.js";
 import { draw, paused, setPaused, start } from "./live.js";
 import { badge, empty, heading, loaded, select, warning, zoneChoice } from "./parts.js";
-import { access, allSystems, counter, isCluster, isOfKay, panics, series, sum, systems, typeNames } from "./system.js";
+import { access, allSystems, counter, fullestMemory, isCluster, isOfKay, panics, series, sum, systems, typeNames }
+    from "./system.js";
 import { deadLettersView } from "./views/dead-letters.js";
 import { flowView } from "./views/flow.js";
 import { handlersView } from "./views/handlers.js";
@@ -54,6 +55,17 @@ function stateBadge() {
     return unanswered.length ? badge("incomplete", "warn") : badge("running", "good");
 }
 
+function memoryShare() {
+    const fullest = fullestMemory();
+    if (!fullest) {
+        return nothing;
+    }
+    const share = fullest.usedBytes / fullest.limitBytes;
+    const where = fullest.machine ? ` on ${fullest.machine}` : "";
+    const warning = fullest.full ? badge("memory full", "bad") : share < 2 / 3 ? nothing : badge("memory low", "warn");
+    return html`(${Math.round(100 * share)} % of ${format.bytes(fullest.limitBytes)}${where}) ${warning}`;
+}
+
 function header() {
     const domains = (allSystems().data ?? []).map(each => [String(each.domain), format.origin(each)]);
     const memory = sum(systems().data ?? [], system => system.allocatedBytes);
@@ -63,7 +75,7 @@ function header() {
         ${stateBadge()}
         <span><b>${format.count(counter("instances"))}</b> instances</span>
         <span><b>${format.short(series("handled").at(-1))}</b> messages/s</span>
-        <span><b>${format.bytes(memory)}</b> off heap</span>
+        <span><b>${format.bytes(memory)}</b> off heap ${memoryShare()}</span>
         <div class="tools">
             ${isCluster() ? select("show", "domain", parameter("domain"), [["", "all machines"], ...domains]) : nothing}
             ${zoneChoice()}

@@ -38,6 +38,13 @@ export const systems = () => each("");
 /** Whichever domain is chosen. @returns {Each<System>} */
 export const allSystems = () => each("", 2, "");
 
+/** That of the process with the least room, as each has its own limit. */
+export function fullestMemory() {
+    /** @type {Each<{usedBytes: number, limitBytes: number, full: boolean}>} */
+    const { data = [] } = each("memory", 4);
+    return data.sort((a, b) => b.usedBytes / b.limitBytes - a.usedBytes / a.limitBytes).at(0);
+}
+
 export const panics = () => rowsOf(allSystems().data ?? [], system => system.panics);
 
 /** @template T @param {T[]} list @param {(element: T) => number} value */

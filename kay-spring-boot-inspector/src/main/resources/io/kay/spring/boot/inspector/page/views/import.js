@@ -25,12 +25,15 @@ const OPTIONS = [
     ["zone", "of times without one", "Europe/Berlin"],
     ["charset", "unless it is UTF-8", "windows-1252"],
     ["dropApostrophes", "before formulas", [["true", "drop them, as of an export"], ["false", "keep them"]]],
+    ["backslashEscapes", "such as \\N", [["true", "read them, as of a database's dump"], ["false", "keep them as text"]]],
+    ["emptyWord", "for a missing value", "NA, NULL"],
+    ["keepBlanks", "around texts", [["true", "keep them"]]],
     ["rename", "columns", "Cost=price, Title=name"],
     ["ignore", "columns", "notes, old price"],
     ["name", "of this import", "2030-01"],
     ["skipBadRows", "", [["true", "import the good rows anyway"]]],
 ];
-const LISTS = ["rename", "ignore"];
+const LISTS = ["rename", "ignore", "emptyWord"];
 /** @type {Record<string, string>} */
 const PHASES = { SENDING: "Sending the file", CHECKING: "Checking the rows", SPAWNING: "Spawning" };
 

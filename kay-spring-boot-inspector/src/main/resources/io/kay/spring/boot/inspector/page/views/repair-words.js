@@ -9,7 +9,7 @@ import * as format from "../format.js";
 export const KINDS = {
     panic: { title: "panic", noun: "panic" },
     parked: { title: "parked message", noun: "parked message", meanwhile: "Their recipients go on without them." },
-    listener: { title: "listener", noun: "stuck event", meanwhile: "kay keeps trying, and the events behind wait." },
+    listener: { title: "listener", noun: "stuck event", meanwhile: "kay keeps trying. Later events of the instance wait." },
     task: { title: "task", noun: "failed task", meanwhile: "kay tries each again while it has attempts left." },
     schedule: { title: "schedule", noun: "failed run", meanwhile: "kay tries again while it has attempts left." },
     intake: { title: "intake", noun: "failed row", meanwhile: "These messages from transactions are not delivered." },
@@ -27,13 +27,14 @@ function ofPanics(count) {
     const [subject, is] = count === 1 ? ["The message", "is"] : [messages, "are"];
     const instances = count === 1 ? "the instance" : `up to ${many(count, "instance")}`;
     return [
-        { action: "roll-back-and-drop", title: `Roll back and drop ${messages}`, style: "primary",
+        // The first place is a retry in each kind of group, as the next group takes the place of a repaired one.
+        { action: "retry-message", title: `Retry ${messages}`, style: "primary", done: "Retried",
+            effect: `${subject} ${is} handled again, from the state before the handler. What it has done outside kay `
+                + "may happen twice, and without the policy undo also what it has sent." },
+        { action: "roll-back-and-drop", title: `Roll back and drop ${messages}`, style: "",
             done: "Rolled back and dropped",
             effect: `${subject} ${is} lost, and so is every change of ${instances} since the handler began. `
                 + "What the handler has sent stays sent, unless the type has the policy undo." },
-        { action: "retry-message", title: `Retry ${messages}`, style: "", done: "Retried",
-            effect: `${subject} ${is} handled again, from the state before the handler. What it has done outside kay `
-                + "may happen twice, and without the policy undo also what it has sent." },
         { action: "skip-message", title: `Skip ${messages}`, style: "", done: "Skipped",
             effect: `${subject} ${is} lost. Without the policy undo, the state of ${instances} stays as the handler left `
                 + "it, which may be half changed." },

@@ -1,0 +1,108 @@
+package io.kay.benchmarks.handlers;
+
+import java.lang.SuppressWarnings;
+import java.util.Arrays;
+import java.util.List;
+
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Spawn;
+
+/** {@link Soldier} as a plain class. */
+@ActorType
+@SuppressWarnings("NullAway.Init") // kay sets the fields
+class SoldierWithFields {
+
+    private static final SoldierWorkload WORK = new SoldierWorkload();
+
+    static final Traffic<SoldierWithFields> TRAFFIC = new CallTraffic<>(SoldierWithFields.class,
+            (number, _) -> it -> it.born(number), round -> it -> it.tick(WORK.tick(round)),
+            number -> it -> it.hit(WORK.single(number)), SoldierWithFields::digest);
+
+    private Soldier.Stance stance;
+    private float x;
+    private float y;
+    private float speed;
+    private float health;
+    private float morale;
+    private int ammunition;
+    private int cooldown;
+    private int leg;
+    private long score;
+    private List<Integer> route;
+
+    @Spawn
+    public void born(int number) {
+        stance = Soldier.Stance.PATROLLING;
+        x = number % 61;
+        y = number % 53;
+        speed = 2 + number % 3;
+        health = 100;
+        morale = 1;
+        ammunition = number % 12;
+        for (int stop = 0; stop < 3 + number % 4; stop++) {
+            route.add((number * 31 + stop * 977) & 4095);
+        }
+    }
+
+    public void tick(Soldier.Tick tick) {
+        recover(tick.seconds());
+        switch (stance) {
+            case PATROLLING -> patrol(tick.seconds());
+            case FIRING -> fire();
+            case RESTING -> rest();
+        }
+    }
+
+    private void recover(float seconds) {
+        health = Math.min(100, health + 0.5f * seconds);
+        if (cooldown > 0) {
+            cooldown = cooldown - 1;
+        }
+    }
+
+    private void patrol(float seconds) {
+        int target = route.get(leg);
+        float dx = target % 64 - x;
+        int line = target / 64;
+        float dy = line - y;
+        float distance = (float) Math.sqrt(dx * dx + dy * dy);
+        float step = speed * seconds;
+        if (distance <= step) {
+            leg = (leg + 1) % route.size();
+            stance = Soldier.Stance.FIRING;
+        } else {
+            x = x + dx / distance * step;
+            y = y + dy / distance * step;
+        }
+    }
+
+    private void fire() {
+        if (ammunition == 0) {
+            stance = Soldier.Stance.RESTING;
+        } else if (cooldown == 0) {
+            ammunition = ammunition - 1;
+            cooldown = 2;
+            score = score + route.size();
+            morale = morale * 0.9f;
+        }
+    }
+
+    private void rest() {
+        morale = morale + 0.25f;
+        if (morale >= 1) {
+            ammunition = 3;
+            stance = Soldier.Stance.PATROLLING;
+        }
+    }
+
+    public void hit(Soldier.Hit hit) {
+        health = Math.max(1, health - hit.damage());
+        route.set(leg, hit.from() & 4095);
+        stance = health < 30 ? Soldier.Stance.RESTING : Soldier.Stance.FIRING;
+    }
+
+    public long digest() {
+        return List.of(stance.name(), x, y, speed, health, morale, ammunition, cooldown, leg, score,
+                Arrays.hashCode(route.toArray())).hashCode();
+    }
+}

@@ -1,0 +1,15 @@
+package io.kay.api;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks kay's own work, which must go on when the memory is full of instances. On an actor type it counts for the alarms
+ * and for the messages that nobody awaits. A question needs the mark itself, as most questions bring new work.
+ */
+@Internal
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface UsesReserve {}

@@ -1,0 +1,23 @@
+package io.kay.engine;
+
+import io.kay.api.Internal;
+
+/**
+ * How a system was built to protect its state, whatever the application's properties say.
+ *
+ * @param snapshots whether it stores its state at all
+ * @param journal whether it has a journal
+ * @param commits whether it has commits
+ * @param store whether its state lies in a store, not in a directory
+ * @param cluster whether it belongs to a cluster
+ * @param undo whether any actor type has the failure policy undo
+ */
+@Internal
+public record SetUp(boolean snapshots, boolean journal, boolean commits, boolean store, boolean cluster, boolean undo) {
+
+    /** A store always has snapshots and commits, even if these parts are only a preview or the front of a pod. */
+    static SetUp onStore(Assembly parts) {
+        return new SetUp(true, false, true, true, parts.settings.place().inCluster(),
+                parts.settings.failures().policies().any());
+    }
+}

@@ -1,0 +1,74 @@
+package io.kay.journal.replay;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.state.FieldKind;
+import io.kay.state.StateBefore;
+import io.kay.state.StateField;
+import io.kay.state.StateLayout;
+import io.kay.store.InstanceStore;
+
+/**
+ * What a handler that threw has left in one field. Fields that it did not change are not recorded, so they keep what the
+ * replay makes of them.
+ *
+ * @param shape hash of all that gives the bytes their meaning
+ */
+@SuppressWarnings("ArrayRecordComponent") // passed on, never compared
+record FieldValue(String name, int shape, byte[] bytes) {
+
+    /** The fields of a row that differ from an earlier state, except companions. */
+    static List<FieldValue> changes(InstanceStore store, int row, StateBefore.Image before) {
+        byte[] now = store.layout().copy(store.chunk(row), store.offset(row));
+        Iterator<StateBefore.@Nullable Content> tails = before.contents().iterator();
+        List<FieldValue> changes = new ArrayList<>();
+        for (StateField field : store.layout().fields()) {
+            int from = field.offset();
+            int to = from + field.size();
+            if (field.hasTail()) {
+                if (tails.next() != null) {
+                    changes.add(new FieldValue(field.name(), shape(field),
+                            store.tails().content(store.chunk(row), store.offset(row), field)));
+                }
+            } else if (field.kind() != FieldKind.EXTERNAL && !Arrays.equals(now, from, to, before.row(), from, to)) {
+                changes.add(new FieldValue(field.name(), shape(field), Arrays.copyOfRange(now, from, to)));
+            }
+        }
+        return changes;
+    }
+
+    static int shape(StateField field) {
+        int size = field.isBoundedList() ? -field.inRow() : field.size(); // two bounds can have one size
+        return Objects.hash(field.kind().name(), size, field.constants(), field.elementBytes(),
+                field.element().stream().map(part -> Objects.hash(part.name(), part.offset(), shape(part))).toList());
+    }
+
+    /** The field that this value belongs to, empty if the layout no longer has it. */
+    Optional<StateField> in(StateLayout layout) {
+        return layout.fields()
+                .stream()
+                .filter(field -> field.name().equals(name) || field.formerly().contains(name))
+                .findFirst();
+    }
+
+    boolean fits(StateField field) {
+        return shape(field) == shape;
+    }
+
+    /** Writes the value to a touched row. */
+    void install(InstanceStore store, int row) {
+        StateField field = in(store.layout()).orElse(null);
+        if (field != null && field.hasTail()) {
+            store.tails().content(store.chunk(row), store.offset(row), field, bytes);
+        } else if (field != null) {
+            store.layout().write(bytes, 0, store.chunk(row), store.offset(row), field);
+        }
+    }
+}

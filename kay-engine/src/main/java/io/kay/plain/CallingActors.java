@@ -1,0 +1,136 @@
+package io.kay.plain;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.ActorSystem;
+import io.kay.Actors;
+import io.kay.Id;
+import io.kay.KeyedSpawning;
+import io.kay.Message;
+import io.kay.Question;
+import io.kay.Spawning;
+import io.kay.guard.UserCode;
+
+/** Gives the handle of an actor type the calls of plain classes. Any thread. */
+public abstract class CallingActors<A> implements Actors<A> {
+
+    /** The mark of Reactor's event loops, if Reactor is there. */
+    private static final @Nullable Class<?> NON_BLOCKING =
+            UserCode.<Class<?>>call(() -> Class.forName("reactor.core.scheduler.NonBlocking")).value();
+
+    private final ActorSystem system;
+    private final Consumer<Object> check;
+
+    protected CallingActors(ActorSystem system, Consumer<Object> check) {
+        this.system = system;
+        this.check = check;
+    }
+
+    /** This handle with another way for its calls, such as an observed system, and a check that may refuse their messages. */
+    public abstract Actors<A> callingThrough(ActorSystem way, Consumer<Object> check);
+
+    protected abstract boolean isWorker();
+
+    private PlainType<A> plain() {
+        return PlainType.of(type());
+    }
+
+    @Override
+    public final A of(Object to) {
+        Objects.requireNonNull(to, "The key is null");
+        return plain().reference(to, (message, _) -> await(() -> call(to, message)));
+    }
+
+    @Override
+    public final A existing(Object key) {
+        return of(key instanceof Id ? key : plain().address(key));
+    }
+
+    @Override
+    public final Id<A> create() {
+        return await(() -> system.trySpawn(plain().spawning(null)));
+    }
+
+    @Override
+    public final Id<A> create(Consumer<? super A> call) {
+        return await(() -> system.trySpawn(birth(call)));
+    }
+
+    @Override
+    public final Spawning<A> birth(Consumer<? super A> call) { return checked(plain().spawning(call)); }
+
+    @Override
+    public final <R> CompletableFuture<R> ask(Object to, Function<? super A, R> call) {
+        return askChecked(to, question(call));
+    }
+
+    @Override
+    public final CompletableFuture<Void> run(Object to, Consumer<? super A> call) {
+        return call(to, plain().record(to, call)).thenAccept(_ -> {});
+    }
+
+    @Override
+    public final void send(Object to, Consumer<? super A> call) {
+        PlainType<A> plain = plain();
+        Message<A> message = checked(plain.message(plain.record(to, call)));
+        KeyedSpawning<A> birth = plain.firstUse(to);
+        if (birth != null) {
+            system.send(birth, message);
+        } else if (to instanceof Id<?> id) {
+            system.send(new Id<A>(id.bits()), message);
+        } else {
+            system.send(plain.address(to), message);
+        }
+    }
+
+    @Override
+    public final Message<A> message(Consumer<? super A> call) {
+        return checked(Calls.message(type(), call));
+    }
+
+    @Override
+    public final <R> Question<A, R> question(Function<? super A, R> call) {
+        return checked(plain().question(call));
+    }
+
+    private <M> M checked(M message) {
+        check.accept(message);
+        return message;
+    }
+
+    private CompletableFuture<?> call(Object to, Object message) {
+        return checked(message) instanceof KeyedSpawning<?> birth ? system.trySpawn(birth)
+                : askChecked(to, plain().message(message));
+    }
+
+    private <R> CompletableFuture<R> askChecked(Object to, Question<A, R> question) {
+        PlainType<A> plain = plain();
+        KeyedSpawning<A> birth = plain.firstUse(to);
+        return birth != null ? system.ask(birth, question)
+                : to instanceof Id<?> id ? system.ask(new Id<A>(id.bits()), question)
+                        : system.ask(plain.address(to), question);
+    }
+
+    /** Refuses a thread that may not wait before anything is sent. */
+    private <R> R await(Supplier<? extends CompletableFuture<? extends R>> call) {
+        if (isWorker()) {
+            throw new IllegalStateException("A call of " + name()
+                    + " waits for its answer, which a handler must not; use world.send or world.ask");
+        } else if (NON_BLOCKING != null && NON_BLOCKING.isInstance(Thread.currentThread())) {
+            throw new IllegalStateException("A call of " + name() + " waits for its answer, which the thread "
+                    + Thread.currentThread().getName() + " must not; use ask or run, which return a future");
+        }
+        try {
+            return call.get().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+}

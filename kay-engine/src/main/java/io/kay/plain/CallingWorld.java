@@ -1,0 +1,55 @@
+package io.kay.plain;
+
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.kay.Id;
+import io.kay.KeyedSpawning;
+import io.kay.Message;
+import io.kay.Question;
+import io.kay.Reply;
+import io.kay.World;
+
+/** Gives a world the calls of plain classes, by its methods that take records. */
+public abstract class CallingWorld implements World {
+
+    protected CallingWorld() {}
+
+    @Override
+    public final <A> void send(Class<A> type, Object to, Consumer<? super A> call) {
+        PlainType<A> plain = PlainType.of(type);
+        Object recorded = plain.record(to, call);
+        if (recorded instanceof KeyedSpawning<?> only) {
+            var _ = trySpawn(only);
+            return;
+        }
+        Message<A> message = plain.message(recorded);
+        KeyedSpawning<A> birth = plain.firstUse(to);
+        if (birth != null) {
+            send(birth, message);
+        } else if (to instanceof Id<?> id) {
+            send(new Id<A>(id.bits()), message);
+        } else {
+            send(plain.address(to), message);
+        }
+    }
+
+    @Override
+    public final <A, R> Reply<R> ask(Class<A> type, Object to, Function<? super A, R> call) {
+        PlainType<A> plain = PlainType.of(type);
+        Question<A, R> question = plain.question(call);
+        KeyedSpawning<A> birth = plain.firstUse(to);
+        return birth != null ? ask(birth, question)
+                : to instanceof Id<?> id ? ask(new Id<A>(id.bits()), question) : ask(plain.address(to), question);
+    }
+
+    @Override
+    public final <A> Id<A> create(Class<A> type, Consumer<? super A> call) {
+        return spawn(PlainType.of(type).spawning(call));
+    }
+
+    @Override
+    public final <A> Message<A> message(Class<A> type, Consumer<? super A> call) {
+        return Calls.message(type, call);
+    }
+}

@@ -1,0 +1,259 @@
+package io.kay.plain;
+
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Alarm;
+import io.kay.External;
+import io.kay.World;
+import io.kay.annotation.Key;
+import io.kay.guard.ActorClasses;
+import io.kay.guard.UserCode;
+
+/** What the class files of a plain actor class say about its fields. Any thread. */
+public final class ClassScan {
+
+    /** A debugger should show all fields. It may also swap the code of a method, as these agents do. */
+    private static final boolean CODE_MAY_CHANGE =
+            Pattern.compile("(?i)jdwp|(javaagent|agentpath):[^,]*(aspectj|spring-instrument|jrebel|hotswap)")
+                    .matcher(ManagementFactory.getRuntimeMXBean().getInputArguments().toString())
+                    .find();
+
+    private static final ClassValue<ClassScan> OF_CLASSES = new ClassValue<>() {
+        @Override
+        protected ClassScan computeValue(Class<?> type) {
+            return new ClassScan(type);
+        }
+    };
+    private static final Map<String, MethodScan> OF_OBJECT =
+            ActorClasses.file(Object.class).map(file -> scan(Object.class, file)).orElse(Map.of());
+
+    private final Class<?> type;
+    private final Map<String, Field> fields = new HashMap<>();
+    /** The methods of the class and of its supertypes, by name and descriptor. */
+    private final Map<Class<?>, Map<String, MethodScan>> methods = new LinkedHashMap<>();
+    private final Set<String> owners = new HashSet<>();
+    private boolean complete = !OF_OBJECT.isEmpty();
+
+    private ClassScan(Class<?> type) {
+        this.type = type;
+        ActorClasses.fields(type).forEach(field -> fields.put(field.getName(), field));
+        methods.put(Object.class, OF_OBJECT);
+        add(type);
+        requireConstantInitializers();
+        requireOwnFields();
+    }
+
+    /** Throws an {@link IllegalStateException} if the class uses its fields in a way that cannot work. */
+    public static ClassScan of(Class<?> type) {
+        return OF_CLASSES.get(type);
+    }
+
+    private void add(@Nullable Class<?> next) {
+        if (next != null && !methods.containsKey(next)) {
+            Optional<ClassModel> file = ActorClasses.file(next);
+            complete &= file.isPresent();
+            methods.put(next, file.map(found -> scan(next, found)).orElse(Map.of()));
+            owners.add(next.getName().replace('.', '/'));
+            add(next.getSuperclass());
+            Arrays.stream(next.getInterfaces()).forEach(this::add);
+        }
+    }
+
+    private static Map<String, MethodScan> scan(Class<?> declaring, ClassModel file) {
+        Map<String, MethodScan> scans = new LinkedHashMap<>();
+        for (MethodModel method : file.methods()) {
+            scans.put(method.methodName().stringValue() + method.methodType().stringValue(),
+                    new MethodScan(declaring, method));
+        }
+        return scans;
+    }
+
+    /** Finds what the methods with a name can do. The index of a field among the given ones is its bit. */
+    public FieldUse use(String handler, List<String> numbered) {
+        Set<MethodScan> reached = reach(handler);
+        if (!complete || CODE_MAY_CHANGE || reached.isEmpty() || escapes(reached)) {
+            return FieldUse.ALL;
+        }
+        long reads = 0;
+        long writes = 0;
+        for (MethodScan method : reached) {
+            for (MethodScan.Access access : ofState(method)) {
+                long bit = 1L << Math.min(numbered.indexOf(access.name()), Long.SIZE - 1);
+                reads |= access.writes() ? 0 : bit;
+                // An array can be changed by whoever reads its field.
+                writes |= access.writes() || field(access.name()).getType().isArray() ? bit : 0;
+            }
+        }
+        return new FieldUse(reads, writes, captures(reached));
+    }
+
+    private static boolean escapes(Set<MethodScan> reached) {
+        return reached.stream().anyMatch(method -> method.escapes);
+    }
+
+    private static boolean captures(Set<MethodScan> reached) {
+        return reached.stream().anyMatch(method -> method.captures);
+    }
+
+    /** Follows each call into all methods that it may mean, the overridden ones too. Those of subclasses come first. */
+    private Set<MethodScan> reach(String name) {
+        Set<MethodScan> reached = new LinkedHashSet<>();
+        String prefix = name + "(";
+        for (Map<String, MethodScan> declared : methods.values()) {
+            for (String signature : declared.keySet()) {
+                if (signature.startsWith(prefix)) {
+                    follow(signature, reached);
+                }
+            }
+        }
+        return reached;
+    }
+
+    private void follow(String signature, Set<MethodScan> reached) {
+        for (Map<String, MethodScan> declared : methods.values()) {
+            MethodScan method = declared.get(signature);
+            if (method != null && reached.add(method)) {
+                method.calls.forEach(call -> follow(call, reached));
+            }
+        }
+    }
+
+    private List<MethodScan.Access> ofState(MethodScan method) {
+        List<MethodScan.Access> found = new ArrayList<>(method.accesses.values());
+        found.removeIf(access -> !owners.contains(access.owner()) || !fields.containsKey(access.name()));
+        return found;
+    }
+
+    private Field field(String name) {
+        return Objects.requireNonNull(fields.get(name));
+    }
+
+    private void requireConstantInitializers() {
+        Set<MethodScan> construction = reach("<init>");
+        if (escapes(construction) || captures(construction)) {
+            throw new IllegalStateException(type.getSimpleName()
+                    + ": its constructor or an initializer hands out this, perhaps to a lambda. That"
+                    + " object is only a template for many instances; use a private method instead");
+        }
+        for (MethodScan method : construction) {
+            Set<String> assigned = new HashSet<>();
+            for (MethodScan.Access access : ofState(method)) {
+                if (access.constant() == null || !method.isConstructor() || !assigned.add(access.name())) {
+                    throw new IllegalStateException(path(access)
+                            + ": its initial value is not a constant, but the constructor runs once for many"
+                            + " instances; set it in a @Spawn method, or make the field final if it is no state");
+                }
+            }
+        }
+    }
+
+    /** Private fields can be used by all classes that lie in the same outermost class. */
+    private void requireOwnFields() {
+        fields.values()
+                .stream()
+                .map(field -> field.getDeclaringClass().getNestHost())
+                .distinct()
+                .flatMap(host -> Arrays.stream(host.getNestMembers()))
+                .forEach(member -> {
+                    Map<String, MethodScan> scans = methods.containsKey(member) ? methods.get(member)
+                            : ActorClasses.file(member)
+                                    .filter(this::namesState)
+                                    .map(file -> scan(member, file))
+                                    .orElse(Map.of());
+                    scans.forEach((signature, method) -> ofState(method)
+                            .forEach(access -> requireOwn(member, signature, method, access)));
+                });
+    }
+
+    private boolean namesState(ClassModel file) {
+        for (PoolEntry entry : file.constantPool()) {
+            if (entry instanceof FieldRefEntry field && owners.contains(field.owner().asInternalName())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void requireOwn(Class<?> member, String signature, MethodScan method, MethodScan.Access access) {
+        String where = member.getSimpleName() + "." + signature.replaceAll("^lambda\\$(?=\\D)|[$(].*", "");
+        // The constructor of an inner class has the object around it as a parameter.
+        boolean unsure = method.aliased || (method.isConstructor() && !Modifier.isStatic(member.getModifiers()));
+        if (access.foreign() && !unsure && !signature.startsWith("equals(")) {
+            throw new IllegalStateException(path(access) + ": " + where
+                    + " uses this field of another object, but a reference has no state; call a method of it");
+        }
+        Field field = field(access.name());
+        if (access.writes() && !(method.isConstructor() && methods.containsKey(member))
+                && (field.isAnnotationPresent(Key.class) || field.getName().equals("id")
+                        || List.of(World.class, Alarm.class, External.class).contains(field.getType()))) {
+            throw new IllegalStateException(
+                    path(access) + ": " + where + " assigns this field, but only kay sets it; use another field");
+        }
+    }
+
+    private String path(MethodScan.Access access) {
+        return type.getSimpleName() + "." + access.name();
+    }
+
+    /**
+     * The value that the initializer of a field gives it; null if it has none, or is a collection or an array.
+     *
+     * @throws IllegalStateException if that cannot be found out
+     */
+    public @Nullable Object initial(String name) {
+        Field field = fields.get(name);
+        if (field == null || field.getType().isInterface() || field.getType().isArray()) {
+            return null;
+        }
+        UserCode.Outcome<Object> value = reach("<init>").stream()
+                .flatMap(method -> ofState(method).stream())
+                .filter(access -> access.name().equals(name))
+                .findFirst()
+                .map(access -> Objects.requireNonNull(access.constant()).as(field.getType()))
+                .orElse(new UserCode.Outcome<>(null, null));
+        if (!complete || !value.returned()) {
+            throw new IllegalStateException(
+                    type.getSimpleName() + "." + name
+                            + ": its initial value cannot be read from the class file; give it by @Backfill",
+                    value.failure());
+        }
+        return value.value();
+    }
+
+    /** The names of all fields that are state, or that kay sets. */
+    Set<String> fieldNames() {
+        return fields.keySet();
+    }
+
+    /** Gives generated code access to a private field. */
+    public VarHandle handle(MethodHandles.Lookup generated, String name) {
+        Field field = field(name);
+        try {
+            return MethodHandles.privateLookupIn(field.getDeclaringClass(), generated).unreflectVarHandle(field);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(field + " cannot be reached; open its package to " + type.getModule(), e);
+        }
+    }
+}

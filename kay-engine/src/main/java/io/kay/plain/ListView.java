@@ -1,0 +1,160 @@
+package io.kay.plain;
+
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.ConcurrentModificationException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.RandomAccess;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+/** A stored list as a {@link List}, for one call. A generated subclass reaches the row. */
+public abstract class ListView<E> extends AbstractList<E> implements RandomAccess {
+
+    private final long call;
+    private @Nullable List<E> detached;
+
+    protected ListView(CallScope scope) {
+        this.call = scope.call;
+    }
+
+    protected abstract CallScope scope();
+
+    /** The name of the field, with its class. */
+    protected abstract String field();
+
+    protected abstract int count();
+
+    protected abstract E read(int index);
+
+    protected abstract void write(int index, E element);
+
+    protected abstract void insert(int index, E element);
+
+    protected abstract void append(E element);
+
+    protected abstract Iterator<E> cursor();
+
+    protected abstract E delete(int index);
+
+    protected abstract void deleteAll();
+
+    private ListView<E> stored() {
+        scope().require(call, field());
+        return this;
+    }
+
+    private <T> T present(@Nullable T value) {
+        if (value == null) {
+            throw new NullPointerException(
+                    field() + " is state, so neither it nor an element can be null; use an empty value");
+        }
+        return value;
+    }
+
+    @Override
+    public final int size() {
+        return detached != null ? detached.size() : stored().count();
+    }
+
+    @Override
+    public final E get(int index) {
+        return detached != null ? detached.get(index) : stored().read(index);
+    }
+
+    @Override
+    public final E set(int index, E element) {
+        E before = get(index);
+        stored().write(index, present(element));
+        return before;
+    }
+
+    @Override
+    public final void add(int index, E element) {
+        stored().insert(index, present(element));
+        modCount++;
+    }
+
+    @Override
+    public final boolean add(E element) { stored().append(present(element)); modCount++; return true; }
+
+    /** The cursor of the stored list is faster than a {@code get} for each element. */
+    @Override
+    public final Iterator<E> iterator() {
+        return detached != null ? detached.iterator() : new Elements(stored().cursor());
+    }
+
+    @Override
+    public final E remove(int index) {
+        E removed = stored().delete(index);
+        modCount++;
+        return removed;
+    }
+
+    @Override
+    public final void clear() {
+        stored().deleteAll();
+        modCount++;
+    }
+
+    @Override
+    public final boolean addAll(Collection<? extends E> elements) {
+        return addAll(size(), elements);
+    }
+
+    /** The elements are copied first, as they may be this list. */
+    @Override
+    public final boolean addAll(int index, Collection<? extends E> elements) {
+        return super.addAll(index, new ArrayList<>(elements));
+    }
+
+    /** Asks the filter about all elements before it changes any, as {@link ArrayList} does, and takes linear time. */
+    @Override
+    public final boolean removeIf(Predicate<? super E> filter) {
+        List<E> kept = new ArrayList<>(this);
+        boolean removed = kept.removeIf(filter);
+        if (removed) {
+            clear();
+            addAll(kept);
+        }
+        return removed;
+    }
+
+    /** Shows a copy of the present elements from now on. What is assigned to a field may be this view, or a part of it. */
+    public final void detach() {
+        detached = new ArrayList<>(this);
+    }
+
+    /** Stores what was assigned to the field. */
+    public final void assign(@Nullable Collection<? extends E> elements) {
+        List<E> copy = new ArrayList<>(present(elements));
+        deleteAll();
+        copy.forEach(element -> append(present(element)));
+    }
+
+    private final class Elements implements Iterator<E> {
+
+        private final Iterator<E> cursor;
+        private int expected = modCount;
+
+        Elements(Iterator<E> cursor) { this.cursor = cursor; }
+
+        @Override
+        public boolean hasNext() { return stored().modCount != expected || cursor.hasNext(); }
+
+        @Override
+        public E next() { requireUnchanged(); return cursor.next(); }
+
+        @Override
+        public void remove() { requireUnchanged(); cursor.remove(); expected = ++modCount; }
+
+        private void requireUnchanged() {
+            if (stored().modCount != expected) {
+                throw new ConcurrentModificationException(field() + " was changed during a loop over it");
+            }
+        }
+    }
+}

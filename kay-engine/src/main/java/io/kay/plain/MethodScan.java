@@ -1,0 +1,324 @@
+package io.kay.plain;
+
+import java.lang.IllegalArgumentException;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.ArrayLoadInstruction;
+import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.ConvertInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.IncrementInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.NewMultiArrayInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
+import java.lang.classfile.instruction.NewReferenceArrayInstruction;
+import java.lang.classfile.instruction.NopInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.StackInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.classfile.instruction.SwitchCase;
+import java.lang.classfile.instruction.TableSwitchInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the bytecode of one method does with {@code this}. It follows the operand stack along all branches until nothing changes. Local
+ * variables need no model, as {@code this} counts as handed out once it is stored in one.
+ */
+final class MethodScan {
+
+    /** What a slot of the stack holds, unless that is a {@link Constant}. */
+    private enum Slot {
+        THIS,
+        /** The object around an inner class. */
+        OUTER,
+        OTHER
+    }
+
+    /**
+     * One instruction that uses a field of any object.
+     *
+     * @param foreign whether the object is neither {@code this} nor the one around it
+     * @param constant what is written, if that is a constant
+     */
+    record Access(String owner, String name, boolean writes, boolean foreign, @Nullable Constant constant) {}
+
+    private final Class<?> declaring;
+    private final MethodModel method;
+    private final List<Instruction> code = new ArrayList<>();
+    private final Map<Label, Integer> labels = new HashMap<>();
+    private final Map<Integer, List<Object>> stacks = new HashMap<>();
+    private final Deque<Integer> unvisited = new ArrayDeque<>();
+    private List<Object> stack = List.of();
+
+    /** By the number of the instruction. */
+    final Map<Integer, Access> accesses = new TreeMap<>();
+    /** The methods that are called on {@code this} or bound to it, each as its name and descriptor. */
+    final Set<String> calls = new HashSet<>();
+    /** Whether a lambda keeps {@code this}. */
+    boolean captures;
+    /** Whether {@code this} goes where the scan cannot follow. */
+    boolean escapes;
+    /** Whether {@code this} may be in a local variable, so that an access which seems foreign may not be. */
+    boolean aliased;
+
+    MethodScan(Class<?> declaring, MethodModel method) {
+        this.declaring = declaring;
+        this.method = method;
+        escapes = method.flags().has(AccessFlag.NATIVE)
+                && (declaring != Object.class || method.methodName().equalsString("clone"));
+        try {
+            method.code().ifPresent(this::run);
+        } catch (RuntimeException _) { // bytecode that no compiler of Java writes
+            escapes = true;
+            aliased = true;
+        }
+    }
+
+    private void run(CodeModel body) {
+        for (CodeElement element : body) {
+            if (element instanceof LabelTarget target) {
+                labels.put(target.label(), code.size());
+            } else if (element instanceof Instruction instruction) {
+                code.add(instruction);
+            }
+        }
+        flowTo(0);
+        stack = List.of(Slot.OTHER);
+        body.exceptionHandlers().forEach(handler -> flowTo(handler.handler()));
+        while (!unvisited.isEmpty()) {
+            int at = unvisited.pop();
+            stack = new ArrayList<>(Objects.requireNonNull(stacks.get(at)));
+            if (step(at)) {
+                flowTo(at + 1);
+            }
+        }
+    }
+
+    private void flowTo(Label label) {
+        flowTo(Objects.requireNonNull(labels.get(label)));
+    }
+
+    private void flowTo(int instruction) {
+        List<Object> known = stacks.get(instruction);
+        List<Object> merged = new ArrayList<>(stack);
+        for (int i = 0; known != null && i < merged.size(); i++) {
+            if (!known.get(i).equals(merged.get(i))) {
+                escapes |= known.get(i) == Slot.THIS || merged.get(i) == Slot.THIS;
+                merged.set(i, Slot.OTHER);
+            }
+        }
+        if (!merged.equals(known)) {
+            stacks.put(instruction, merged);
+            unvisited.push(instruction);
+        }
+    }
+
+    /** Applies an instruction to the stack, and returns whether the next one can follow it. */
+    private boolean step(int at) {
+        Instruction instruction = code.get(at);
+        switch (instruction) {
+            case LoadInstruction load -> push(load.typeKind(),
+                    load.slot() == 0 && !method.flags().has(AccessFlag.STATIC) ? Slot.THIS : Slot.OTHER);
+            case StoreInstruction store ->
+                aliased |= consume(store.typeKind()) instanceof Slot slot && slot != Slot.OTHER;
+            case ConstantInstruction constant -> push(constant.typeKind(), Constant.literal(constant.constantValue()));
+            case FieldInstruction field -> access(at, field);
+            case InvokeInstruction invoke -> invoke(invoke);
+            case InvokeDynamicInstruction dynamic -> link(dynamic);
+            case StackInstruction _ -> rearrange(instruction.opcode());
+            case OperatorInstruction operator -> operate(operator);
+            case ConvertInstruction convert -> push(convert.toType(), consume(convert.fromType()));
+            case TypeCheckInstruction _ when instruction.opcode() == Opcode.CHECKCAST -> {}
+            case TypeCheckInstruction _ -> replace(1, TypeKind.INT);
+            case NewObjectInstruction _ -> stack.add(Constant.opaque());
+            case NewPrimitiveArrayInstruction _,NewReferenceArrayInstruction _ ->
+                stack.add(consume(TypeKind.INT) instanceof Constant ? Constant.opaque() : Slot.OTHER);
+            case NewMultiArrayInstruction arrays -> replace(arrays.dimensions(), TypeKind.REFERENCE);
+            case ArrayLoadInstruction load -> replace(2, load.typeKind());
+            case ArrayStoreInstruction store -> storeElement(store);
+            case MonitorInstruction _ -> replace(1, TypeKind.VOID);
+            case IncrementInstruction _,NopInstruction _ -> {}
+            default -> {
+                return jump(instruction);
+            }
+        }
+        return true;
+    }
+
+    private boolean jump(Instruction instruction) {
+        String name = instruction.opcode().name();
+        switch (instruction) {
+            case BranchInstruction branch -> {
+                replace(name.startsWith("IF_") ? 2 : name.startsWith("IF") ? 1 : 0, TypeKind.VOID);
+                flowTo(branch.target());
+            }
+            case TableSwitchInstruction table -> choose(table.cases(), table.defaultTarget());
+            case LookupSwitchInstruction lookup -> choose(lookup.cases(), lookup.defaultTarget());
+            case ReturnInstruction result -> replace(result.typeKind().slotSize(), TypeKind.VOID);
+            case ThrowInstruction _ -> replace(1, TypeKind.VOID);
+            default -> throw new IllegalArgumentException(name);
+        }
+        return name.startsWith("IF");
+    }
+
+    private void choose(List<SwitchCase> cases, Label otherwise) {
+        replace(1, TypeKind.VOID);
+        cases.forEach(each -> flowTo(each.target()));
+        flowTo(otherwise);
+    }
+
+    private void access(int at, FieldInstruction field) {
+        TypeKind kind = TypeKind.from(field.typeSymbol());
+        String name = field.name().stringValue();
+        switch (field.opcode()) {
+            case GETSTATIC -> push(kind, isConstructor() ? Constant.of(declaring, field) : null);
+            case PUTSTATIC -> replace(kind.slotSize(), TypeKind.VOID);
+            default -> {
+                boolean writes = field.opcode() == Opcode.PUTFIELD;
+                Constant written = writes && consume(kind) instanceof Constant constant ? constant : null;
+                Object receiver = stack.removeLast();
+                accesses.put(at, new Access(field.owner().asInternalName(), name, writes,
+                        receiver != Slot.THIS && receiver != Slot.OUTER, written));
+                push(writes ? TypeKind.VOID : kind, name.startsWith("this$") ? Slot.OUTER : Slot.OTHER);
+            }
+        }
+    }
+
+    private void invoke(InvokeInstruction invoke) {
+        List<Object> arguments = consumeArguments(invoke.typeSymbol(), 0);
+        Object receiver = invoke.opcode() == Opcode.INVOKESTATIC ? null : stack.removeLast();
+        boolean constructs = invoke.name().equalsString("<init>");
+        if (receiver == Slot.THIS) {
+            calls.add(invoke.name().stringValue() + invoke.type().stringValue());
+        }
+        if (receiver != null && !constructs) {
+            arguments.addFirst(receiver);
+        }
+        Constant result = isConstructor() && receiver != Slot.THIS ? Constant.of(declaring, invoke, arguments) : null;
+        if (constructs && receiver instanceof Constant) {
+            Collections.replaceAll(stack, receiver, result == null ? Slot.OTHER : result);
+        }
+        push(TypeKind.from(invoke.typeSymbol().returnType()), result);
+    }
+
+    /** A lambda or method reference whose receiver is {@code this} counts as a call that may come at any time. */
+    private void link(InvokeDynamicInstruction dynamic) {
+        MethodTypeDesc type = dynamic.typeSymbol();
+        var _ = consumeArguments(type, 1);
+        if (type.parameterCount() > 0 && stack.getLast() == Slot.THIS
+                && dynamic.bootstrapMethod().owner().descriptorString().equals("Ljava/lang/invoke/LambdaMetafactory;")
+                && dynamic.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc target
+                && target.kind().name().matches(".*(VIRTUAL|SPECIAL)")) {
+            stack.removeLast();
+            captures = true;
+            calls.add(target.methodName() + target.lookupDescriptor());
+        } else if (type.parameterCount() > 0) {
+            var _ = consume(TypeKind.from(type.parameterType(0)));
+        }
+        push(TypeKind.from(type.returnType()), Slot.OTHER);
+    }
+
+    private void storeElement(ArrayStoreInstruction store) {
+        Object element = consume(store.typeKind());
+        replace(1, TypeKind.VOID);
+        Object array = stack.removeLast();
+        if (!(element instanceof Constant)) {
+            Collections.replaceAll(stack, array, Slot.OTHER);
+        }
+    }
+
+    private void operate(OperatorInstruction operator) {
+        TypeKind kind = operator.typeKind();
+        switch (operator.opcode()) {
+            case ARRAYLENGTH -> replace(1, TypeKind.INT);
+            case INEG, LNEG, FNEG, DNEG -> replace(kind.slotSize(), kind);
+            case LSHL, LSHR, LUSHR -> replace(3, kind);
+            case LCMP, DCMPL, DCMPG -> replace(4, TypeKind.INT);
+            default -> replace(2 * kind.slotSize(), kind);
+        }
+    }
+
+    private void rearrange(Opcode opcode) {
+        int top = stack.size();
+        switch (opcode) {
+            case POP -> stack.removeLast();
+            case POP2 -> stack.subList(top - 2, top).clear();
+            case SWAP -> Collections.swap(stack, top - 1, top - 2);
+            case DUP -> duplicate(1, 0);
+            case DUP_X1 -> duplicate(1, 1);
+            case DUP_X2 -> duplicate(1, 2);
+            case DUP2 -> duplicate(2, 0);
+            case DUP2_X1 -> duplicate(2, 1);
+            default -> duplicate(2, 2);
+        }
+    }
+
+    private void duplicate(int slots, int under) {
+        int first = stack.size() - slots;
+        stack.addAll(first - under, new ArrayList<>(stack.subList(first, stack.size())));
+    }
+
+    private List<Object> consumeArguments(MethodTypeDesc type, int first) {
+        List<Object> arguments = new ArrayList<>();
+        for (int i = type.parameterCount() - 1; i >= first; i--) {
+            arguments.addFirst(consume(TypeKind.from(type.parameterType(i))));
+        }
+        return arguments;
+    }
+
+    private void replace(int slots, TypeKind result) {
+        for (int i = 0; i < slots; i++) {
+            var _ = consume(TypeKind.INT);
+        }
+        push(result, Slot.OTHER);
+    }
+
+    /** Takes an operand whose further way the scan does not follow. */
+    private Object consume(TypeKind kind) {
+        Object value = stack.getLast();
+        stack.subList(stack.size() - kind.slotSize(), stack.size()).clear();
+        escapes |= value == Slot.THIS;
+        return value;
+    }
+
+    private void push(TypeKind kind, @Nullable Object value) {
+        for (int i = 0; i < kind.slotSize(); i++) {
+            stack.add(value == null ? Slot.OTHER : value);
+        }
+    }
+
+    boolean isConstructor() {
+        return method.methodName().equalsString("<init>");
+    }
+}

@@ -1,0 +1,18 @@
+package io.kay.plain;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/** What the generated definition of a plain actor class has beyond that of other types. */
+public interface PlainDefinition {
+
+    Class<? extends Reference> referenceClass();
+
+    /** The names of the fields that the processor has seen. */
+    List<String> fieldNames();
+
+    /** The birth of an instance at its first use; null if only a {@code @Spawn} method creates instances. */
+    @Nullable
+    Object firstUse(@Nullable Object key);
+}

@@ -1,0 +1,221 @@
+package io.kay.plain;
+
+import java.lang.IllegalArgumentException;
+import java.lang.SuppressWarnings;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.KeyAddress;
+import io.kay.KeyedSpawning;
+import io.kay.Message;
+import io.kay.Question;
+import io.kay.Spawning;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.dispatch.KeyDefinition;
+
+/** Makes the references and messages of one plain actor class. Any thread. */
+public final class PlainType<A> {
+
+    private static final ClassValue<PlainType<?>> OF_CLASSES = new ClassValue<>() {
+        @Override
+        protected PlainType<?> computeValue(Class<?> type) {
+            return new PlainType<>(ActorTypeDefinitions.of(type));
+        }
+    };
+
+    private final Class<A> type;
+    private final PlainDefinition definition;
+    private final @Nullable KeyDefinition key;
+    private final Reference prototype;
+
+    private PlainType(ActorTypeDefinition<A> actors) {
+        if (!(actors instanceof PlainDefinition plain)) {
+            throw new IllegalArgumentException(
+                    actors.name() + " has accessors and no fields, so its methods cannot be called; send it a record");
+        }
+        this.type = actors.type();
+        this.definition = plain;
+        this.key = actors.key();
+        this.prototype = withoutConstructor(plain.referenceClass());
+    }
+
+    @SuppressWarnings("unchecked") // it was made for this class
+    static <A> PlainType<A> of(Class<A> type) {
+        return (PlainType<A>) OF_CLASSES.get(type);
+    }
+
+    /** Refuses a plain class that cannot work, or that has more members than the processor has seen. */
+    public static void check(ActorTypeDefinition<?> actors) {
+        if (!(actors instanceof PlainDefinition plain)) {
+            return;
+        }
+        Set<String> fields = ClassScan.of(actors.type()).fieldNames();
+        Set<String> unseen = new TreeSet<>(fields);
+        unseen.addAll(plain.fieldNames());
+        unseen.removeIf(name -> fields.contains(name) && plain.fieldNames().contains(name));
+        for (Method method : plain.referenceClass().getMethods()) {
+            if (method.getDeclaringClass().isAssignableFrom(actors.type()) && !method.isBridge()
+                    && (method.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0) {
+                unseen.add(method.getName() + "()");
+            }
+        }
+        if (!unseen.isEmpty()) {
+            throw new IllegalStateException(actors.type().getSimpleName() + " differs in " + String.join(", ", unseen)
+                    + " from what kay-processor has seen. Compile it again. If Lombok writes that,"
+                    + " put Lombok before kay-processor");
+        }
+    }
+
+    /** A reference has no beans for the constructor. So it is made as deserialization makes objects, and Spring its proxies. */
+    private static Reference withoutConstructor(Class<? extends Reference> reference) {
+        try {
+            Class<?> factories = Class.forName("sun.reflect.ReflectionFactory");
+            Object constructor = factories.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+                    .invoke(factories.getMethod("getReflectionFactory").invoke(null), reference,
+                            Object.class.getConstructor());
+            return reference.cast(((Constructor<?>) constructor).newInstance());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(
+                    "References to actors need the JDK's module jdk.unsupported; add it to the runtime", e);
+        }
+    }
+
+    /** A reference to a key, an address or an id, which gives the message of each call and its blank result to a function. */
+    A reference(@Nullable Object to, BiFunction<Object, @Nullable Object, @Nullable Object> call) {
+        return type.cast(prototype.via$(new Reference.Route() {
+            @Override
+            public Object key() {
+                if (to == null || to instanceof Id) {
+                    throw new IllegalArgumentException(
+                            "A new " + type.getSimpleName() + " needs a key; call its @Spawn method on of(key)");
+                }
+                return address(to).key();
+            }
+
+            @Override
+            public @Nullable Object call(Object message, @Nullable Object blank) {
+                return call.apply(message, blank);
+            }
+        }));
+    }
+
+    /** The message or birth of the one call that a lambda makes. */
+    Object record(@Nullable Object to, Consumer<? super A> lambda) {
+        Recorder recorder = new Recorder();
+        lambda.accept(reference(to, recorder::add));
+        return recorder.only();
+    }
+
+    @SuppressWarnings("unchecked") // the lambda has returned the result of its call
+    <R> Question<A, R> question(Function<? super A, R> lambda) {
+        Recorder recorder = new Recorder();
+        R result;
+        try {
+            result = lambda.apply(reference(null, recorder::add));
+        } catch (NullPointerException e) {
+            throw recorder.message == null ? e : usesResult(e);
+        }
+        Message<A> question = message(recorder.only());
+        if (!Objects.equals(result, recorder.blank)) {
+            throw usesResult(null);
+        }
+        return (Question<A, R>) question;
+    }
+
+    private IllegalArgumentException usesResult(@Nullable Throwable cause) {
+        return new IllegalArgumentException("The lambda for " + type.getSimpleName()
+                + " only names a call, whose answer comes later; return the call's result unchanged", cause);
+    }
+
+    @SuppressWarnings("unchecked") // a reference of this type has made it
+    Question<A, ?> message(Object recorded) {
+        if (!(recorded instanceof Question<?, ?> question)) {
+            throw new IllegalArgumentException(name(recorded) + " creates an instance, and is no message; call it "
+                    + (key == null ? "in create" : "on of(key)"));
+        }
+        return (Question<A, ?>) question;
+    }
+
+    /** The birth of an instance without a key: the call of a lambda, or without one the birth of a type that has no {@code @Spawn} method. */
+    @SuppressWarnings("unchecked") // as above
+    Spawning<A> spawning(@Nullable Consumer<? super A> lambda) {
+        if (key != null) {
+            throw new IllegalArgumentException(
+                    type.getSimpleName() + " has a key, so create does not apply; use of(key)");
+        }
+        return birth(lambda == null ? definition.firstUse(null) : record(null, lambda), Spawning.class);
+    }
+
+    <B> B birth(@Nullable Object recorded, Class<B> kind) {
+        if (!kind.isInstance(recorded)) {
+            throw new IllegalArgumentException((recorded == null ? "This" : name(recorded)) + " creates no "
+                    + type.getSimpleName() + "; give a lambda that calls a @Spawn method");
+        }
+        return kind.cast(recorded);
+    }
+
+    /** The birth that goes with each call to a key; null if calls create nobody, as those to an id or an address never do. */
+    @SuppressWarnings("unchecked") // as above
+    @Nullable
+    KeyedSpawning<A> firstUse(Object to) {
+        return to instanceof Id || to instanceof KeyAddress ? null
+                : (KeyedSpawning<A>) definition.firstUse(address(to).key());
+    }
+
+    KeyAddress<A> address(Object to) {
+        Object value = to instanceof KeyAddress<?> address && address.type() == type ? address.key()
+                : Objects.requireNonNull(to, "The key is null");
+        if (key == null) {
+            throw new IllegalArgumentException(
+                    type.getSimpleName() + " has no key; give an Id, or annotate a field with @Key");
+        } else if (value instanceof Integer small && key.type() == Long.class) {
+            return new KeyAddress<>(type, small.longValue());
+        } else if (!key.type().isInstance(value)) {
+            throw new IllegalArgumentException(
+                    "The key " + type.getSimpleName() + "." + key.name() + " is of type " + key.type().getSimpleName()
+                            + ", not " + value.getClass().getSimpleName() + "; give such a key, or an Id");
+        }
+        return new KeyAddress<>(type, value);
+    }
+
+    private String name(Object message) {
+        String record = message.getClass().getSimpleName();
+        return type.getSimpleName() + "." + Character.toLowerCase(record.charAt(0)) + record.substring(1);
+    }
+
+    private final class Recorder {
+
+        private @Nullable Object message;
+        private @Nullable Object blank;
+
+        @Nullable
+        Object add(Object called, @Nullable Object result) {
+            if (message != null) {
+                throw new IllegalArgumentException("The lambda calls " + name(message) + " and " + name(called)
+                        + ", but stands for one message; make one call in each lambda");
+            }
+            message = called;
+            blank = result;
+            return result;
+        }
+
+        Object only() {
+            if (message == null) {
+                throw new IllegalArgumentException("The lambda calls no method of its " + type.getSimpleName()
+                        + "; make one call on its parameter");
+            }
+            return message;
+        }
+    }
+}

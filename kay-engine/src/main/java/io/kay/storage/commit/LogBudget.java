@@ -1,0 +1,80 @@
+package io.kay.storage.commit;
+
+import java.io.IOException;
+import java.util.function.LongSupplier;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Snapshot;
+import io.kay.storage.file.SnapshotDirectory;
+
+/** Says when the commit log needs a snapshot, so that its size and the time of a restart stay bounded. */
+final class LogBudget {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
+    private static final long SMALLEST = 64 << 20;
+    /** How often the budget fits into the largest log. Commits go on while a snapshot is written, or fails. */
+    private static final int OVERDRAFT = 4;
+    private static final long LOOK_EVERY = 256 << 10;
+
+    private final SnapshotDirectory directory;
+    private final LongSupplier stateBytes;
+    /** Volatile: written under the lock of the commits, as all fields are, and read by any thread. */
+    private volatile long written;
+    private volatile long bytes;
+    private long looked;
+    private long budget = SMALLEST;
+    private long room = Long.MAX_VALUE;
+
+    LogBudget(SnapshotDirectory directory, LongSupplier stateBytes) {
+        this.directory = directory;
+        this.stateBytes = stateBytes;
+    }
+
+    void add(int commit) {
+        long all = written + commit;
+        long kept = bytes + commit;
+        written = all;
+        bytes = kept;
+        if (all - looked >= LOOK_EVERY) {
+            looked = all;
+            look();
+        }
+    }
+
+    /** On a small disk the log takes half of what a snapshot would leave, as only a snapshot can free it. */
+    private void look() {
+        long state = stateBytes.getAsLong();
+        budget = Math.max(SMALLEST, state);
+        try {
+            room = Math.max(LOOK_EVERY, directory.disk().usableBytes(directory.path()) - state);
+        } catch (IOException e) {
+            LOG.debug("The free space cannot be read", e);
+        }
+    }
+
+    /** A complete snapshot contains what was {@linkplain #written written} up to here. */
+    void freed(long upTo) {
+        bytes = written - upTo;
+    }
+
+    /** Size of all commits of this run. */
+    long written() {
+        return written;
+    }
+
+    /** Size of the commits after the newest snapshot. */
+    long bytes() {
+        return bytes;
+    }
+
+    boolean wantsSnapshot() {
+        return bytes > Math.min(budget, room);
+    }
+
+    /** Whether further commits must wait for a snapshot. */
+    boolean isExhausted() {
+        return bytes > OVERDRAFT * budget;
+    }
+}

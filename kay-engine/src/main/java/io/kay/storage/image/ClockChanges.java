@@ -1,0 +1,70 @@
+package io.kay.storage.image;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+import io.kay.commit.CommitOutput;
+import io.kay.commit.CommitPart;
+import io.kay.commit.Section;
+import io.kay.commit.StoredCommits;
+import io.kay.timer.Outages;
+import io.kay.timer.SystemTime;
+import io.kay.timer.Ticks;
+
+/**
+ * The part of a commit that has the uptime, followed by the jumps of the wall clock if these have changed. A
+ * second section has the grace periods of idle expiry, also if they have changed. It comes last, as time alone is no
+ * reason to write a commit.
+ */
+public final class ClockChanges implements CommitPart {
+
+    private static final byte[] NOTHING = {};
+    /** The key of the second section. */
+    private static final int OUTAGES = 1;
+
+    private final SystemTime time;
+    private final Outages outages;
+    private byte[] written = NOTHING;
+    private byte[] writtenOutages = NOTHING;
+
+    public ClockChanges(Ticks ticks) {
+        this.time = ticks.time();
+        this.outages = ticks.outages();
+    }
+
+    @Override
+    public void write(CommitOutput out) {
+        if (!out.isEmpty()) {
+            out.section(Section.CLOCK, 0).writeLong(time.uptime());
+            byte[] jumps = time.jumps().save(time.uptime());
+            if (!Arrays.equals(jumps, written)) {
+                out.write(jumps);
+                written = jumps;
+            }
+            byte[] grace = outages.save();
+            if (!Arrays.equals(grace, writtenOutages)) {
+                out.section(Section.CLOCK, OUTAGES).write(grace);
+                writtenOutages = grace;
+            }
+        }
+    }
+
+    @Override
+    public void reset() {
+        written = NOTHING;
+        writtenOutages = NOTHING;
+    }
+
+    static void restore(StoredCommits commits, Ticks ticks) {
+        commits.sections(Section.CLOCK, 0).forEach(section -> read(section, ticks.time()));
+        commits.sections(Section.CLOCK, OUTAGES).forEach(ticks.outages()::restore);
+    }
+
+    /** Reads the section of a commit, or that of a snapshot. */
+    static void read(ByteBuffer section, SystemTime time) {
+        time.reached(section.getLong());
+        if (section.hasRemaining()) {
+            time.jumps().restore(section);
+        }
+    }
+}

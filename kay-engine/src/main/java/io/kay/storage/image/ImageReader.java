@@ -1,0 +1,459 @@
+package io.kay.storage.image;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Id;
+import io.kay.Snapshot;
+import io.kay.SnapshotException;
+import io.kay.commit.Section;
+import io.kay.commit.StoredCommits;
+import io.kay.commit.StoredQueues;
+import io.kay.door.Ingress;
+import io.kay.door.Input;
+import io.kay.door.Policy;
+import io.kay.inbox.BlockPool;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.Envelope;
+import io.kay.plain.PlainDefinition;
+import io.kay.reply.CommittedReplies;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeySchema;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.route.Routing;
+import io.kay.route.TypeNames;
+import io.kay.storage.migration.Backfills;
+import io.kay.storage.migration.InstanceConversion;
+import io.kay.storage.migration.KeyMigration;
+import io.kay.storage.migration.LayoutMigration;
+import io.kay.storage.migration.StoredMessages;
+import io.kay.storage.migration.StoredRequests;
+import io.kay.storage.snapshot.Manifest;
+import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.storage.snapshot.StoredSection;
+import io.kay.store.ChunkLoader;
+import io.kay.store.ChunkStorage;
+import io.kay.store.CommittedIds;
+import io.kay.store.InstanceStore;
+import io.kay.store.StoreChanges;
+import io.kay.turn.run.BroadcastPassImage;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
+
+/**
+ * Restores a snapshot into a newly built system: the counterpart of {@link ImageWriter}. One thread, before any other
+ * thread uses the system.
+ */
+public final class ImageReader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
+    private static final int BATCH = 256;
+
+    private final Registry registry;
+    private final BlockPool blocks;
+    private final Partitions partitions;
+    private final Ingress ingress;
+    private final int chunkBytes;
+    private final SnapshotReader snapshot;
+    private final StoredCommits commits;
+    private final Manifest manifest;
+    private final Set<String> discarded;
+    private final StoredMessages messages;
+    private final LaneReader lanes;
+    private final ChunkLoader loader;
+    private final StoredRequests requests;
+    /** By number. */
+    private final Map<Integer, RegisteredType<?>> types = new HashMap<>();
+    /** The names of the actor types that this build lacks, by number. */
+    private final Map<Integer, String> gone = new HashMap<>();
+    /** Rows whose birth threw and is discarded. */
+    private final Set<Long> unborn = new LinkedHashSet<>();
+    /** Partitions with work to do. */
+    private final Set<Partition> busy = new LinkedHashSet<>(); // in order, so that simulations can be repeated
+    private final List<String> report = new ArrayList<>();
+    private final List<CommittedIds> committedIds = new ArrayList<>();
+
+    /**
+     * The restoring of a snapshot.
+     *
+     * @param discarded actor types that are gone and whose instances are given up, as written in the settings
+     */
+    public ImageReader(Routing routing, Partitions partitions, Ingress ingress, TimeSource time, ChunkStorage storage,
+            int chunkBytes, SnapshotReader snapshot, StoredCommits commits, StoredMessages messages,
+            Set<String> discarded) {
+        this.registry = routing.registry();
+        this.blocks = routing.blocks();
+        this.partitions = partitions;
+        this.ingress = ingress;
+        this.chunkBytes = chunkBytes;
+        this.snapshot = snapshot;
+        this.commits = commits;
+        this.manifest = snapshot.manifest();
+        List<String> names = manifest.types().stream().map(Manifest.Type::name).toList();
+        this.discarded = discarded.stream()
+                .map(written -> TypeNames.find(written, names))
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+        this.messages = messages;
+        this.lanes = new LaneReader(routing.blocks(), time, messages, busy);
+        this.loader = snapshot.loader(storage);
+        this.requests = new StoredRequests(manifest, commits, loader, partitions, messages, report);
+        registry.types().forEach(type -> types.put(type.number(), type));
+    }
+
+    /** Reads one section. */
+    private interface Content {
+        void read(DataInputStream in) throws IOException;
+    }
+
+    /** Partitions to be scheduled with the system. */
+    public Set<Partition> busy() {
+        return busy;
+    }
+
+    public void read() {
+        if (manifest.domain() != registry.domain()) {
+            throw new SnapshotException("Snapshot " + manifest.name() + " was taken by domain " + manifest.domain()
+                    + ", but this is domain " + registry.domain()
+                    + ". " + DomainAdvice.toOpen(manifest.domain()));
+        }
+        if (manifest.order() != ByteOrder.nativeOrder()) {
+            throw new SnapshotException("Snapshot " + manifest.name() + " was written in byte order "
+                    + manifest.order() + "; this machine uses " + ByteOrder.nativeOrder());
+        }
+        refuse();
+        ClockChanges.restore(commits, partitions.timers().ticks());
+        for (Manifest.Type type : manifest.types()) {
+            RegisteredType<?> now = types.get(type.number());
+            if (now == null) {
+                gone(type);
+            } else {
+                type(type, now);
+            }
+        }
+        replies();
+        new TimersReader(partitions.timers(), snapshot, commits, messages, gone).read();
+        report.forEach(line -> LOG.info("Snapshot {} of domain {}: {}", manifest.name(), manifest.domain(), line));
+    }
+
+    /** Reports all layouts without a conversion in one exception, so that the user need not retry for each. */
+    private void refuse() {
+        List<String> refusals = new ArrayList<>();
+        boolean clustered = snapshot.section(StreamsWriter.STREAMS).isPresent();
+        for (Manifest.Type type : manifest.types()) {
+            RegisteredType<?> now = types.get(type.number());
+            boolean used = count(type) > 0;
+            if (now != null && used) {
+                LayoutMigration layout = migration(type, now);
+                String ofKey = keyMigration(now, layout).refusal(clustered);
+                String refusal = ofKey.isEmpty() ? layout.refusal() : ofKey;
+                if (!refusal.isEmpty()) {
+                    refusals.add(refusal);
+                }
+            }
+        }
+        if (!refusals.isEmpty()) {
+            throw new SnapshotException(mismatch(String.join("\n", refusals)));
+        }
+    }
+
+    private static LayoutMigration migration(Manifest.Type old, RegisteredType<?> now) {
+        return new LayoutMigration(now.name(), old.layout(), now.definition().layout(),
+                Backfills.of(now.definition().type()));
+    }
+
+    private String mismatch(String reason) {
+        return "Snapshot " + manifest.name() + " does not match the actor types: " + reason;
+    }
+
+    private KeyMigration keyMigration(RegisteredType<?> type, LayoutMigration layout) {
+        return new KeyMigration(type.name(), messages.keys().of(type), KeySchema.of(type.definition()), layout);
+    }
+
+    /** Applies the births and deaths of the commits to the free ids. Call after {@link IdReservations} was built. */
+    public void correctIds() {
+        committedIds.forEach(CommittedIds::correct);
+    }
+
+    /** What was done with the actor types, line by line. */
+    public List<String> report() {
+        return report;
+    }
+
+    private void gone(Manifest.Type type) {
+        long instances = StoredInstances.of(type, snapshot, commits);
+        if (instances > 0 && !discarded.contains(type.name())) {
+            throw new SnapshotException("Snapshot " + manifest.name() + " contains " + instances + " instances of "
+                    + type.name() + ", which is no longer an actor type. If its class was renamed, annotate it with"
+                    + " @ActorType(name = \"" + type.name() + "\"). Add it to kay.snapshot.discard-types"
+                    + " (SnapshotSettings.discardTypes) to discard them, or restore the type");
+        }
+        if (instances > 0) {
+            LOG.warn("{} instances of {} are discarded", instances, type.name());
+            report.add(type.name() + ": " + instances + " instances discarded");
+            messages.losses().discarded();
+        }
+        requests.gone(type);
+        gone.put(type.number(), type.name());
+    }
+
+    private List<Manifest.Store> stores(Manifest.Type type) {
+        return manifest.stores().stream().filter(store -> store.type() == type.number()).toList();
+    }
+
+    private List<ByteBuffer> changes(Manifest.Store store) {
+        return commits.sections(Section.STORE, Section.key(store.type(), store.partition()));
+    }
+
+    private long count(Manifest.Type type) {
+        return stores(type).stream().mapToLong(store -> StoreChanges.count(store.image(), changes(store))).sum();
+    }
+
+    private void type(Manifest.Type old, RegisteredType<?> type) {
+        LayoutMigration migration = migration(old, type);
+        KeyMigration key = keyMigration(type, migration);
+        OpenPanicsReader open = new OpenPanicsReader(PanicChanges.read(old, snapshot, commits),
+                new InstanceConversion(type.name(), migration, old.layout(), type.definition().layout()),
+                commits::allocate);
+        try {
+            instances(old, type, migration, key.isChanged(), open);
+        } catch (SnapshotException e) {
+            throw key.isChanged() ? new SnapshotException(mismatch(key.change() + ". " + e.getMessage()), e) : e;
+        }
+        if (key.isChanged()) {
+            report.add(key.change());
+        }
+        requests.restore(old, type, key.isChanged());
+        for (Partition partition : partitions.of(type)) {
+            messages.answers().convert(partition.store(), type.name());
+            open.open(partition, messages, blocks, report);
+            partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
+            boolean buildsIndexes = partition.store().indexes().loaded();
+            if (partition.turn().alarms().indexLoaded() || buildsIndexes) {
+                busy.add(partition);
+            }
+        }
+        if (commits.isPresent()) {
+            committedQueues(old, type, open);
+        } else {
+            partitions.of(type).forEach(this::queues);
+        }
+        section("ids-" + old.number(), in -> type.reservations().restore(old.freshSlot(), batches(in)));
+        unborn.forEach(id -> remove(partitions.of(type).get(Id.slot(id) & (old.partitions() - 1)), id));
+        unborn.clear();
+    }
+
+    private static String name(Partition partition) {
+        return partition.type().number() + "-" + partition.mailbox().index();
+    }
+
+    private StoredSection lane(String prefix, Partition partition) {
+        return snapshot.openSection(prefix + name(partition));
+    }
+
+    private void queues(Partition partition) {
+        section("sweeps-" + name(partition), in -> passes(in, partition));
+        section("user-" + name(partition), in -> lanes.read(in, partition, false));
+        section("essential-" + name(partition), in -> lanes.read(in, partition, true));
+    }
+
+    private void committedQueues(Manifest.Type old, RegisteredType<?> type, OpenPanicsReader open) {
+        CommittedIds ids =
+                new CommittedIds(type.reservations(), partitions.of(type).stream().map(Partition::store).toList());
+        committedIds.add(ids);
+        open.births().forEach(ids::unborn);
+        for (Manifest.Store store : stores(old)) {
+            Partition partition = partitions.of(type).get(store.partition());
+            QueuesReader queues = new QueuesReader(partition, commits, ids);
+            try (StoredSection user = lane("user-", partition);
+                    StoredSection essential = lane("essential-", partition)) {
+                queues.messages(user, essential, lanes);
+            }
+            if (queues.passes(messages)) {
+                busy.add(partition);
+            }
+            if (!changes(store).isEmpty()) {
+                try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
+                    ids.compare(store.partition(), store.image(), memory, snapshot.loader(memory));
+                }
+            }
+        }
+    }
+
+    private static void remove(Partition partition, long id) {
+        InstanceStore store = partition.store();
+        store.remove(store.find(id));
+        partition.mailbox().counters().publish(store.count(), store.bytes());
+    }
+
+    private void instances(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, boolean rekeyed,
+            OpenPanicsReader open) {
+        long instances = count(old);
+        // A new key is indexed by the conversion, after panics were rolled back: their handlers may have set its field.
+        boolean newKey = rekeyed && type.keyFormat() != null;
+        if (newKey) {
+            open.refuseNewKey();
+        }
+        // Commits need the old layout even if they leave no instance.
+        boolean unused = instances == 0 && stores(old).stream().allMatch(store -> changes(store).isEmpty());
+        if ((migration.isIdentity() && !newKey) || unused) {
+            report.add(type.name() + ": " + instances + " instances unchanged");
+            for (Manifest.Store store : stores(old)) {
+                partitions.of(type).get(store.partition()).store().restore(store.image(), loader, changes(store));
+            }
+            panics(old, type, partitions.of(type).stream().map(Partition::store).toList(), open);
+        } else {
+            report.add(type.name() + ": " + instances + " instances converted");
+            migration.changes().forEach(change -> report.add(type.name() + ": " + change));
+            messages.losses().follow(type.name(), migration.fields());
+            if (type.definition() instanceof PlainDefinition) {
+                messages.losses().notePlain(type.name());
+            }
+            migrate(old, type, migration, open);
+        }
+    }
+
+    /** Restores instances in their old layout and converts them one by one. */
+    private void migrate(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, OpenPanicsReader open) {
+        try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
+            List<InstanceStore> before = new ArrayList<>();
+            for (Manifest.Store store : stores(old)) {
+                InstanceStore as = new InstanceStore(memory, old.layout(),
+                        Integer.numberOfTrailingZeros(old.partitions()), type.reservations());
+                as.restore(store.image(), snapshot.loader(memory), changes(store));
+                before.add(as);
+            }
+            panics(old, type, before, open);
+            for (Partition partition : partitions.of(type)) {
+                InstanceStore from = before.get(partition.mailbox().index());
+                requests.converting(from, type);
+                for (int row = 0; migration.drops() && row < from.count(); row++) {
+                    migration.countDropped(InstanceConversion.instance(from, row));
+                }
+                partition.store().takeOver(from, row -> open.conversion().convert(from, partition.store(), row));
+                partition.turn().alarms().converted(partitions.timers().ticks().resumed() / 1000);
+            }
+        }
+    }
+
+    private void panics(Manifest.Type old, RegisteredType<?> type, List<InstanceStore> stores, OpenPanicsReader open) {
+        open.readState(stores);
+        if (!commits.isPresent()) {
+            section("panics", new PanicsReader(old, partitions.of(type), stores, messages, busy, unborn)::read);
+        }
+    }
+
+    private static long[] longs(byte[] bytes) {
+        long[] longs = new long[bytes.length / Long.BYTES];
+        ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).asLongBuffer().get(longs);
+        return longs;
+    }
+
+    private static List<long[]> batches(DataInputStream in) throws IOException {
+        List<long[]> batches = new ArrayList<>();
+        while (in.available() > 0) {
+            batches.add(longs(in.readNBytes(BATCH * Long.BYTES)));
+        }
+        return batches;
+    }
+
+    private void section(String name, Content content) {
+        try (StoredSection section = snapshot.openSection(name)) {
+            content.read(section.stream());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static byte[] letter(DataInputStream in) throws IOException {
+        return in.readNBytes(in.readInt());
+    }
+
+    private static long recipient(byte[] letter) {
+        return Envelope.recipient(EncodedMessage.open(letter), 0);
+    }
+
+    private void passes(DataInputStream in, Partition partition) throws IOException {
+        for (int left = in.available() == 0 ? 0 : in.readInt(); left > 0; left--) {
+            boolean essential = in.readBoolean();
+            int row = in.readInt();
+            int ids = in.readInt();
+            long[] remaining = ids < 0 ? null : longs(in.readNBytes(ids * Long.BYTES));
+            if (remaining == null && !unborn.isEmpty()) { // their removal moves rows
+                remaining = IntStream.range(0, partition.store().count()).mapToLong(partition.store()::id).toArray();
+            }
+            StoredMessages.Letter letter = messages.readFor(partition.type(), EncodedMessage.open(letter(in)), 0,
+                    "an unfinished broadcast to " + partition.type().name());
+            if (letter != null) {
+                partition.passes().interrupted(new BroadcastPassImage(letter.message(), essential, row, remaining));
+                busy.add(partition);
+            }
+        }
+    }
+
+    /** Unless commits have changed the replies, the snapshot knows more: a last one has the results of functions. */
+    private void replies() {
+        List<Integer> keys = commits.keys(Section.REPLIES);
+        if (keys.stream().allMatch(key -> commits.sections(Section.REPLIES, key).size() == 1)) {
+            section("replies", in -> {
+                while (in.available() > 0) {
+                    orElseSend(letter(in));
+                }
+            });
+            section(ImageWriter.LOST_REPLIES, in -> lostReplies(in.available() > 0 ? in.readLong() : 0));
+            return;
+        }
+        long lost = 0;
+        for (int key : keys) {
+            StoredQueues replies = commits.queues(Section.REPLIES, key);
+            for (long number : replies.numbers()) {
+                byte[] reply = replies.bytes(number);
+                if (CommittedReplies.isMessage(reply)) {
+                    orElseSend(reply);
+                } else {
+                    lost++;
+                }
+            }
+        }
+        lostReplies(lost);
+    }
+
+    private void orElseSend(byte[] letter) {
+        long to = recipient(letter);
+        String removed = gone.get(Id.type(to));
+        if (removed != null) {
+            messages.losses().withType(removed, "messages");
+            return;
+        }
+        StoredMessages.Letter stored = messages.read(EncodedMessage.open(letter), 0, "the orElseSend of a reply");
+        if (stored != null) {
+            ingress.submit(Policy.ENGINE, new Input(Envelope.MESSAGE, to, stored.message(), false));
+        }
+    }
+
+    private void lostReplies(long lost) {
+        if (lost > 0) {
+            LOG.warn(
+                    "{} replies that handlers waited for were lost when the process ended. A message given to"
+                            + " orElseSend would be sent now; the result of a function given to it is unknown",
+                    lost);
+            report.add(lost + " replies that handlers waited for were lost");
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.kay.storage.image;
+
+import java.nio.ByteBuffer;
+
+import io.kay.journal.JournalContents;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.storage.snapshot.SnapshotWriter;
+
+/**
+ * The number of the file in which the log continues after a snapshot, be it the journal or the commit log. All files
+ * before it are obsolete once the snapshot is complete, also those that a process with other settings has left. Only the
+ * thread that takes a snapshot, once the system is built.
+ */
+public final class LogPosition implements AtCut {
+
+    private static final String SECTION = "journal";
+
+    private final SnapshotDirectory directory;
+    private long unwritten;
+    private Start afterCut = Start.FIRST;
+
+    /**
+     * Where the log continues after a snapshot.
+     *
+     * @param file number of the first file after the snapshot
+     * @param expected whether that file must exist, as a journal was being written
+     */
+    public record Start(long file, boolean expected) {
+
+        /** Without a snapshot: at the beginning. */
+        public static final Start FIRST = new Start(1, false);
+
+        public static Start of(SnapshotReader snapshot) {
+            ByteBuffer section = ByteBuffer.wrap(snapshot.section(SECTION).orElseThrow());
+            return new Start(section.getLong(), section.get() != 0);
+        }
+    }
+
+    /** A position behind all files that the start has found. */
+    public LogPosition(SnapshotDirectory directory, long unwritten) {
+        this.directory = directory;
+        this.unwritten = unwritten;
+    }
+
+    /** The next snapshot makes all files below this one obsolete. */
+    public void skipTo(long number) {
+        unwritten = Math.max(unwritten, number);
+    }
+
+    @Override
+    public void cut(long snapshot) {
+        afterCut = new Start(unwritten, false);
+    }
+
+    /** Later in the same cut: a journal continues in that file, and removes its earlier ones itself. */
+    public void journalContinuesIn(long file) {
+        afterCut = new Start(file, true);
+    }
+
+    /** Where the log goes on after the last cut. */
+    public Start afterCut() {
+        return afterCut;
+    }
+
+    void write(SnapshotWriter writer) {
+        ByteBuffer section = ByteBuffer.allocate(Long.BYTES + 1);
+        section.putLong(afterCut.file()).put((byte) (afterCut.expected() ? 1 : 0));
+        writer.section(SECTION, section.array(), section.capacity());
+    }
+
+    @Override
+    public void complete(long snapshot) {
+        if (!afterCut.expected()) {
+            JournalContents.remove(directory, afterCut.file());
+        }
+    }
+}

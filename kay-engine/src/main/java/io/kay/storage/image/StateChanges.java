@@ -1,0 +1,48 @@
+package io.kay.storage.image;
+
+import io.kay.commit.CommitOutput;
+import io.kay.commit.CommitPart;
+import io.kay.commit.Section;
+import io.kay.store.Tombstones;
+import io.kay.store.TrackingBudget;
+import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
+
+/** The part of a commit that has the instances, timers and tombstones of all partitions. */
+public final class StateChanges implements CommitPart {
+
+    private final Partitions partitions;
+    private final TrackingBudget budget = TrackingBudget.ofHeap();
+
+    public StateChanges(Partitions partitions) {
+        this.partitions = partitions;
+    }
+
+    @Override
+    public void write(CommitOutput out) {
+        for (Partition partition : partitions.all()) {
+            int key = Section.key(partition.type().number(), partition.mailbox().index());
+            partition.store().writeChanges(out, key);
+            partitions.timers().of(partition.mailbox()).writeChanges(out, key);
+            Tombstones tombstones = partition.requests().tombstones();
+            if (tombstones != null) {
+                tombstones.store()
+                        .writeChanges(out,
+                                Section.key(Tombstones.storedNumber(partition.type().number()),
+                                        partition.mailbox().index()));
+            }
+        }
+    }
+
+    @Override
+    public void reset() {
+        for (Partition partition : partitions.all()) {
+            partition.store().track(budget);
+            partitions.timers().of(partition.mailbox()).track(budget);
+            Tombstones tombstones = partition.requests().tombstones();
+            if (tombstones != null) {
+                tombstones.store().track(budget);
+            }
+        }
+    }
+}

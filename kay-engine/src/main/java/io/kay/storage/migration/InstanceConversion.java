@@ -1,0 +1,155 @@
+package io.kay.storage.migration;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+
+import io.kay.Id;
+import io.kay.SnapshotException;
+import io.kay.state.InstanceBytes;
+import io.kay.state.RowImage;
+import io.kay.state.StateBefore;
+import io.kay.state.StateField;
+import io.kay.state.StateLayout;
+import io.kay.state.Tails;
+import io.kay.state.ValuePieces;
+import io.kay.store.InstanceStore;
+
+/**
+ * Converts instances of any size to another layout. A {@link LayoutMigration} works on the heap, so it gets a large
+ * value in {@linkplain ValuePieces pieces}. One thread.
+ */
+public final class InstanceConversion {
+
+    /** The source of a field that is new, or whose stored value lies in the row. */
+    private static final int NO_TAIL = -1;
+
+    private final String type;
+    private final LayoutMigration migration;
+    private final StateLayout now;
+    private final List<StateField> oldTails;
+    private final List<StateField> newTails;
+    /** For each current field, the index of its stored value among the tails. */
+    private final Map<String, Integer> sources = new HashMap<>();
+
+    /** An earlier state of an instance in the current layout, with the growing values that may have changed since. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Rollback(byte[] row, Map<StateField, MemorySegment> values) {}
+
+    public InstanceConversion(String type, LayoutMigration migration, StateLayout old, StateLayout now) {
+        this.type = type;
+        this.migration = migration;
+        this.now = now;
+        this.oldTails = old.fields().stream().filter(StateField::hasTail).toList();
+        this.newTails = now.fields().stream().filter(StateField::hasTail).toList();
+        List<String> names = oldTails.stream().map(StateField::name).toList();
+        migration.sources().forEach((field, stored) -> sources.put(field, names.indexOf(stored)));
+    }
+
+    private int source(StateField field) {
+        return sources.getOrDefault(field.name(), NO_TAIL);
+    }
+
+    public static InstanceBytes instance(InstanceStore store, int row) {
+        return InstanceBytes.of(store.layout(), store.chunk(row), store.offset(row), store.tails());
+    }
+
+    /** Converts the instance in a row of one store into the same row of another, which is blank. */
+    public void convert(InstanceStore from, InstanceStore to, int row) {
+        long id = from.id(row);
+        InstanceBytes stored = instance(from, row);
+        MemorySegment chunk = to.chunk(row);
+        long offset = to.offset(row);
+        convertBeginning(id, stored).restore(chunk, offset, to.tails());
+        for (StateField field : newTails) {
+            if (isLarge(stored, source(field))) {
+                var _ = convertLarge(id, stored, field, bytes -> {
+                    requirePossible(id, field, bytes);
+                    return InstanceBytes.resize(chunk, offset, field, to.tails(), bytes);
+                });
+            }
+        }
+    }
+
+    /**
+     * Converts the state that an instance had before its handler threw.
+     *
+     * @param memory gives room for the values that the handler has changed
+     */
+    public Rollback rollback(InstanceStore from, int row, StateBefore.Image before,
+            LongFunction<MemorySegment> memory) {
+        long id = from.id(row);
+        InstanceBytes stored = instance(from, row).earlier(before, memory);
+        RowImage beginning = migration.isIdentity() ? beginning(stored) : convertBeginning(id, stored);
+        List<byte[]> contents = beginning.contents();
+        Map<StateField, MemorySegment> values = new HashMap<>();
+        for (int i = 0; i < newTails.size(); i++) {
+            StateField field = newTails.get(i);
+            int source = source(field);
+            if (source != NO_TAIL && !before.hasChanged(source)) {
+                continue;
+            }
+            if (!isLarge(stored, source)) {
+                values.put(field, MemorySegment.ofArray(contents.get(i)));
+            } else {
+                values.put(field,
+                        migration.isIdentity() ? stored.values().get(source) : convertLarge(id, stored, field, memory));
+            }
+        }
+        return new Rollback(beginning.row(), values);
+    }
+
+    private boolean isLarge(InstanceBytes stored, int tail) {
+        return tail != NO_TAIL && ValuePieces.isLarge(oldTails.get(tail), stored.values().get(tail));
+    }
+
+    /** The instance with only the first piece of each large value. */
+    private RowImage beginning(InstanceBytes stored) {
+        List<byte[]> contents = new ArrayList<>(oldTails.size());
+        for (int i = 0; i < oldTails.size(); i++) {
+            MemorySegment value = stored.values().get(i);
+            contents.add(
+                    isLarge(stored, i) ? new ValuePieces(oldTails.get(i), value).next() : value.toArray(JAVA_BYTE));
+        }
+        return RowImage.of(stored.layout(), stored.row(), contents);
+    }
+
+    private RowImage convertBeginning(long id, InstanceBytes stored) {
+        for (StateField field : now.fields()) {
+            if (field.isBoundedList() && isLarge(stored, source(field))) { // the migration would count one piece
+                long size = stored.values().get(source(field)).byteSize() / oldTails.get(source(field)).elementBytes();
+                throw refusal(id, field.name() + " has " + size + " elements, but @MaxLength declares " + field.inRow()
+                        + ". Raise or remove it, or have instances shorten the list before the upgrade");
+            }
+        }
+        return migration.convert(id, beginning(stored));
+    }
+
+    private MemorySegment convertLarge(long id, InstanceBytes stored, StateField field,
+            LongFunction<MemorySegment> memory) {
+        int source = source(field);
+        int target = newTails.indexOf(field);
+        return new ValuePieces(oldTails.get(source), stored.values().get(source)).convert(field, piece -> {
+            List<byte[]> contents = new ArrayList<>(Collections.nCopies(oldTails.size(), new byte[0]));
+            contents.set(source, piece);
+            return migration.convert(id, RowImage.of(stored.layout(), stored.row(), contents)).contents().get(target);
+        }, memory);
+    }
+
+    private void requirePossible(long id, StateField field, long bytes) {
+        if (bytes > Tails.MAX_BYTES) {
+            throw refusal(id, field.name() + " would take " + bytes + " bytes once it is converted; at most "
+                    + Tails.MAX_BYTES + " are possible. Have the instance shorten it before the upgrade");
+        }
+    }
+
+    private SnapshotException refusal(long id, String reason) {
+        return new SnapshotException(type + " " + new Id<>(id) + ": " + reason);
+    }
+}

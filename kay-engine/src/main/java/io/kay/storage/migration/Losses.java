@@ -1,0 +1,254 @@
+package io.kay.storage.migration;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.kay.SnapshotException;
+import io.kay.route.TypeNames;
+
+/** What one start drops of the stored state, in all its files. One thread. */
+public final class Losses {
+
+    /** Begins the paths in the answers to a question. */
+    static final String ANSWER = "answer.";
+
+    /** By the name of an actor type or message class, and the prefix of its fields. */
+    private final Map<Owner, Fields> owners = new LinkedHashMap<>();
+    private final Set<String> plain = new HashSet<>();
+    private final Set<String> backfilled;
+    /** The actor types that this build has, but without a place for the request ids that they remember. */
+    private final Set<String> withoutRequests = new LinkedHashSet<>();
+    /** By actor type that this build lacks, what is lost with it other than instances. */
+    private final Map<String, Set<String>> remains = new LinkedHashMap<>();
+    /** Each change of a request id that this build would not recognize, with its actor type. */
+    private final Map<String, String> changedIds = new LinkedHashMap<>();
+    private boolean discards;
+
+    /** @param backfilled see {@link StoredBackfills} */
+    Losses(Set<String> backfilled) {
+        this.backfilled = backfilled;
+    }
+
+    /** @param prefix precedes the paths of its fields */
+    private record Owner(String name, String prefix) {
+
+        String nameOf(String path) {
+            return name + "." + prefix + path;
+        }
+
+        /** The owner may be any end of its name, and a record stands for all its components. */
+        boolean isNamed(String path, String written) {
+            String whole = "." + nameOf(path) + ".";
+            String part = "." + written.strip().replace('$', '.') + ".";
+            for (int at = whole.indexOf(part); at >= 0 && at <= name.length(); at = whole.indexOf(part, at + 1)) {
+                if (at + part.length() > name.length() + 2) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    /** The migrations of one owner: each file has its own. */
+    private static final class Fields {
+
+        final List<FieldChanges> all = new ArrayList<>();
+
+        List<String> added() {
+            return all.stream()
+                    .filter(changes -> !changes.dropped().isEmpty())
+                    .flatMap(changes -> changes.added().stream())
+                    .distinct()
+                    .toList();
+        }
+
+        Map<String, Long> dropped() {
+            Map<String, Long> sums = new LinkedHashMap<>();
+            all.forEach(changes -> changes.dropped().forEach((path, count) -> sums.merge(path, count, Long::sum)));
+            return sums;
+        }
+    }
+
+    /** Includes what the conversion of an actor type or a message class drops, also from now on. */
+    public void follow(String owner, FieldChanges changes) {
+        follow(new Owner(owner.replace('$', '.'), ""), changes);
+    }
+
+    /** As {@link #follow}, for the answers to a question. */
+    void followAnswers(String question, FieldChanges changes) {
+        follow(new Owner(question.replace('$', '.'), ANSWER), changes);
+    }
+
+    private void follow(Owner owner, FieldChanges changes) {
+        owners.computeIfAbsent(owner, _ -> new Fields()).all.add(changes);
+        String start = owner.nameOf("");
+        changes.backfilledBefore(backfilled.stream()
+                .filter(name -> name.startsWith(start))
+                .map(name -> name.substring(start.length()))
+                .collect(Collectors.toSet()));
+    }
+
+    /** Notes that an actor type forgets request ids, as it has no message with one. */
+    void forgetsRequests(String type) {
+        withoutRequests.add(type);
+    }
+
+    /** Notes that an actor type remembers requests whose ids have another type or component now. */
+    void changesRequestIds(String type, String change) {
+        changedIds.put(change, type);
+    }
+
+    /**
+     * Refuses a start after which a repeated request would take effect again, although its class still has an id.
+     *
+     * @param discardFields as written in the settings
+     */
+    public void requireSameRequestIds(Set<String> discardFields) {
+        changedIds.forEach((change, type) -> {
+            Owner owner = new Owner(type, "");
+            if (discardFields.stream().noneMatch(written -> owner.isNamed("requests", written))) {
+                throw new SnapshotException(change
+                        + ". So the start is refused, and nothing was changed. Keep the type of"
+                        + " the id, and rename it only with @Formerly. If no client repeats those requests any more, start with"
+                        + setting("discard-fields", discardFields, List.of(owner.nameOf("requests"))));
+            }
+        });
+    }
+
+    /**
+     * Notes a loss of an actor type that this build lacks.
+     *
+     * @param what such as {@code timers}
+     */
+    public void withType(String type, String what) {
+        remains.computeIfAbsent(type, _ -> new LinkedHashSet<>()).add(what);
+    }
+
+    /** Notes that something else is lost, such as whole instances or messages. The caller warns. */
+    public void discarded() {
+        discards = true;
+    }
+
+    public boolean isEmpty() {
+        return !discards && lines().isEmpty();
+    }
+
+    /** A line for each field that loses values. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        owners.forEach((owner, fields) -> fields.dropped()
+                .forEach((path, count) -> lines.add(owner.nameOf(path) + ": " + values(count) + " dropped")));
+        return lines;
+    }
+
+    private static String values(long count) {
+        return count + (count == 1 ? " value" : " values");
+    }
+
+    /**
+     * Refuses a start that may have taken a renamed field for a removed and a new one.
+     *
+     * @param discardFields as written in the settings
+     * @throws SnapshotException with all such fields, so that the user need not retry for each
+     */
+    public void requireUnambiguous(Set<String> discardFields, boolean commits) {
+        StringBuilder findings = new StringBuilder();
+        List<String> open = new ArrayList<>();
+        String annotation = "";
+        for (Map.Entry<Owner, Fields> entry : owners.entrySet()) {
+            Owner owner = entry.getKey();
+            List<String> added = entry.getValue().added();
+            Map<String, Long> dropped = entry.getValue().dropped();
+            List<String> paths = dropped.keySet()
+                    .stream()
+                    .filter(path -> discardFields.stream().noneMatch(written -> owner.isNamed(path, written)))
+                    .toList();
+            if (paths.isEmpty() || added.isEmpty() || !(commits || plain.contains(owner.name))) {
+                continue;
+            }
+            findings.append("\n  ")
+                    .append(owner.name)
+                    .append(" drops ")
+                    .append(paths.stream()
+                            .map(path -> owner.prefix + path + " (" + values(dropped.getOrDefault(path, 0L))
+                                    + ")")
+                            .collect(Collectors.joining(", ")))
+                    .append(" and adds ")
+                    .append(added.stream().map(path -> owner.prefix + path).collect(Collectors.joining(", ")));
+            annotation = open.isEmpty() ? formerly(paths.getFirst(), added) : annotation;
+            paths.forEach(path -> open.add(owner.nameOf(path)));
+        }
+        if (!open.isEmpty()) {
+            AmbiguousUpgrade cause = new AmbiguousUpgrade(findings.toString(), annotation,
+                    Stream.concat(discardFields.stream().sorted(), open.stream()).collect(Collectors.joining(",")));
+            throw new SnapshotException(cause.getMessage() + "\n" + cause.remedy(), cause);
+        }
+    }
+
+    /**
+     * Refuses to drop anything that the settings do not name.
+     *
+     * @param discardFields as written in the settings
+     * @param discardTypes as written in the settings
+     * @throws SnapshotException with all of it, and the settings that accept it
+     */
+    public void requireNamed(Set<String> discardFields, Set<String> discardTypes) {
+        List<String> findings = new ArrayList<>();
+        List<String> fields = new ArrayList<>();
+        for (Lost lost : lostFields()) {
+            if (discardFields.stream().noneMatch(written -> lost.owner.isNamed(lost.path, written))) {
+                fields.add(lost.owner.nameOf(lost.path));
+                findings.add(fields.getLast() + " (" + lost.what + ")");
+            }
+        }
+        List<String> types = new ArrayList<>(remains.keySet());
+        discardTypes.forEach(written -> types.remove(TypeNames.find(written, List.copyOf(remains.keySet()))));
+        types.forEach(
+                type -> findings.add(type + " (" + String.join(", ", remains.getOrDefault(type, Set.of())) + ")"));
+        if (!findings.isEmpty()) {
+            throw new SnapshotException("This version has no place for stored data that a newer version may have"
+                    + " written: " + String.join(", ", findings) + ". Nothing was changed. To keep it, run a version"
+                    + " that has it. To drop it, as when you undo a rollout or remove a field, start with"
+                    + setting("discard-fields", discardFields, fields) + setting("discard-types", discardTypes, types));
+        }
+    }
+
+    private record Lost(Owner owner, String path, String what) {}
+
+    private List<Lost> lostFields() {
+        List<Lost> lost = new ArrayList<>();
+        owners.forEach((owner, fields) -> fields.dropped()
+                .forEach((path, count) -> lost.add(new Lost(owner, path, values(count)))));
+        withoutRequests.forEach(type -> lost.add(new Lost(new Owner(type, ""), "requests", "request ids")));
+        return lost;
+    }
+
+    private static String setting(String name, Set<String> given, List<String> missing) {
+        return missing.isEmpty() ? ""
+                : " kay.snapshot." + name + "="
+                        + Stream.concat(given.stream().sorted(), missing.stream()).collect(Collectors.joining(","));
+    }
+
+    /** Names the getter or component at which a path parts from the new one that is most like it. */
+    private static String formerly(String path, List<String> added) {
+        String[] names = path.split("\\.", -1);
+        int shared = 0;
+        for (String other : added) {
+            shared = Math.max(shared, Arrays.mismatch(names, other.split("\\.", -1)));
+        }
+        return "@Formerly(\"" + names[Math.min(shared, names.length - 1)] + "\")";
+    }
+
+    /** Notes that an actor type or message is of a plain class. An IDE renames its fields and parameters without a thought of what is stored. */
+    public void notePlain(String owner) {
+        plain.add(owner.replace('$', '.'));
+    }
+}

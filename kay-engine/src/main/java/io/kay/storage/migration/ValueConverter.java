@@ -1,0 +1,236 @@
+package io.kay.storage.migration;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
+
+import java.lang.foreign.MemorySegment;
+
+import io.kay.SnapshotException;
+import io.kay.message.schema.Schema;
+import io.kay.message.schema.Schema.Component;
+import io.kay.message.schema.Schema.Composite;
+import io.kay.message.schema.Schema.Decimal;
+import io.kay.message.schema.Schema.Enumeration;
+import io.kay.message.schema.Schema.Fixed;
+import io.kay.message.schema.Schema.Mapping;
+import io.kay.message.schema.Schema.Option;
+import io.kay.message.schema.Schema.Recursion;
+import io.kay.message.schema.Schema.Sequence;
+import io.kay.message.schema.Schema.Text;
+
+/** Rewrites the bytes of one value as a {@link SchemaMigration} says. Used once. */
+final class ValueConverter {
+
+    private final SchemaMigration migration;
+    private final MemorySegment source;
+    private final int limit;
+    private MemorySegment target = MemorySegment.ofArray(new byte[64]);
+    private long read;
+    private long written;
+
+    ValueConverter(SchemaMigration migration, MemorySegment source, int limit) {
+        this.migration = migration;
+        this.source = source;
+        this.limit = limit;
+    }
+
+    SchemaMigration.Converted convert(Schema from, Schema to) {
+        value("the value", from, to);
+        return new SchemaMigration.Converted(target.asSlice(0, written), (int) read);
+    }
+
+    /** The bytes of a value that is zero or empty. */
+    static byte[] zeroOf(SchemaMigration migration, Schema schema) {
+        ValueConverter converter = new ValueConverter(migration, MemorySegment.NULL, Integer.MAX_VALUE);
+        converter.zero(schema);
+        return converter.target.asSlice(0, converter.written).toArray(JAVA_BYTE);
+    }
+
+    private void value(String name, Schema from, Schema current) {
+        Schema to = migration.resolved(current);
+        switch (migration.resolved(from)) {
+            case Composite was -> components(was, (Composite) to);
+            case Enumeration was -> constant(name, was, (Enumeration) to);
+            case Sequence was -> elements(name, was.element(), ((Sequence) to).element());
+            case Mapping was -> {
+                for (long left = copySize(); left > 0; left--) {
+                    value(name, was.key(), ((Mapping) to).key());
+                    value(name, was.value(), ((Mapping) to).value());
+                }
+            }
+            case Option was -> {
+                boolean present = nextBoolean();
+                copySince(read - 1);
+                if (present) {
+                    value(name, was.element(), ((Option) to).element());
+                }
+            }
+            case Fixed was when to instanceof Fixed is && was.kind() != is.kind() -> {
+                long at = append(is.bytes());
+                FieldMigration.widen(source, take(was.bytes()), was.kind(), target, at, is.kind());
+            }
+            default -> {
+                long start = read;
+                skip(from);
+                copySince(start);
+            }
+        }
+    }
+
+    /** The order may have changed, so all old components are located first. */
+    private void components(Composite from, Composite to) {
+        SchemaMigration.Pairing pairing = migration.pairing(from, to);
+        long[] starts = new long[from.components().size()];
+        for (int i = 0; i < starts.length; i++) {
+            starts[i] = read;
+            String dropped = pairing.dropped.get(i);
+            if (dropped == null) {
+                skip(from.components().get(i).schema());
+            } else {
+                migration.fields().drop(dropped, skipsBlank(from.components().get(i).schema()));
+            }
+        }
+        long end = read;
+        int[] sources = pairing.sources;
+        for (int i = 0; i < sources.length; i++) {
+            Component component = to.components().get(i);
+            byte[] initial = pairing.initial.get(i);
+            if (initial != null) {
+                long at = append(initial.length);
+                MemorySegment.copy(initial, 0, target, JAVA_BYTE, at, initial.length);
+            } else if (sources[i] == SchemaMigration.NEW) {
+                zero(component.schema());
+            } else {
+                read = starts[sources[i]];
+                value(component.name(), from.components().get(sources[i]).schema(), component.schema());
+            }
+        }
+        read = end;
+    }
+
+    private void elements(String name, Schema from, Schema to) {
+        int oldPadding = from.isEmpty() ? 1 : 0;
+        int padding = to.isEmpty() ? 1 : 0;
+        for (long left = copySize(); left > 0; left--) {
+            value(name, from, to);
+            take(oldPadding);
+            append(padding);
+        }
+    }
+
+    private void constant(String name, Enumeration from, Enumeration to) {
+        int ordinal = Short.toUnsignedInt(source.get(JAVA_SHORT_UNALIGNED, take(Short.BYTES)));
+        require(ordinal < from.constants().size());
+        int now = to.constants().indexOf(from.constants().get(ordinal));
+        if (now < 0) {
+            throw new SnapshotException(name + " has one of the removed constants "
+                    + from.constants().stream().filter(constant -> !to.constants().contains(constant)).toList());
+        }
+        long at = append(Short.BYTES);
+        target.set(JAVA_SHORT_UNALIGNED, at, (short) now);
+    }
+
+    private void zero(Schema schema) {
+        switch (schema) {
+            case Fixed fixed -> append(fixed.bytes());
+            case Text _,Sequence _,Mapping _ -> append(Integer.BYTES);
+            case Enumeration _ -> append(Short.BYTES);
+            case Option _ -> append(1);
+            case Decimal _ -> {
+                long at = append(Short.BYTES + Integer.BYTES + 1);
+                target.set(JAVA_INT_UNALIGNED, at + Short.BYTES, 1);
+            }
+            case Composite composite -> composite.components().forEach(component -> zero(component.schema()));
+            case Recursion _ -> zero(migration.resolved(schema));
+        }
+    }
+
+    /** Skips a value, and returns whether it is zero or empty. The first constant of an enum is neither. */
+    private boolean skipsBlank(Schema schema) {
+        if (migration.resolved(schema) instanceof Composite composite) {
+            boolean blank = true;
+            for (Component component : composite.components()) {
+                blank &= skipsBlank(component.schema());
+            }
+            return blank;
+        }
+        long start = read + (schema instanceof Decimal ? Short.BYTES + Integer.BYTES : 0);
+        skip(schema);
+        return !(schema instanceof Enumeration) && FieldChanges.isZero(source, start, read);
+    }
+
+    private void skip(Schema schema) {
+        switch (schema) {
+            case Fixed fixed -> take(fixed.bytes());
+            case Enumeration _ -> take(Short.BYTES);
+            case Text _ -> {
+                long header = nextSize();
+                take((header >>> 1) << (header & 1));
+            }
+            case Decimal _ -> {
+                take(Short.BYTES);
+                take(nextSize());
+            }
+            case Sequence(Fixed element) -> take(nextSize() * element.bytes());
+            case Sequence(Schema element) when element.isEmpty() -> take(nextSize());
+            case Sequence(Schema element) -> skipEach(nextSize(), element);
+            case Mapping mapping -> skipEach(nextSize(), mapping.key(), mapping.value());
+            case Option option -> skipEach(nextBoolean() ? 1 : 0, option.element());
+            case Composite composite -> composite.components().forEach(component -> skip(component.schema()));
+            case Recursion _ -> skip(migration.resolved(schema));
+        }
+    }
+
+    private void skipEach(long count, Schema... parts) {
+        for (long left = count; left > 0; left--) {
+            for (Schema part : parts) {
+                skip(part);
+            }
+        }
+    }
+
+    private boolean nextBoolean() {
+        return source.get(JAVA_BYTE, take(1)) != 0;
+    }
+
+    private long nextSize() {
+        return Integer.toUnsignedLong(source.get(JAVA_INT_UNALIGNED, take(Integer.BYTES)));
+    }
+
+    private long copySize() {
+        long size = nextSize();
+        copySince(read - Integer.BYTES);
+        return size;
+    }
+
+    private void copySince(long start) {
+        long at = append(read - start);
+        MemorySegment.copy(source, start, target, at, read - start);
+    }
+
+    /** Passes bytes of the source, and returns their offset. */
+    private long take(long bytes) {
+        require(bytes <= source.byteSize() - read);
+        read += bytes;
+        return read - bytes;
+    }
+
+    /** Appends zeros, and returns their offset. May replace {@link #target}. */
+    private long append(long bytes) {
+        written += bytes;
+        if (written > limit) {
+            throw new SnapshotException("it would grow beyond " + limit + " bytes");
+        }
+        if (written > target.byteSize()) {
+            target = MemorySegment.ofArray(new byte[(int) Math.min(limit, 2 * written)]).copyFrom(target);
+        }
+        return written - bytes;
+    }
+
+    private static void require(boolean wellFormed) {
+        if (!wellFormed) {
+            throw new SnapshotException("its bytes do not match the stored schema");
+        }
+    }
+}

@@ -1,0 +1,14 @@
+/**
+ * Reads the instances, keys and messages that another version of the application has stored.
+ *
+ * <p>Each file lists its message classes with their schemas, and all readers pass their messages through
+ * {@code StoredMessages}. So no old class is needed. What lies outside the heap in a run passes through the heap only
+ * in pieces.
+ */
+@Internal
+@NullMarked
+package io.kay.storage.migration;
+
+import org.jspecify.annotations.NullMarked;
+
+import io.kay.api.Internal;

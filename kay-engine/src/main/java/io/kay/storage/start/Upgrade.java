@@ -1,0 +1,128 @@
+package io.kay.storage.start;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Snapshot;
+import io.kay.SnapshotException;
+import io.kay.lifecycle.TimeSource;
+import io.kay.remote.ClaimedDomain;
+import io.kay.remote.StateCopies;
+import io.kay.storage.file.FileProblems;
+import io.kay.storage.file.IdFile;
+import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.migration.Losses;
+import io.kay.storage.migration.StoredMessages;
+
+/**
+ * Answers for what one start drops of the stored state: it refuses, or warns and keeps a copy. One thread.
+ *
+ * <p>A version that has removed a field looks just like one from before it was added. So where another machine may have
+ * run the domain last, only what the settings name is dropped.
+ */
+public final class Upgrade {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
+
+    /** Not a parameter, as the application's own factory builds the systems of a cluster with directories. */
+    private static final ScopedValue<Boolean> TAKEOVER = ScopedValue.newInstance();
+
+    private final UpgradeSettings settings;
+    private final Persistence found;
+    private final TimeSource time;
+    private @Nullable CopyRetention retention;
+
+    /** The upgrade of the state that was found. */
+    public Upgrade(UpgradeSettings settings, Persistence found, TimeSource time) {
+        this.settings = settings;
+        this.found = found;
+        this.time = time;
+    }
+
+    /** Builds, on the calling thread, the system of a domain that another machine has run last. */
+    public static <T> T takingOver(Supplier<T> building) {
+        return ScopedValue.where(TAKEOVER, true).call(building::get);
+    }
+
+    /**
+     * Call it when all that is stored has been converted in memory, and before any file changes.
+     *
+     * @param messages through which the start has read
+     * @return the lines of the report on messages and on dropped values
+     * @throws SnapshotException if a field may have been renamed, another version may need the values, or the copy
+     *     cannot be made
+     */
+    public List<String> accept(StoredMessages messages) {
+        Losses losses = messages.losses();
+        losses.requireSameRequestIds(settings.discardFields());
+        losses.requireUnambiguous(settings.discardFields(), settings.commits() || found.commits().isPresent());
+        if (settings.onPod() || TAKEOVER.isBound()) {
+            losses.requireNamed(settings.discardFields(), found.settings().discardTypes());
+        }
+        List<String> report = new ArrayList<>(messages.report());
+        List<String> lines = losses.lines();
+        report.addAll(lines);
+        if (settings.dryRun()) { // a start on a remote store makes one too, and must not warn twice
+            lines.forEach(line -> LOG.info("Dry run: {}", line));
+            return report;
+        }
+        ClaimedDomain claim = found.directory().claim();
+        StateCopies remote = claim == null ? null : claim.copies();
+        retention = new CopyRetention(remote != null ? remote : new DirectoryCopies(found.directory()), settings.keep(),
+                time);
+        if (!losses.isEmpty()) {
+            String fate = keep(retention);
+            lines.forEach(LOG::warn);
+            LOG.warn("This start drops stored values. {}", fate);
+        }
+        return report;
+    }
+
+    private String keep(CopyRetention copies) {
+        if (settings.keep().isZero()) {
+            return "No copy of the state from before is kept, as kay.snapshot.keep-before-upgrade is 0";
+        }
+        try {
+            String place = copies.keep(found.directory().newestNumber(), files());
+            return "The state from before is kept for " + shown(settings.keep())
+                    + " (kay.snapshot.keep-before-upgrade) in " + place;
+        } catch (IOException e) {
+            throw unkept(FileProblems.of(e), e);
+        } catch (SnapshotException e) {
+            throw unkept(e.getMessage(), e);
+        }
+    }
+
+    /** Lists the files to copy. The file of ids is left out, so that a rollback gives no id out twice. */
+    private List<Path> files() throws IOException {
+        return DomainFiles.files(found)
+                .stream()
+                .filter(file -> !file.endsWith(IdFile.NAME) && !file.endsWith(SnapshotDirectory.PINNED))
+                .toList();
+    }
+
+    private static SnapshotException unkept(@Nullable String reason, Exception cause) {
+        return new SnapshotException("This version drops stored values, but the state from before cannot be kept: "
+                + reason + ". The state is unchanged. Mend that, or set kay.snapshot.keep-before-upgrade=0 (builder:"
+                + " keepBeforeUpgrade) to upgrade without a way back", cause);
+    }
+
+    private static String shown(Duration time) {
+        return time.equals(Duration.ofDays(time.toDays())) ? time.toDays() + "d"
+                : time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+    }
+
+    /** Knows when the copies are to be deleted; null for a dry run. Call it after {@link #accept}. */
+    public @Nullable CopyRetention retention() {
+        return retention;
+    }
+}

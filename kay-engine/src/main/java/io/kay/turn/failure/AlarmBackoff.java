@@ -1,0 +1,57 @@
+package io.kay.turn.failure;
+
+import java.time.Duration;
+
+import io.kay.lifecycle.Pauses;
+import io.kay.state.RowAccess;
+import io.kay.store.InstanceStore;
+import io.kay.turn.Alarms;
+import io.kay.turn.TurnState;
+
+/**
+ * When an alarm is due again after its handler has failed: after a second, and twice as long after each further failure,
+ * up to an hour.
+ *
+ * <p>A million alarms may fail, so the count is not kept on the heap, and a field for it would change each stored row. It lies in the due time itself, in the microseconds
+ * of its last tenth of a second: they are a hash of the rest, plus the count. So it also survives a restart. One in eight
+ * thousand other times looks like that too, and then a first failure waits longer than a second.
+ */
+final class AlarmBackoff {
+
+    private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), Duration.ofHours(1));
+    private static final long TENTH = 100_000;
+    /** The first count whose delay is an hour. */
+    private static final int MOST_FAILURES = 12;
+
+    private AlarmBackoff() {}
+
+    /** Moves the failed alarm of an instance that has been rolled back, and returns the pause. */
+    static Duration postpone(TurnState turn, long instance, int alarm) {
+        InstanceStore store = turn.store();
+        Alarms alarms = turn.alarms();
+        int row = store.find(instance);
+        long now = alarms.now() - (alarms.rules().isIdle(alarm) ? alarms.expiryLag() : 0);
+        long due = next(alarms.rules().due(alarm, store.chunk(row), store.offset(row)), now);
+        long distance = store.layout().distance(turn.type().definition().alarms().get(alarm).offset());
+        store.chunk(row).set(RowAccess.LONG, store.offset(row) + distance, due);
+        alarms.include(instance);
+        return Duration.ofNanos((due - now) * 1000);
+    }
+
+    /**
+     * The next due time. All times are microseconds.
+     *
+     * @param due when the alarm that has failed was due
+     */
+    static long next(long due, long now) {
+        long before = Math.floorMod(due, TENTH) - hash(Math.floorDiv(due, TENTH));
+        long failures = before < 0 || before > MOST_FAILURES ? 0 : Math.min(MOST_FAILURES, before + 1);
+        long tenths = Math.ceilDiv(now + PAUSES.after(failures + 1).toNanos() / 1000, TENTH);
+        return tenths * TENTH + hash(tenths) + failures;
+    }
+
+    /** Never 0, as round times are common. */
+    private static long hash(long tenths) {
+        return 1 + ((tenths * 0x9E3779B97F4A7C15L) >>> 32) % (TENTH - MOST_FAILURES - 1);
+    }
+}

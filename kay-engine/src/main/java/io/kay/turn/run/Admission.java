@@ -1,0 +1,166 @@
+package io.kay.turn.run;
+
+import java.util.Arrays;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Fate;
+import io.kay.World;
+import io.kay.api.UsesReserve;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.door.Overload;
+import io.kay.extension.Throttle;
+import io.kay.guard.ActorClasses;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.LateAnswer;
+import io.kay.message.MessageTypes;
+import io.kay.reply.Throttled;
+import io.kay.route.BirthPair;
+import io.kay.store.ChunkStorage;
+import io.kay.store.Watermark;
+import io.kay.turn.PartitionServices;
+import io.kay.turn.TurnState;
+
+/**
+ * Decides what becomes of the running call of one partition when it meets a limit: new work fails, and work that was
+ * acknowledged goes on and {@linkplain Overload blocks} more of its kind. It is asked only at a limit, so other calls
+ * keep no books for it. Owner only.
+ */
+public final class Admission implements Throttle {
+
+    private static final String WAY_OUT = " (kay.memory-limit). Try again later, let instances end, or raise the limit";
+
+    private final TurnState turn;
+    private final MessageLoop loop;
+    private final MessageTypes messages;
+    private final ChunkStorage storage;
+    private final Overload overload;
+    /** What the methods that return a fate take first, with {@code World} for alarms. Null until it is needed. */
+    private @Nullable Set<Class<?>> mortal;
+
+    private enum Kind {
+        /** A failure loses nothing: an asker is told, or an alarm fires again. */
+        NEW,
+        /** Its sender was told that it will be handled. */
+        ACCEPTED,
+        /** The work of the engine, or of kay's own actors. */
+        OWN
+    }
+
+    /** The message is null for an alarm, a reply and the engine's work. */
+    private record Work(Kind kind, @Nullable Class<?> message, boolean mayDie) {}
+
+    Admission(TurnState turn, MessageLoop loop, PartitionServices services) {
+        this.turn = turn;
+        this.loop = loop;
+        this.messages = services.routing().registry().messages();
+        this.storage = services.storage();
+        this.overload = services.sender().overload();
+    }
+
+    /** Whether the running work may take so many bytes from the reserve. */
+    public boolean grantsReserve(long bytes) {
+        Work work = running();
+        if (work.kind == Kind.OWN) {
+            blockAbove(Watermark.NEW_OWN_WORK, bytes, work, "The memory is too full for more work of this kind");
+            return !storage.exceeds(Watermark.OWN_WORK, bytes);
+        }
+        if (!turn.undoes()) {
+            return false;
+        }
+        if (work.mayDie && !storage.exceeds(Watermark.DEATHS, bytes)) {
+            return true;
+        }
+        if (work.kind == Kind.NEW) {
+            return false;
+        }
+        blockAbove(Watermark.NEW_WORK, bytes, work, "The memory is full");
+        return !storage.exceeds(Watermark.ACCEPTED, bytes);
+    }
+
+    private void blockAbove(Watermark mark, long bytes, Work work, String reason) {
+        if (work.message != null && storage.exceeds(mark, bytes)) {
+            overload.block(work.message, reason + WAY_OUT, () -> storage.exceeds(mark, storage.chunkBytes()));
+        }
+    }
+
+    /** The running call sends a message that its recipient cannot refuse. */
+    public void sends(Class<?> message) {
+        String reason = overload.whyBlocked(message);
+        if (reason == null) {
+            return;
+        }
+        Work work = running();
+        if (!work.mayDie) {
+            refuse(reason);
+            if (work.message != null) {
+                overload.blockToo(work.message, reason);
+            }
+        }
+    }
+
+    @Override
+    public String subject() {
+        Class<?> message = running().message;
+        return message == null ? turn.type().name() : message.getSimpleName();
+    }
+
+    @Override
+    public void refuse(String reason) {
+        if (running().kind == Kind.NEW && turn.runner().call().isOpen()) {
+            throw new Throttled(reason);
+        }
+    }
+
+    @Override
+    public void refuseAll(String reason, BooleanSupplier lasts) {
+        refuse(reason);
+        Class<?> message = running().message;
+        if (message != null) {
+            overload.block(message, reason, lasts);
+        }
+    }
+
+    private Work running() {
+        boolean ownType = turn.type().type().isAnnotationPresent(UsesReserve.class);
+        Block block = loop.runningBlock();
+        int offset = block == null ? 0 : loop.currentOffset();
+        byte kind = block == null ? Envelope.OPERATION : Envelope.kind(block, offset);
+        if (block == null || kind == Envelope.TICK || kind == Envelope.OPERATION || kind == Envelope.ANSWER) {
+            if (ownType || (turn.undoes() && !turn.runner().call().isOpen())) {
+                return new Work(Kind.OWN, null, false);
+            }
+            return kind == Envelope.TICK ? new Work(Kind.NEW, null, mayDie(World.class))
+                    : new Work(Kind.ACCEPTED, null, false);
+        }
+        Class<?> message = messages.of(Envelope.tag(block, offset)).codec().type();
+        boolean refusable = kind == Envelope.QUESTION || Envelope.isAwaitedSpawn(kind)
+                || BirthPair.isAsked(block, offset) || Envelope.isFromGuest(block, offset);
+        if ((ownType && !refusable) || message == LateAnswer.class || message.isAnnotationPresent(UsesReserve.class)) {
+            return new Work(Kind.OWN, message, false);
+        }
+        return new Work(refusable ? Kind.NEW : Kind.ACCEPTED, message, mayDie(message));
+    }
+
+    /** Generated code does not tell which handlers return a fate. */
+    private boolean mayDie(Class<?> taken) {
+        if (mortal == null) {
+            ActorTypeDefinition<?> type = turn.type().definition();
+            mortal = Stream
+                    .concat(Stream.<Class<?>>iterate(ActorClasses.withAccessors(type.type()), known -> known != null,
+                            Class::getSuperclass),
+                            type.traits().stream())
+                    .flatMap(declaring -> Arrays.stream(declaring.getDeclaredMethods()))
+                    .filter(method -> method.getReturnType() == Fate.class)
+                    .<Class<?>>map(
+                            method -> method.getParameterCount() == 0 ? World.class : method.getParameterTypes()[0])
+                    .collect(Collectors.toSet());
+        }
+        return mortal.contains(taken);
+    }
+}

@@ -1,0 +1,191 @@
+package io.kay.turn.run;
+
+import java.lang.foreign.MemorySegment;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.PanickedException;
+import io.kay.QueuedBehindPanicException;
+import io.kay.dispatch.Dispatcher;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.MessageKind;
+import io.kay.message.MessageType;
+import io.kay.message.MessageTypes;
+import io.kay.panic.Panics;
+import io.kay.route.BirthPair;
+import io.kay.route.DeadLetters;
+import io.kay.route.KeySuffix;
+import io.kay.state.RowImage;
+import io.kay.store.InstanceStore;
+import io.kay.store.KeyedRows;
+import io.kay.turn.Answers;
+import io.kay.turn.BirthWaitlist;
+import io.kay.turn.NamedRecipients;
+import io.kay.turn.PartitionServices;
+import io.kay.turn.TurnState;
+import io.kay.turn.request.Requests;
+
+/**
+ * Creates the instances of one partition, unless their key is taken. Owner only.
+ */
+final class Births {
+
+    private final TurnState turn;
+    private final InstanceStore store;
+    private final @Nullable KeyedRows keys;
+    private final BirthWaitlist waitlist;
+    private final Answers answers;
+    private final KeyForwarder forwarder;
+    private final MessageTypes messages;
+    private final DeadLetters deadLetters;
+    private final Panics panics;
+    private final Requests requests;
+
+    Births(TurnState turn, BirthWaitlist waitlist, Answers answers, KeyForwarder forwarder,
+            Requests requests, PartitionServices services) {
+        this.turn = turn;
+        this.store = turn.store();
+        this.keys = store.keys();
+        this.waitlist = waitlist;
+        this.answers = answers;
+        this.forwarder = forwarder;
+        this.messages = services.routing().registry().messages();
+        this.deadLetters = services.deadLetters();
+        this.panics = services.panics();
+        this.requests = requests;
+    }
+
+    /** Creates the recipient of the message at an offset. Returns its row, {@link InstanceStore#NONE} if it was not born. */
+    int spawn(Block block, int offset) {
+        long id = Envelope.recipient(block, offset);
+        byte kind = Envelope.kind(block, offset);
+        boolean unborn = store.unborn(id);
+        int row = unborn ? InstanceStore.NONE : store.find(id);
+        if (row != InstanceStore.NONE) { // a retry after a panic: the row was left for essential messages
+            store.touchForRollback(row);
+            RowImage.blank(store.layout()).restore(store.chunk(row), store.offset(row), store.tails());
+        } else if (!unborn) { // a retry, but an essential message has ended the instance
+            turn.counters().dead++;
+            deadLetters.dead(turn.type().name(), id, null, type(block, offset), block, offset);
+            requests.handles().dead(block, offset);
+            return InstanceStore.NONE;
+        } else if (keys != null && defer(keys, block, offset)) {
+            return InstanceStore.NONE;
+        } else if (keys != null
+                && (isTaken(keys, block, offset) || isRepeated(block, offset) || forwarder.pass(block, offset))) {
+            store.decline(id);
+            return InstanceStore.NONE;
+        }
+        row = place(row, id, block, offset);
+        turn.alarms().renew(row);
+        Dispatcher dispatcher = turn.dispatcher();
+        dispatcher.at(store.chunk(row), store.offset(row));
+        turn.beforeCalls(MessageKind.SPAWNING, Envelope.tag(block, offset), row);
+        turn.beginCall();
+        dispatcher.spawn(turn.type().handler(Envelope.tag(block, offset)), block, offset + Envelope.size(kind),
+                turn.world());
+        turn.probe().after(1);
+        turn.endCall();
+        turn.counters().handled++;
+        waitlist.born(id);
+        if (keys != null) {
+            waitlist.born(turn.type().keyedIn(Id.domain(id), hash(block, offset)));
+        }
+        if (Envelope.isAwaitedSpawn(kind)) {
+            answers.instance(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset), id);
+        }
+        return row;
+    }
+
+    /**
+     * Has a birth wait behind the messages of a paused instance that has its key: they may end that instance. If there are
+     * none, an asker learns at once who has the key.
+     */
+    private boolean defer(KeyedRows known, Block block, int offset) {
+        if (turn.paused().isEmpty() || type(block, offset).essential()) {
+            return false;
+        }
+        int row = NamedRecipients.owner(known, block, offset);
+        PanickedException paused = row == InstanceStore.NONE ? null : turn.paused().reason(store.id(row));
+        if (paused == null) {
+            return false;
+        }
+        long owner = store.id(row);
+        if (turn.undoes() && BirthPair.isAsked(block, offset) && !turn.paused().isBeingResumed(owner, panics)) {
+            return false; // its question fails at once, and is not queued
+        }
+        if (Envelope.isAwaitedSpawn(Envelope.kind(block, offset)) && !turn.paused().isBeingResumed(owner, panics)) {
+            if (turn.deferred().count(owner) == 0) {
+                return false;
+            }
+            answers.panicked(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset), false,
+                    new QueuedBehindPanicException(paused.panic()));
+        }
+        turn.deferred().add(owner, block, offset);
+        return true;
+    }
+
+    /** Gives an instance its row, unless it has one, and its key. Without memory, the birth fails as if its handler had. */
+    private int place(int known, long id, Block block, int offset) {
+        int row = known;
+        try {
+            if (row == InstanceStore.NONE) {
+                row = store.spawn(id);
+            }
+            if (keys != null) {
+                keys.put(row, key(block, offset), hash(block, offset));
+            }
+            return row;
+        } catch (OutOfMemoryError e) {
+            if (row != InstanceStore.NONE) { // or the rollback would bring the state from before the previous call
+                turn.dispatcher().at(store.chunk(row), store.offset(row));
+            }
+            turn.beginCall();
+            throw e;
+        }
+    }
+
+    /** Whether an instance has the key already. If so, tells the asker. */
+    private boolean isTaken(KeyedRows known, Block block, int offset) {
+        int row = NamedRecipients.owner(known, block, offset);
+        if (row == InstanceStore.NONE) {
+            return false;
+        }
+        turn.counters().handled++;
+        byte kind = Envelope.kind(block, offset);
+        if (kind == Envelope.FIND_OR_SPAWN) {
+            answers.instance(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset),
+                    store.id(row));
+        } else if (kind == Envelope.TRY_SPAWN) {
+            answers.taken(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset),
+                    store.id(row));
+        }
+        return true;
+    }
+
+    /** Whether a birth comes with a request that a dead instance with its key has had. Then it has taken place too. */
+    private boolean isRepeated(Block block, int offset) {
+        boolean repeated = requests.tombstones() != null && BirthPair.isAt(block, offset)
+                && requests.isKnownToDead(block, offset + Envelope.length(block, offset));
+        if (repeated) {
+            turn.counters().handled++;
+        }
+        return repeated;
+    }
+
+    private MessageType type(Block block, int offset) {
+        return messages.of(Envelope.tag(block, offset));
+    }
+
+    private static byte[] key(Block block, int offset) {
+        return KeySuffix.key(block.bytes(), offset + Envelope.length(block, offset));
+    }
+
+    private static long hash(Block block, int offset) {
+        MemorySegment bytes = block.bytes();
+        return KeySuffix.hash(bytes, offset + Envelope.length(block, offset));
+    }
+
+}

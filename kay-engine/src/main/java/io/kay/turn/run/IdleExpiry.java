@@ -1,0 +1,76 @@
+package io.kay.turn.run;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Alarm;
+import io.kay.dispatch.AlarmRules;
+import io.kay.reply.AwaitedReplies;
+import io.kay.reply.PendingReplies;
+import io.kay.store.InstanceStore;
+import io.kay.timer.PartitionTimers;
+import io.kay.timer.TimerRecipients;
+import io.kay.turn.TurnState;
+import io.kay.turn.request.OwedAnswers;
+
+/**
+ * Keeps the instances of one partition from expiring while they wait for something that will come: an alarm or a timer
+ * that fires once, or a reply. What repeats is never over, so it keeps nobody. Owner only.
+ */
+final class IdleExpiry {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Alarm.class);
+
+    private final TurnState turn;
+    private final InstanceStore store;
+    private final AlarmRules rules;
+    private final AwaitedReplies replies = new AwaitedReplies(this::replied);
+    private final TimerRecipients timers;
+    private final OwedAnswers owed;
+    private boolean reportedRepeating;
+
+    IdleExpiry(TurnState turn, PendingReplies pending, PartitionTimers own, OwedAnswers owed) {
+        this.turn = turn;
+        this.store = turn.store();
+        this.rules = turn.alarms().rules();
+        this.timers = new TimerRecipients(own, store);
+        this.owed = owed;
+        if (rules.expires()) {
+            pending.listIn(replies);
+        }
+    }
+
+    /** Whether the instance in a row is not idle although its time is over. */
+    boolean hasWork(int row) {
+        long id = store.id(row);
+        return rules.firstSet(store.chunk(row), store.offset(row), false) != AlarmRules.NONE || replies.isWaiting(id)
+                || timers.contains(id);
+    }
+
+    /** The message of a reply goes to the end of the inbox, where a tick may be ahead of it. */
+    private void replied(long id) {
+        int row = store.find(id);
+        if (row != InstanceStore.NONE) {
+            turn.watermark().raise();
+            store.touch(row);
+            turn.alarms().renew(row);
+        }
+    }
+
+    /** Removes an instance that was idle. */
+    void expire(int row) {
+        int alarm = reportedRepeating ? AlarmRules.NONE : rules.firstSet(store.chunk(row), store.offset(row), true);
+        if (alarm != AlarmRules.NONE) {
+            reportedRepeating = true;
+            LOG.warn("An idle {} has expired, and its repeating {} has ended with it. To keep such an instance, return"
+                    + " Fate.LIVE from @OnAlarm(\"idle\"); cancel the alarm there if this is intended. Not logged again"
+                    + " for this partition", turn.type().name(), rules.subject(alarm));
+        }
+        owed.expire(row);
+    }
+
+    /** A tick or a retry has ended. */
+    void done() {
+        timers.forget();
+    }
+}

@@ -1,0 +1,607 @@
+package io.kay.turn.run;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Fate;
+import io.kay.Id;
+import io.kay.Panic;
+import io.kay.PanickedException;
+import io.kay.QueuedBehindPanicException;
+import io.kay.dispatch.Dispatcher;
+import io.kay.inbox.InboxReader;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.LateAnswer;
+import io.kay.message.MessageKind;
+import io.kay.message.MessageType;
+import io.kay.message.MessageTypes;
+import io.kay.message.Moment;
+import io.kay.panic.Panics;
+import io.kay.reply.PendingReplies;
+import io.kay.route.BirthPair;
+import io.kay.route.Counters;
+import io.kay.route.DeadLetters;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeyedRecipient;
+import io.kay.route.Operation;
+import io.kay.route.RegisteredType;
+import io.kay.route.Routing;
+import io.kay.store.InstanceStore;
+import io.kay.timer.PartitionTime;
+import io.kay.timer.PartitionTimers;
+import io.kay.timer.Tick;
+import io.kay.turn.Answers;
+import io.kay.turn.BirthWaitlist;
+import io.kay.turn.CallProbe;
+import io.kay.turn.MessageBatch;
+import io.kay.turn.NamedRecipients;
+import io.kay.turn.Parking;
+import io.kay.turn.PartitionServices;
+import io.kay.turn.TurnState;
+import io.kay.turn.failure.ExitDetector;
+import io.kay.turn.failure.FailedCalls;
+import io.kay.turn.failure.FailureRedaction;
+import io.kay.turn.request.Requests;
+
+/** Walks blocks of messages and has each message handled by its recipient. Used by the owner of one partition. */
+final class MessageLoop {
+
+    private final TurnState turn;
+    private final RegisteredType<?> type;
+    private final InstanceStore store;
+    private final Counters counters;
+    private final CallProbe probe;
+    private final Passes passes;
+    private final Firings firings;
+    private final PartitionTime time;
+    private final boolean hasAlarms;
+    private final BirthWaitlist waitlist;
+    private final PendingReplies replies;
+    private final Answers answers;
+    private final Requests requests;
+    private final Routing routing;
+    private final MessageTypes messages;
+    private final DeadLetters deadLetters;
+    private final Parking parking;
+    private final PartitionTimers timers;
+    private final Panics panics;
+    private final MessageBatch batch;
+    private final Births births;
+    private final FailedCalls failures;
+    private final NamedRecipients named;
+    private final KeyForwarder forwarder;
+    /** The number of messages the turn may still handle. */
+    private int left;
+    /** Offset of the message being handled. */
+    private int current;
+    /** Whether an inbox is being read, and which. A reference would cost the barriers of the garbage collector. */
+    private boolean reading;
+    private boolean readingEssential;
+    /** For the inbox's counts: {@link #left} and the read offset when reading of the block began. */
+    private int leftBefore;
+    private int start;
+
+    MessageLoop(TurnState turn, Passes passes, Firings firings, BirthWaitlist waitlist, PendingReplies replies,
+            PartitionServices services) {
+        this.turn = turn;
+        this.type = turn.type();
+        this.store = turn.store();
+        this.counters = turn.counters();
+        this.probe = turn.probe();
+        this.passes = passes;
+        this.firings = firings;
+        this.time = turn.time();
+        this.hasAlarms = !type.definition().alarms().isEmpty();
+        this.waitlist = waitlist;
+        this.replies = replies;
+        this.routing = services.routing();
+        this.answers = new Answers(turn, routing, services.replies());
+        this.requests = passes.requests();
+        this.messages = routing.registry().messages();
+        this.deadLetters = services.deadLetters();
+        this.parking = services.parking();
+        this.timers = services.timers().of(turn.mailbox());
+        this.panics = services.panics();
+        this.named = new NamedRecipients(store);
+        this.batch = new MessageBatch(type, store, named);
+        this.forwarder = new KeyForwarder(turn, routing.registry(), services.sender().durability());
+        this.births = new Births(turn, waitlist, answers, forwarder, requests, services);
+        this.failures = passes.failures();
+    }
+
+    private boolean paused(InboxReader from) {
+        return !from.essential && (turn.isPaused() || passes.isSuspended());
+    }
+
+    /** Handles messages of an inbox, fewer if a task waits for the turn to end. */
+    void handle(InboxReader from, int atMost) {
+        reading = true;
+        readingEssential = from.essential;
+        left = atMost;
+        readBlocks(from, atMost);
+        probe.endReading();
+        reading = false;
+    }
+
+    private void readBlocks(InboxReader from, int atMost) {
+        do {
+            turn.runner().standIfWanted();
+            Block block = from.current();
+            if (block == null) {
+                return;
+            }
+            Moment moment = block.moment();
+            if (moment != null) {
+                turn.cause().enter(moment, turn.runner());
+            }
+            start = block.readOffset();
+            leftBefore = left;
+            boolean waits = false;
+            try {
+                while (!waits && block.readOffset() < block.end() && from.isCurrent(block) && !isWanted()
+                        && continues(from, atMost)) {
+                    time.expire();
+                    probe.reads(block);
+                    int count = batch.decode(block, block.readOffset(), isPlain() ? left : 1);
+                    if (count > 0) {
+                        receive(from, block, count);
+                    } else if (Envelope.kind(block, block.readOffset()) == Envelope.TICK) {
+                        tick(block, block.readOffset());
+                    } else if (awaitsResume(from, block, block.readOffset())) {
+                        waits = true;
+                    } else {
+                        int offset = block.readOffset();
+                        reached(block, offset, offset + Envelope.length(block, offset), 1);
+                        handle(from, block, offset);
+                    }
+                }
+            } catch (Throwable thrown) { // everything: JVM errors are panics too
+                FailureRedaction.apply(turn, thrown, messages, named, block, current);
+                probe.failed(thrown);
+                probe.after(1);
+                failed(thrown, from, block, current);
+            }
+            read(from, block);
+            if (waits) {
+                return;
+            }
+        } while (!from.isEmpty() && continues(from, atMost));
+    }
+
+    /** Tells the inbox what was handled of a block, and returns the block if it has been read to its end. */
+    private void read(InboxReader from, Block block) {
+        from.inbox.handled(leftBefore - left, block.readOffset() - start);
+        if (block.readOffset() >= block.end() && from.isCurrent(block)) {
+            from.next();
+            turn.runner().outbox().shelf().release(block);
+        }
+    }
+
+    /**
+     * Ends the handling of a block as if the running handler had done nothing: its thread never returns. Called only by
+     * the thread that takes over from the owner.
+     *
+     * @param panic what the handler is taken to have thrown instead, if anything
+     */
+    void cutShort(ExitDetector.Call call, @Nullable Throwable panic) {
+        InboxReader from = turn.reader(readingEssential);
+        Block block = reading && from.isReading() ? from.current() : null;
+        if (block == null) {
+            return;
+        }
+        reading = false;
+        int row = switch (call) {
+            case RECEIVE -> endBatch(block);
+            case SPAWN -> store.find(Envelope.recipient(block, current));
+            case ASK -> named.row(block, current);
+            case BROADCAST, PAGE, ALARM, OTHER -> InstanceStore.NONE; // ended already, or changes nothing
+        };
+        if (panic != null && row != InstanceStore.NONE) {
+            failed(panic, from, block, current);
+        } else if (call == ExitDetector.Call.SPAWN) {
+            failures.abortBirth(Envelope.recipient(block, current));
+        } else {
+            turn.undo(row);
+        }
+        read(from, block);
+    }
+
+    /** The block that is being read; null if a handler runs for something else. */
+    @Nullable
+    Block runningBlock() {
+        InboxReader from = turn.reader(readingEssential);
+        return reading && from.isReading() ? from.current() : null;
+    }
+
+    /** Where the message whose handler runs lies in that block; -1 unless it is for one instance. */
+    int runningOffset(Block block) {
+        if (!batch.isEmpty()) {
+            return batch.offset(turn.dispatcher().reached());
+        }
+        byte kind = Envelope.kind(block, current);
+        return kind == Envelope.QUESTION || Envelope.isSpawn(kind) ? current : -1;
+    }
+
+    /** Where the entry that is being handled lies in that block, whatever its kind. */
+    int currentOffset() {
+        return batch.isEmpty() ? current : batch.offset(turn.dispatcher().reached());
+    }
+
+    /** Records the messages of the batch as handled, up to the running one. Returns its row. */
+    private int endBatch(Block block) {
+        int failed = turn.dispatcher().reached();
+        int first = failed;
+        while (first > 0 && batch.offset(first) > block.readOffset()) {
+            first--;
+        }
+        reached(block, batch.offset(failed), batch.end(failed), failed - first + 1);
+        return batch.rows[failed];
+    }
+
+    /** Whether the turn handles more of this inbox. A waiting task ends it only after at least one message. */
+    private boolean continues(InboxReader from, int atMost) {
+        return left > 0 && !paused(from) && (left == atMost || !turn.hasTasks());
+    }
+
+    /** Whether the worker is wanted at a safepoint. Messages decoded ahead are decoded again after it. */
+    private boolean isWanted() {
+        return turn.runner().safepoint().isWanted();
+    }
+
+    /** Records more messages as handled. The last of them begins at the offset, and may be the one that throws. */
+    private void reached(Block block, int offset, int end, int messages) {
+        current = offset;
+        left -= messages;
+        block.readOffset(end);
+    }
+
+    /** Does a part of a tick. One that does not end it counts against the turn, but not as a message of the inbox. */
+    private void tick(Block block, int offset) {
+        turn.watermark().raise();
+        current = offset;
+        if (firings.fire(Tick.read(block, offset))) {
+            reached(block, offset, offset + Tick.BYTES, 1);
+        } else {
+            int spent = Math.min(left, MessageBatch.MAX);
+            left -= spent;
+            leftBefore -= spent;
+        }
+    }
+
+    /** Whether handling a message takes only a call of its handler. */
+    private boolean isPlain() {
+        return turn.paused().isEmpty() && turn.watches().isEmpty();
+    }
+
+    private void handle(InboxReader from, Block block, int offset) {
+        byte kind = Envelope.kind(block, offset);
+        switch (kind) {
+            case Envelope.MESSAGE, Envelope.TIMED -> broadcast(from, block, offset);
+            case Envelope.SPAWN, Envelope.TRY_SPAWN, Envelope.FIND_OR_SPAWN -> spawn(from, block, offset);
+            case Envelope.QUESTION -> ask(from, block, offset);
+            case Envelope.FIND -> find(block, offset);
+            case Envelope.ANSWER -> {
+                turn.watermark().raise();
+                replies.answered(block, offset);
+            }
+            case Envelope.OPERATION -> operate(block, offset);
+            default -> throw new IllegalStateException("Unknown kind of message: " + kind);
+        }
+    }
+
+    /** Handles the messages decoded ahead, at least the first. */
+    private void receive(InboxReader from, Block block, int count) {
+        turn.watermark().raise();
+        int message = 0;
+        while (message < count && (message == 0 || !isWanted())) {
+            if (batch.rows[message] == InstanceStore.NONE) {
+                turn.dispatcher().reached(message);
+                reached(block, batch.offset(message), batch.end(message), 1);
+                notFound(from, block, batch.offset(message));
+                message++;
+            } else if (isDeferred(from, batch.recipient(message))) {
+                reached(block, batch.offset(message), batch.end(message), 1);
+                turn.deferred().add(batch.recipient(message), block, batch.offset(message));
+                message++;
+            } else {
+                boolean alone = probe.isOn() && announceMessages(block, message);
+                message = requests.takes(batch.handler(message)) ? receive(block, message)
+                        : receive(block, message, alone ? message + 1 : batch.sameHandler(message));
+                turn.endCall();
+            }
+        }
+    }
+
+    /** Tells the probe of the calls from a message on. Returns whether it would rather time a single one. */
+    private boolean announceMessages(Block block, int first) {
+        probe.receives(batch, first);
+        return turn.beforeCalls(MessageKind.MESSAGE, Envelope.tag(block, batch.offset(first)), batch.rows[first]);
+    }
+
+    private boolean isDeferred(InboxReader from, long recipient) {
+        return !from.essential && turn.paused().reason(recipient) != null;
+    }
+
+    /** Handles one message that has a request id, or whose handler takes an answer handle. Returns the next. */
+    private int receive(Block block, int message) {
+        int row = batch.rows[message];
+        int offset = batch.offset(message);
+        MessageType sent = messages.of(Envelope.tag(block, offset));
+        turn.dispatcher().reached(message);
+        turn.alarms().renew(row);
+        turn.dispatcher().at(store.chunk(row), store.offset(row));
+        turn.beginCall();
+        Fate fate;
+        try {
+            fate = requests.handleSent(row, sent, sent.untyped().read(block, batch.payloads[message]));
+        } finally {
+            reached(block, offset, batch.end(message), 1);
+        }
+        handled(row, block, offset, fate);
+        if (fate == Fate.DIE) {
+            batch.died(message, store.count());
+        }
+        return message + 1;
+    }
+
+    private void handled(int row, Block block, int offset, Fate fate) {
+        probe.after(1);
+        counters.handled++;
+        if (turn.watches().contains(store.id(row))) {
+            watched(row, block, offset, fate == Fate.DIE);
+        }
+        if (fate == Fate.DIE) {
+            store.remove(row);
+        }
+    }
+
+    /** Handles messages with one handler until an instance dies or the worker is wanted at a safepoint. */
+    private int receive(Block block, int first, int to) {
+        Dispatcher dispatcher = turn.dispatcher();
+        int end;
+        dispatcher.reached(first);
+        if (hasAlarms) {
+            turn.alarms().renew(batch.rows, first, to);
+        }
+        turn.beginCall();
+        try {
+            end = dispatcher.receive(batch.handler(first), block, batch.payloads, batch.rows, store, first, to,
+                    turn.world());
+            if (end >= 0 && end < to) {
+                turn.deaths.check(batch.rows[end]);
+            }
+        } catch (Throwable thrown) { // rethrown, after recording which message failed
+            int failed = dispatcher.reached();
+            FailureRedaction.apply(turn, thrown, messages, named, block, batch.offset(failed));
+            probe.failed(thrown);
+            probe.after(failed - first + 1);
+            counters.handled += failed - first;
+            reached(block, batch.offset(failed), batch.end(failed), failed - first + 1);
+            throw thrown;
+        }
+        boolean died = end >= 0 && end < to;
+        int last = end < 0 ? ~end : Math.min(end, to - 1);
+        probe.after(last - first + 1);
+        counters.handled += last - first + 1;
+        reached(block, batch.offset(last), batch.end(last), last - first + 1);
+        if (turn.watches().contains(batch.recipient(last))) {
+            watched(batch.rows[last], block, batch.offset(last), died);
+        }
+        if (died) {
+            store.remove(batch.rows[last]);
+            batch.died(last, store.count());
+        }
+        return last + 1;
+    }
+
+    private void broadcast(InboxReader from, Block block, int offset) {
+        turn.watermark().raise();
+        MessageType sent = messages.of(Envelope.tag(block, offset));
+        // Under the policy undo the pass decodes it, so that a failure there is one of each instance.
+        EncodedMessage message =
+                turn.undoes() ? EncodedMessage.at(sent, block, offset) : EncodedMessage.readAt(sent, block, offset);
+        new BroadcastPass(passes, type.handler(sent.tag()), message, from, null).run();
+    }
+
+    private void notFound(InboxReader from, Block block, int offset) {
+        if (messages.of(Envelope.tag(block, offset)).codec().type() == LateAnswer.class) {
+            requests.awaited().settle(block, offset);
+        } else if (isDeferred(from, Envelope.recipient(block, offset))) { // its birth failed before it got a row
+            turn.deferred().add(Envelope.recipient(block, offset), block, offset);
+        } else if (isUndeliverable(from, block, offset) && !parking.parkIfRetried(turn, block, offset)) {
+            counters.dead++;
+            dead(block, offset);
+            requests.handles().dead(block, offset);
+            if (Envelope.kind(block, offset) == Envelope.TIMED) {
+                timers.cancel(Envelope.number(block, offset));
+            }
+        }
+    }
+
+    /** Tries what is left for a message whose recipient is not alive here. Returns whether nothing has taken it. */
+    private boolean isUndeliverable(InboxReader from, Block block, int offset) {
+        return !requests.handleForDead(block, offset) && !awaitBirth(from, block, offset)
+                && !forwarder.passIfByKey(block, offset);
+    }
+
+    private void spawn(InboxReader from, Block block, int offset) {
+        int row = births.spawn(block, offset);
+        if (row != InstanceStore.NONE && turn.watches().contains(Envelope.recipient(block, offset))) {
+            watched(row, block, offset, false);
+        }
+        if (BirthPair.isAt(block, offset) && from.isCurrent(block)) { // else earlier messages waited for this birth
+            follow(from, block, block.readOffset());
+        }
+    }
+
+    /** Handles the follower of a birth, even if the turn should end or a cut waits. */
+    private void follow(InboxReader from, Block block, int offset) {
+        if (batch.decode(block, offset, 1) > 0) {
+            receive(from, block, 1);
+        } else {
+            reached(block, offset, offset + Envelope.length(block, offset), 1);
+            ask(from, block, offset);
+        }
+    }
+
+    private void watched(int row, Block block, int offset, boolean died) {
+        MessageType message = messages.of(Envelope.tag(block, offset));
+        int payload = offset + Envelope.size(Envelope.kind(block, offset));
+        turn.watches().handled(row, EncodedMessage.shown(message, block, payload), died);
+    }
+
+    private void ask(InboxReader from, Block block, int offset) {
+        MessageType asked = messages.of(Envelope.tag(block, offset));
+        int row = named.row(block, offset);
+        if (row == InstanceStore.NONE) {
+            if (isUndeliverable(from, block, offset)) {
+                counters.dead++;
+                noInstance(asked, block, offset);
+            }
+            return;
+        }
+        long recipient = store.id(row);
+        PanickedException standing = from.essential ? null : turn.paused().reason(recipient);
+        if (standing != null) {
+            askPaused(recipient, standing.panic(), block, offset);
+            return;
+        }
+        int handler = type.handler(asked.tag());
+        if (batch.writes(handler)) {
+            store.touch(row);
+        }
+        if (hasAlarms) {
+            turn.alarms().renew(row);
+        }
+        Dispatcher dispatcher = turn.dispatcher();
+        dispatcher.at(store.chunk(row), store.offset(row));
+        turn.beginCall();
+        Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));
+        if (probe.isOn()) {
+            announceQuestion(asked, row);
+        }
+        if (requests.takes(handler)) {
+            handled(row, block, offset, requests.handleAsked(row, asked, question,
+                    requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset))));
+            turn.endCall();
+            return;
+        }
+        Object answer = Answers.present(dispatcher.answer(handler, question, turn.world()), type, question);
+        probe.after(1);
+        counters.handled++;
+        if (turn.watches().contains(recipient)) {
+            int payload = offset + Envelope.size(Envelope.QUESTION); // the handler may have changed the object
+            turn.watches().handled(row, EncodedMessage.shown(asked, block, payload), false);
+        }
+        answers.answer(asked, Envelope.asker(block, offset), Envelope.number(block, offset), answer);
+        turn.endCall();
+    }
+
+    private void announceQuestion(MessageType asked, int row) {
+        probe.called(store.id(row));
+        turn.beforeCalls(MessageKind.QUESTION, asked.tag(), row);
+    }
+
+    /** A question meets a paused instance. It waits for the resume, unless its type has the policy undo. */
+    private void askPaused(long recipient, Panic panic, Block block, int offset) {
+        boolean resumed = turn.paused().isBeingResumed(recipient, panics);
+        boolean queued = resumed || !turn.undoes();
+        if (!resumed) {
+            answers.panicked(messages.of(Envelope.tag(block, offset)), Envelope.asker(block, offset),
+                    Envelope.number(block, offset), false,
+                    queued ? new QueuedBehindPanicException(panic) : new PanickedException(panic));
+        }
+        if (queued) {
+            turn.deferred().add(recipient, block, offset);
+        } else {
+            counters.handled++;
+        }
+    }
+
+    /** Tells another domain who has a key. */
+    private void find(Block block, int offset) {
+        int row = named.rowByKey(block, offset);
+        if (row != InstanceStore.NONE || !forwarder.passIfByKey(block, offset)) {
+            answers.instance(messages.of(Envelope.tag(block, offset)), Envelope.asker(block, offset),
+                    Envelope.number(block, offset), row == InstanceStore.NONE ? Id.none().bits() : store.id(row));
+        }
+    }
+
+    private void noInstance(MessageType asked, Block block, int offset) {
+        dead(block, offset);
+        String question = asked.codec().type().getSimpleName();
+        answers.noInstance(asked, Envelope.asker(block, offset), Envelope.number(block, offset),
+                !named.isByKey(block, offset)
+                        ? type.name() + " " + new Id<>(Envelope.recipient(block, offset))
+                                + " is dead and cannot answer " + question
+                        : "No " + type.name() + " has the key, so nobody answers " + question);
+    }
+
+    private void dead(Block block, int offset) {
+        deadLetters.dead(type.name(), Envelope.recipient(block, offset), named.key(block, offset),
+                messages.of(Envelope.tag(block, offset)), block, offset);
+    }
+
+    private void operate(Block block, int offset) {
+        Operation operation = routing.operations().take(Envelope.recipient(block, offset));
+        if (operation != null) {
+            if (!operation.onlyReads()) {
+                turn.watermark().raise();
+            }
+            operation.run();
+        }
+    }
+
+    /**
+     * Whether a find or a question to many must wait because instances are being resumed. Their deferred messages
+     * come first: the resume is a task, and puts them before the question.
+     */
+    private boolean awaitsResume(InboxReader from, Block block, int offset) {
+        byte kind = Envelope.kind(block, offset);
+        return !from.essential && (kind == Envelope.OPERATION || kind == Envelope.FIND)
+                && turn.paused().isAnyBeingResumed(panics);
+    }
+
+    /** Puts a message on the waitlist if its recipient may still be born. */
+    private boolean awaitBirth(InboxReader from, Block block, int offset) {
+        long recipient = Envelope.recipient(block, offset);
+        if (Envelope.hopeless(block, offset) || !(store.unborn(recipient) || mayPrecedeBirth(from, block, offset))) {
+            return false;
+        }
+        waitlist.add(from, named.isByKey(block, offset) ? KeyedRecipient.unmarked(recipient) : recipient, block,
+                offset);
+        return true;
+    }
+
+    /**
+     * Whether an essential message by key has overtaken the birth that it was sent with, or follows one that has. A
+     * question is answered during a panic, so it does not wait for a birth that is paused.
+     */
+    private boolean mayPrecedeBirth(InboxReader from, Block block, int offset) {
+        long recipient = Envelope.recipient(block, offset);
+        return from.essential && named.isByKey(block, offset) && forwarder.isLast(block, offset)
+                && (KeyedRecipient.unmarked(recipient) != recipient || waitlist.contains(recipient))
+                && !(turn.isPaused() && Envelope.kind(block, offset) == Envelope.QUESTION);
+    }
+
+    /** Ends the entry at an offset, whose handling threw. Ticks, answers and operations catch what user code throws, so there the engine has failed. */
+    private void failed(Throwable thrown, InboxReader from, Block block, int offset) {
+        switch (Envelope.kind(block, offset)) {
+            case Envelope.TICK -> {
+                failures.engine(thrown, "tick");
+                firings.abandon(Tick.read(block, offset));
+                reached(block, offset, offset + Tick.BYTES, 1);
+            }
+            case Envelope.ANSWER -> failures.engine(thrown,
+                    "reply to " + messages.of(Envelope.tag(block, offset)).codec().type().getSimpleName());
+            case Envelope.OPERATION -> failures.engine(thrown, "reply");
+            default -> {
+                if (failures.message(thrown, named.id(block, offset), block, offset, from.essential)) {
+                    counters.handled++;
+                    reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
+                }
+            }
+        }
+    }
+
+}

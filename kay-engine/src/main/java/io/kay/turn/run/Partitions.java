@@ -1,0 +1,78 @@
+package io.kay.turn.run;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.route.Mailbox;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.timer.Timers;
+import io.kay.turn.PartitionServices;
+
+/** All partitions of one system, in the order of their mailboxes. Immutable; any thread. */
+public final class Partitions {
+
+    private final List<Partition> all;
+    /** The same, for the look-ups of each turn. */
+    private final Partition[] byLane;
+    private final Registry registry;
+    private final PartitionServices services;
+
+    /** Creates a partition for each mailbox. */
+    public Partitions(Registry registry, PartitionServices services) {
+        this.registry = registry;
+        this.services = services;
+        List<Partition> made = new ArrayList<>();
+        for (Mailbox mailbox : registry.mailboxes()) {
+            made.add(new Partition(mailbox, services));
+        }
+        all = List.copyOf(made);
+        byLane = made.toArray(Partition[]::new);
+    }
+
+    public Registry registry() {
+        return registry;
+    }
+
+    public Timers timers() {
+        return services.timers();
+    }
+
+    public List<Partition> all() {
+        return all;
+    }
+
+    /** A new partition of each type, with one instance. No worker runs it, and nothing is sent to it. */
+    public List<Partition> unused() {
+        List<Partition> unused = new ArrayList<>();
+        for (RegisteredType<?> type : registry.types()) {
+            Partition partition = new Partition(type.mailboxes().getFirst().unused(), services);
+            partition.store().spawn(Id.bits(0, type.number(), 0, 1));
+            unused.add(partition);
+        }
+        return unused;
+    }
+
+    public Partition of(Mailbox mailbox) {
+        return byLane[mailbox.lane()];
+    }
+
+    public List<Partition> of(List<Mailbox> mailboxes) {
+        return mailboxes.stream().map(this::of).toList();
+    }
+
+    /** The partitions of an actor type, in order. */
+    public List<Partition> of(RegisteredType<?> type) {
+        return of(type.mailboxes());
+    }
+
+    /** The partition of an instance, or null if the id does not belong to this system. */
+    @Nullable
+    public Partition of(long id) {
+        Mailbox mailbox = registry.mailboxOf(id);
+        return mailbox == null ? null : of(mailbox);
+    }
+}

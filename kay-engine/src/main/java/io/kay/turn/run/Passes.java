@@ -1,0 +1,185 @@
+package io.kay.turn.run;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.inbox.BlockPool;
+import io.kay.inbox.RetainedBlock;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.Envelope;
+import io.kay.turn.Alarms;
+import io.kay.turn.TurnExecution;
+import io.kay.turn.TurnState;
+import io.kay.turn.failure.FailedCalls;
+import io.kay.turn.failure.PanicRecorder;
+import io.kay.turn.request.Requests;
+
+/** The broadcasts of one partition that are under way, and what they share. Owner only. */
+public final class Passes {
+
+    private static final int MAX_ROWS = 16_384;
+    private static final long ROWS_NANOS = 200_000;
+
+    private final TurnState turn;
+    private final PanicRecorder panics;
+    private final FailedCalls failures;
+    private final Requests requests;
+    private final BlockPool blocks;
+    private final TimeSource time;
+    private final TurnExecution execution;
+    /** By handler: limits the rows a broadcast handles before it checks whether the worker is wanted. */
+    private final CallBudget[] budgets;
+    /** To resume before the next user message: one after a panic, more after a restart. */
+    private final ArrayDeque<BroadcastPass> suspended = new ArrayDeque<>();
+    /** Those that were under way when a snapshot was taken. They resume before anything else changes rows. */
+    private final ArrayDeque<BroadcastPass> interrupted = new ArrayDeque<>();
+    /** The current or last broadcast or collect. */
+    private @Nullable BroadcastPass current;
+    /** The broadcast that is at a safepoint for a cut. */
+    private @Nullable BroadcastPass standing;
+    private long numbers;
+
+    Passes(TurnState turn, PanicRecorder panics, FailedCalls failures, Requests requests, BlockPool blocks,
+            TimeSource time, TurnExecution execution) {
+        this.turn = turn;
+        this.panics = panics;
+        this.failures = failures;
+        this.requests = requests;
+        this.blocks = blocks;
+        this.time = time;
+        this.execution = execution;
+        this.budgets = new CallBudget[turn.type().definition().handled().size()];
+        int most = turn.type().definition().alarms().isEmpty() ? MAX_ROWS : Alarms.BROADCAST_ROWS;
+        Arrays.setAll(budgets, _ -> new CallBudget(1, most, ROWS_NANOS));
+    }
+
+    TurnState turn() {
+        return turn;
+    }
+
+    PanicRecorder panics() {
+        return panics;
+    }
+
+    FailedCalls failures() {
+        return failures;
+    }
+
+    Requests requests() {
+        return requests;
+    }
+
+    BlockPool blocks() {
+        return blocks;
+    }
+
+    TimeSource time() {
+        return time;
+    }
+
+    /** Waits until the JIT may compile handlers. */
+    void awaitPrepared() {
+        execution.prepare().join();
+    }
+
+    /** Limits the rows a handler is called for before its broadcast checks whether the worker is wanted. */
+    CallBudget budget(int handler) {
+        return budgets[handler];
+    }
+
+    long nextNumber() {
+        return ++numbers;
+    }
+
+    /** A broadcast or collect begins or continues. */
+    void begins(BroadcastPass pass) {
+        current = pass;
+    }
+
+    /** Suspends the rest of a broadcast until a resume. */
+    void suspend(BroadcastPass pass) {
+        suspended.add(pass);
+    }
+
+    boolean isSuspended() {
+        return !suspended.isEmpty();
+    }
+
+    /** Adds a broadcast that was under way in the snapshot from which the system is being restored. */
+    public void interrupted(BroadcastPassImage image) {
+        int handler = turn.type().handler(image.message().type().tag());
+        interrupted.add(BroadcastPass.of(image, this, handler, turn.reader(image.essential())));
+    }
+
+    /** Continues the broadcasts of the snapshot. */
+    void resumeInterrupted() {
+        resume(interrupted);
+    }
+
+    /** Continues the suspended broadcasts. */
+    void resumeSuspended() {
+        resume(suspended);
+    }
+
+    private static void resume(ArrayDeque<BroadcastPass> passes) {
+        for (int left = passes.size(); left > 0; left--) {
+            passes.removeFirst().run();
+        }
+    }
+
+    /** A safepoint between two rows of a broadcast. The pass itself records its position. */
+    void standIfWanted(BroadcastPass pass) {
+        standing = pass;
+        turn.runner().standIfWanted();
+        standing = null;
+    }
+
+    /** Abandons the handler of the current broadcast, whose thread never returns. */
+    void cutShort(@Nullable Throwable panic) {
+        if (current != null) {
+            current.cutShort(panic);
+        }
+    }
+
+    /** The broadcasts under way, without questions. Under a cut. */
+    List<BroadcastPass> underWay() {
+        if (standing == null && interrupted.isEmpty() && suspended.isEmpty()) {
+            return List.of();
+        }
+        List<BroadcastPass> passes = new ArrayList<>(interrupted);
+        passes.addAll(suspended);
+        if (standing != null) {
+            passes.add(standing);
+        }
+        passes.removeIf(pass -> !pass.isBroadcast());
+        return passes;
+    }
+
+    /** Retains what paused instances have still to receive from the given broadcasts. Under a cut. */
+    void retain(List<BroadcastPass> passes, List<RetainedBlock> ofUsers) {
+        for (BroadcastPass pass : passes) {
+            for (long id : pass.unvisited(turn.paused().ids())) {
+                ofUsers.add(RetainedBlock.own(turn.deferred().block(Envelope.MESSAGE, id, pass.message())));
+            }
+        }
+    }
+
+    /**
+     * Abandons the broadcasts that wait for a resume. Only after all workers have ended.
+     *
+     * @param abandonments receives the actions that call user continuations; the caller runs them
+     */
+    void abandon(Throwable reason, List<Runnable> abandonments) {
+        suspended.forEach(pass -> abandonments.add(() -> pass.abandon(reason)));
+    }
+
+    /** Number of broadcasts that have not reached all instances. Only after all workers have ended. */
+    long unread() {
+        return Stream.concat(interrupted.stream(), suspended.stream()).filter(BroadcastPass::isBroadcast).count();
+    }
+}

@@ -1,0 +1,13 @@
+package io.kay.endings;
+
+import io.kay.annotation.ActorTrait;
+import io.kay.api.DeathGuard;
+
+@ActorTrait
+@DeathGuard(field = "debts", reason = "it has debts")
+interface Guarded {
+
+    int debts();
+
+    void debts(int value);
+}

@@ -1,0 +1,216 @@
+package io.kay.processor;
+
+import static io.kay.processor.PlainModel.annotations;
+import static io.kay.processor.PlainModel.join;
+
+import java.lang.SuppressWarnings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
+
+import com.palantir.javapoet.TypeName;
+
+/** The caller's side of a plain class: a record for each public method, and the reference that makes these records. */
+record CallCode(Mirrors mirrors, PlainModel actor) {
+
+    /** An annotation without effect on each component, by whose absence the loss of the others shows. */
+    private static final String MARK = "@java.lang.SuppressWarnings(\"all\") ";
+
+    /** Whether the compiler shows a generated class with just the components and annotations of its source. */
+    static boolean isAsWritten(TypeElement generated) {
+        return generated.getRecordComponents().size() == ElementFilter.fieldsIn(generated.getEnclosedElements())
+                .stream()
+                .filter(field -> field.getAnnotation(SuppressWarnings.class) != null)
+                .count();
+    }
+
+    String members() {
+        return join(actor.calls(), "", this::record)
+                + firstUse()
+                        .map(name -> "%spublic record %s(%s) implements %s {}\n".formatted(formerly(name, List.of()),
+                                name, String.join("", key()), birthType()))
+                        .orElse("")
+                + reference() + definition();
+    }
+
+    /** The name of the birth of a type without a {@code @Spawn} method. Types with records mostly call it {@code Open}. */
+    Optional<String> firstUse() {
+        if (actor.handlers().stream().anyMatch(this::isBirth)) {
+            return Optional.empty();
+        }
+        return Optional.of(Stream
+                .concat(actor.calls().stream().map(PlainModel::record),
+                        mirrors.recordsIn(actor.type()).stream().map(record -> record.getSimpleName().toString()))
+                .anyMatch("Open"::equals) ? "FirstUse$" : "Open");
+    }
+
+    boolean isBirth(ExecutableElement method) {
+        return mirrors.has(method, Names.SPAWN);
+    }
+
+    /** A method without a result answers {@code true}, as commands with records do. */
+    TypeName answer(ExecutableElement call) {
+        return actor.result(call).equals(TypeName.VOID) ? TypeName.BOOLEAN : actor.result(call);
+    }
+
+    private Optional<TypeName> keyType() {
+        return actor.members().key().map(key -> TypeName.get(actor.members().valueType(key)));
+    }
+
+    private List<String> key() {
+        return actor.members()
+                .key()
+                .stream()
+                .map(key -> MARK + "@io.kay.annotation.Key " + annotations(key, "Formerly") + keyType().orElseThrow()
+                        + " "
+                        + key.getSimpleName())
+                .toList();
+    }
+
+    private String birthType() {
+        return (keyType().isPresent() ? "io.kay.KeyedSpawning<" : "io.kay.Spawning<") + actor.name() + ">";
+    }
+
+    private String record(ExecutableElement call) {
+        List<String> components = new ArrayList<>(isBirth(call) ? key() : List.of());
+        for (int i = 0; i < call.getParameters().size(); i++) {
+            VariableElement parameter = call.getParameters().get(i);
+            components.add(
+                    MARK + annotations(parameter, "Backfill", "Caller", "Formerly", "Hidden", "MaxLength", "RequestId")
+                            + TypeName.get(actor.members().signature(call).getParameterTypes().get(i)) + " "
+                            + parameter.getSimpleName());
+        }
+        String name = PlainModel.record(call);
+        return "%s%spublic record %s(%s) implements %s {}\n".formatted(annotations(call, "Essential", "FromBrowser"),
+                formerly(name, mirrors.formerNames(call)), name, String.join(", ", components),
+                isBirth(call) ? birthType() : "io.kay.Question<" + actor.name() + ", " + answer(call).box() + ">");
+    }
+
+    /** Each name that a method has had may have been stored under each name of its class. */
+    private String formerly(String record, List<String> ofMethod) {
+        List<String> names = new ArrayList<>();
+        ofMethod.forEach(name -> names.add(name.contains(".") || name.isEmpty() ? name : Names.capitalized(name)));
+        List<String> simple =
+                Stream.concat(Stream.of(record), names.stream().filter(name -> !name.contains("."))).toList();
+        mirrors.formerNames(actor.type()).forEach(type -> simple.forEach(name -> names.add(type + "." + name)));
+        return names.isEmpty() ? ""
+                : "@io.kay.annotation.Formerly({"
+                        + join(names, ", ", name -> mirrors.elements().getConstantExpression(name))
+                        + "}) ";
+    }
+
+    private String reference() {
+        return """
+
+                static final class Reference$ extends %1$s implements io.kay.plain.Reference, java.lang.Cloneable {
+                    private io.kay.plain.Reference.Route route$;
+
+                    private Reference$(%2$s) { super(%3$s); }
+
+                    @java.lang.Override public java.lang.Object via$(io.kay.plain.Reference.Route route) {
+                        try {
+                            Reference$ copy = (Reference$) super.clone();
+                            copy.route$ = route;
+                            return copy;
+                        } catch (java.lang.CloneNotSupportedException e) {
+                            throw new java.lang.AssertionError(e);
+                        }
+                    }
+
+                    @java.lang.Override public java.lang.String toString() { return "A reference to a %4$s"; }
+                    @java.lang.Override public boolean equals(java.lang.Object other) { return this == other; }
+                    @java.lang.Override public int hashCode() { return java.lang.System.identityHashCode(this); }
+
+                %5$s}
+                """.formatted(actor.name(), actor.parameters(actor.constructor()),
+                PlainModel.arguments(actor.constructor()), Names.display(actor.type()),
+                actor.members()
+                        .all()
+                        .stream()
+                        .filter(this::isOverridden)
+                        .map(this::method)
+                        .distinct()
+                        .collect(Collectors.joining())
+                        .indent(4));
+    }
+
+    private boolean isOverridden(ExecutableElement method) {
+        Set<Modifier> modifiers = method.getModifiers();
+        return !modifiers.contains(Modifier.STATIC) && !modifiers.contains(Modifier.PRIVATE)
+                && !Set.of("toString0", "hashCode0", "equals1")
+                        .contains(method.getSimpleName().toString() + method.getParameters().size())
+                && (modifiers.contains(Modifier.PUBLIC) || modifiers.contains(Modifier.PROTECTED)
+                        || mirrors.packageOf(method).equals(mirrors.packageOf(actor.type())))
+                && Stream
+                        .concat(Stream.of(method.getReturnType()), method.getParameters().stream().map(Element::asType))
+                        .allMatch(this::isVisible);
+    }
+
+    private boolean isVisible(TypeMirror type) {
+        return type.getKind() != TypeKind.DECLARED
+                || (mirrors.visible(mirrors.element(type), mirrors.packageOf(actor.type()))
+                        && ((DeclaredType) type).getTypeArguments().stream().allMatch(this::isVisible));
+    }
+
+    private String method(ExecutableElement method) {
+        String variables = method.getTypeParameters().isEmpty() ? ""
+                : "<" + join(method.getTypeParameters(), ", ",
+                        variable -> variable.getSimpleName() + " extends "
+                                + (variable.getBounds().isEmpty() ? "java.lang.Object"
+                                        : join(variable.getBounds(), " & ", bound -> TypeName.get(bound).toString())))
+                        + "> ";
+        String body = actor.calls().contains(method) ? send(method)
+                : "throw io.kay.plain.Reference.noHandler(\"" + Names.display(actor.type()) + "."
+                        + method.getSimpleName() + "\");";
+        return "@java.lang.Override public %s%s %s(%s) {\n%s}\n".formatted(variables, actor.result(method),
+                method.getSimpleName(), actor.parameters(method), body.indent(4));
+    }
+
+    private String send(ExecutableElement call) {
+        StringBuilder code = new StringBuilder();
+        List<String> arguments = new ArrayList<>();
+        keyType().filter(_ -> isBirth(call)).ifPresent(key -> arguments.add("(" + key.box() + ") route$.key()"));
+        for (int i = 0; i < call.getParameters().size(); i++) {
+            VariableElement parameter = call.getParameters().get(i);
+            String name = "p" + i;
+            arguments.add(name);
+            mirrors.annotation(parameter, Names.MAX_LENGTH)
+                    .ifPresent(limit -> code.append("io.kay.plain.Reference.requireFit(%s, %s, \"%s\");\n"
+                            .formatted(name, mirrors.value(limit, "value").getValue(), parameter.getSimpleName())));
+        }
+        TypeName result = actor.result(call);
+        String blank = result.equals(TypeName.BOOLEAN) ? "false" : result.isPrimitive() ? "(" + result + ") 0" : "null";
+        return code + (result.equals(TypeName.VOID) ? "" : "return (" + result.box() + ") ")
+                + "route$.call(new %s.%s(%s), %s);".formatted(Names.plain(actor.name()).simpleName(),
+                        PlainModel.record(call), String.join(", ", arguments), blank);
+    }
+
+    /** The definition implements this interface, so the start can check the class before the code that scans it runs. */
+    private String definition() {
+        return """
+
+                interface Definition$ extends io.kay.plain.PlainDefinition {
+                    java.util.List<java.lang.String> FIELDS$ = java.util.List.of(%s);
+
+                    @java.lang.Override default java.lang.Class<Reference$> referenceClass() { return Reference$.class; }
+                    @java.lang.Override default java.util.List<java.lang.String> fieldNames() { return FIELDS$; }
+                    @java.lang.Override default java.lang.Object firstUse(java.lang.Object key) { return %s; }
+                }
+                """
+                .formatted(join(actor.fields(), ", ", field -> '"' + field.name() + '"'), firstUse().map(
+                        name -> "new " + name + "(" + keyType().map(key -> "(" + key.box() + ") key").orElse("") + ")")
+                        .orElse("null"));
+    }
+}

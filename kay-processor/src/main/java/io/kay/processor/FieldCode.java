@@ -1,0 +1,147 @@
+package io.kay.processor;
+
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
+
+import io.kay.processor.PlainField.Kind;
+
+/** The code for one field of a plain class: its accessors, and the methods that move its value between the row and the object {@code it}. */
+record FieldCode(PlainField field, String actor) {
+
+    /** Those that an accessor takes over from its field. */
+    static final String[] ANNOTATIONS = {"Backfill", "Formerly", "Hidden", "Index", "Key", "MaxLength"};
+
+    private static final String LIST_VIEW = """
+
+            final class View$#name extends io.kay.plain.ListView<#last> {
+                View$#name() { super(scope$); }
+                @java.lang.Override protected io.kay.plain.CallScope scope() { return scope$; }
+                @java.lang.Override protected java.lang.String field() { return "#path"; }
+                @java.lang.Override protected int count() { return #row.size(); }
+                @java.lang.Override protected #last read(int i) { return #row.get(i); }
+                @java.lang.Override protected void write(int i, #last element) { #row.set(i, element); }
+                @java.lang.Override protected void insert(int i, #last element) { #row.insert(i, element); }
+                @java.lang.Override protected void append(#last element) { #row.add(element); }
+                @java.lang.Override protected java.util.Iterator<#last> cursor() { return #row.iterator(); }
+                @java.lang.Override protected #last delete(int i) { return #row.removeAt(i); }
+                @java.lang.Override protected void deleteAll() { #row.clear(); }
+            }
+            """;
+    private static final String MAP_VIEW = """
+
+            final class View$#name extends io.kay.plain.MapView<#first, #last> {
+                View$#name() { super(scope$); }
+                @java.lang.Override protected io.kay.plain.CallScope scope() { return scope$; }
+                @java.lang.Override protected java.lang.String field() { return "#path"; }
+                @java.lang.Override protected int count() { return #row.size(); }
+                @java.lang.Override protected #last read(java.lang.Object key) {
+                    return key instanceof #keyClass ? #row.getOrDefault((#first) key, null) : null;
+                }
+                @java.lang.Override protected void readKeys(java.util.List<#first> keys) {
+                    #row.forEach((key, _) -> keys.add(#narrow(key)));
+                }
+                @java.lang.Override protected void write(#first key, #last value) { #row.put(key, value); }
+                @java.lang.Override protected void delete(#first key) { #row.remove(key); }
+                @java.lang.Override protected void deleteAll() { #row.clear(); }
+            }
+            """;
+
+    /** The members of the generated class. */
+    String members() {
+        String code =
+                "\nprivate static final java.lang.invoke.VarHandle field$#name = SCAN$.handle(LOOKUP$, \"#name\");\n";
+        if (field.hasSetter()) {
+            code += "abstract void #name(#type value);\n";
+        }
+        code += "\nprivate void in$#name(Instance$ it, io.kay.World world, io.kay.plain.FieldUse use) {\n"
+                + "    if (!use.uses(#bit)) return;\n" + load().indent(4) + "}\n";
+        if (field.isStored()) {
+            code += "\nprivate void out$#name(Instance$ it, io.kay.plain.FieldUse use) {\n"
+                    + "    if (!use.writes(#bit)) return;\n    #type value = #get;\n" + store().indent(4) + "}\n";
+        }
+        boolean inRow = field.kind() != Kind.WORLD && field.kind() != Kind.OWN_ID;
+        return (inRow
+                ? "\n" + PlainModel.annotations(field.element(), ANNOTATIONS) + "abstract "
+                        + field.storedType().orElseThrow() + " " + field.name() + "();"
+                : "")
+                + filled(code + (field.kind() == Kind.MAP ? MAP_VIEW : field.isView() ? LIST_VIEW : ""));
+    }
+
+    private String load() {
+        return switch (field.kind()) {
+            // Storing a reference costs the barriers of the garbage collector, and these mostly stay the same.
+            case WORLD -> "if (#get != world) #set(world));";
+            case SCALAR -> field.type().isPrimitive() ? "#set(this.#name()));"
+                    : "#type value = this.#name();\nif (#get != value) #set(value));";
+            case SMALL, BYTES, OWN_ID, GIVEN -> "#set(this.#name()));";
+            case ALARM -> "#set(scope$.alarm(this.#name(), \"#path\")));";
+            case TEXT -> remembered("use.reads(#bit) ? this.#name() : io.kay.plain.CallScope.UNREAD");
+            case LARGE -> remembered("this.#name()");
+            case LIST, MAP -> remembered("new View$#name()");
+            case SET -> remembered("new io.kay.plain.SetView<>(new View$#name())");
+        };
+    }
+
+    private static String remembered(String value) {
+        return "var value = " + value + ";\n#set(value));\nif (use.writes(#bit)) it.was$#name = value;";
+    }
+
+    private String store() {
+        return switch (field.kind()) {
+            case BYTES -> "if (!java.util.Arrays.equals(value, this.#name())) this.#name(value);";
+            case TEXT, LARGE -> "if (value != it.was$#name) this.#name(value);";
+            case LIST, SET, MAP -> "if (value != it.was$#name) it.was$#name.assign(value);";
+            default -> "this.#name(value);";
+        };
+    }
+
+    /** Declares what the object remembers of the field's value before the call. */
+    String memory() {
+        return field.isView() ? filled("#view was$#name;\n")
+                : field.kind() == Kind.TEXT || field.kind() == Kind.LARGE ? filled("#type was$#name;\n") : "";
+    }
+
+    /** Copies a collection whose field was assigned. That precedes all stores, or two fields that swap their lists would lose one. */
+    String detachIfReplaced() {
+        return field.isView() ? filled("if (use.writes(#bit) && #get != it.was$#name) it.was$#name.detach();\n") : "";
+    }
+
+    String detach() {
+        return field.isView() ? filled("if (use.uses(#bit) && #get instanceof #view view) view.detach();\n") : "";
+    }
+
+    /** Stores the value of the initializer, which {@code it} has. */
+    String initialize() {
+        return filled(field.isView() ? "if (#get != null && !#get.isEmpty()) new View$#name().assign(#get);\n"
+                : !field.hasSetter() ? ""
+                        : field.type().isPrimitive() ? "this.#name(#get);\n" : "if (#get != null) this.#name(#get);\n");
+    }
+
+    String clear() {
+        return field.type().isPrimitive() ? "" : filled("#set(null));\n");
+    }
+
+    private String filled(String code) {
+        TypeElement declaring = Members.declaring(field.element());
+        // A handle is fastest with its exact types, but a superclass may be out of sight.
+        String receiver = Names.plain(ClassName.get(declaring)).simpleName().equals(actor)
+                || declaring.getModifiers().contains(Modifier.PUBLIC) ? "(" + declaring.getQualifiedName() + ") it"
+                        : "it";
+        TypeName first = field.isView() ? field.arguments().getFirst() : field.type();
+        return code.replace("#get", "((#type) field$#name.get(" + receiver + "))")
+                .replace("#set(", "field$#name.set(" + receiver + ", (#type) (")
+                .replace("#view", field.kind() == Kind.SET ? "io.kay.plain.SetView<#last>" : "View$#name")
+                .replace("#row", actor + ".this.#name()")
+                .replace("#path", Members.path(field.element()))
+                .replace("#keyClass", PlainField.raw(first))
+                .replace("#narrow", first.equals(TypeName.INT.box()) ? "java.lang.Math.toIntExact" : "")
+                .replace("#first", first.toString())
+                .replace("#last", field.isView() ? field.arguments().getLast().toString() : "")
+                .replace("#type", field.type().toString())
+                .replace("#bit", field.bit() + "L")
+                .replace("#name", field.name());
+    }
+}

@@ -1,0 +1,121 @@
+package io.kay.processor;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
+
+/**
+ * A field of a plain class that is state, or that kay sets.
+ *
+ * @param type with the type arguments of its class filled in
+ * @param arguments those of a list, set or map
+ * @param bit stands for it in the engine's {@code FieldUse}
+ */
+record PlainField(VariableElement element, TypeName type, Kind kind, List<TypeName> arguments, long bit) {
+
+    /** How the field is loaded and stored. */
+    enum Kind {
+        /** A primitive or an enum, which is no object of its own. */
+        SCALAR,
+        /** An id, a time or the like. It is stored whenever the handler can assign it. */
+        SMALL,
+        /** A decimal or a record. It is stored only if it was replaced. */
+        LARGE,
+        /** Like a large value, but not read if the handler can only assign it. */
+        TEXT,
+        BYTES, LIST, SET, MAP, WORLD, ALARM, OWN_ID,
+        /** The key or a companion. It is loaded and never stored. */
+        GIVEN
+    }
+
+    static PlainField of(VariableElement field, TypeMirror mirror, int index, Mirrors mirrors) {
+        TypeName type = TypeName.get(mirror);
+        return new PlainField(field, type, kind(field, mirror, mirrors),
+                type instanceof ParameterizedTypeName generic ? generic.typeArguments() : List.of(),
+                1L << Math.min(index, Long.SIZE - 1));
+    }
+
+    private static Kind kind(VariableElement field, TypeMirror type, Mirrors mirrors) {
+        if (mirrors.has(field, Names.KEY)) {
+            return Kind.GIVEN;
+        } else if (type.getKind() != TypeKind.DECLARED) {
+            return type.getKind().isPrimitive() ? Kind.SCALAR : Kind.BYTES;
+        }
+        TypeElement named = mirrors.element(type);
+        return switch (named.getQualifiedName().toString()) {
+            case "java.lang.String" -> Kind.TEXT;
+            case "java.math.BigDecimal" -> Kind.LARGE;
+            case "java.util.List" -> Kind.LIST;
+            case "java.util.Set" -> Kind.SET;
+            case "java.util.Map" -> Kind.MAP;
+            case "io.kay.World" -> Kind.WORLD;
+            case "io.kay.Alarm" -> Kind.ALARM;
+            case "io.kay.External" -> Kind.GIVEN;
+            case "io.kay.Id" -> field.getSimpleName().contentEquals("id") ? Kind.OWN_ID : Kind.SMALL;
+            default ->
+                named.getKind() == ElementKind.ENUM ? Kind.SCALAR : mirrors.isRecord(named) ? Kind.LARGE : Kind.SMALL;
+        };
+    }
+
+    String name() {
+        return element.getSimpleName().toString();
+    }
+
+    boolean isView() {
+        return kind == Kind.LIST || kind == Kind.SET || kind == Kind.MAP;
+    }
+
+    boolean hasSetter() {
+        return EnumSet.range(Kind.SCALAR, Kind.BYTES).contains(kind);
+    }
+
+    boolean isStored() {
+        return hasSetter() || isView();
+    }
+
+    boolean changesInPlace() {
+        return isView() || kind == Kind.BYTES || kind == Kind.ALARM || raw(type).equals("io.kay.External");
+    }
+
+    /** Whether its value is an object that belongs to one instance. */
+    boolean holdsObject() {
+        return kind != Kind.SCALAR && kind != Kind.WORLD && !type.isPrimitive();
+    }
+
+    /** The type of its accessor; empty for a map with keys that no stored map has. */
+    Optional<String> storedType() {
+        if (!isView()) {
+            return Optional.of(type.toString());
+        }
+        TypeName first = arguments.getFirst();
+        String ofId = first instanceof ParameterizedTypeName id ? id.typeArguments().getFirst().toString() : "?";
+        if (kind == Kind.MAP) {
+            return Optional.ofNullable(switch (raw(first)) {
+                case "java.lang.String" -> "io.kay.TextMap<";
+                case "java.lang.Long", "java.lang.Integer" -> "io.kay.LongMap<";
+                case "io.kay.Id" -> ofId.startsWith("?") ? null : "io.kay.IdMap<" + ofId + ", ";
+                default -> null;
+            }).map(start -> start + arguments.getLast() + ">");
+        }
+        return Optional.of("io.kay." + switch (raw(first)) {
+            case "java.lang.Integer" -> "IntList";
+            case "java.lang.Long" -> "LongList";
+            case "java.lang.Double" -> "DoubleList";
+            case "java.lang.String" -> "TextList";
+            case String id when id.equals("io.kay.Id") && !ofId.startsWith("?") -> "IdList<" + ofId + ">";
+            default -> "RecordList<" + first + ">";
+        });
+    }
+
+    static String raw(TypeName type) {
+        return (type instanceof ParameterizedTypeName generic ? generic.rawType() : type).toString();
+    }
+}

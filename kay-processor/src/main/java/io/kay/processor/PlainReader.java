@@ -1,0 +1,208 @@
+package io.kay.processor;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.WildcardTypeName;
+
+/** Reads the fields and public methods of a plain actor class. Their types are checked later, in the class that is generated around it. */
+record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, SharedFieldCheck sharedFields) {
+
+    /** A field becomes an accessor of its name, and a parameter a component. */
+    private static final Set<String> RESERVED =
+            Set.of("clone", "equals", "finalize", "getClass", "hashCode", "notify", "notifyAll", "toString", "wait");
+
+    /** The model, which counts only if no mistake was reported. */
+    PlainModel read(TypeElement type) {
+        if (mirrors.has(type, Names.IN_BROWSER)) {
+            diagnostics.error(type, Names.display(type)
+                    + ": a type that lives in pages cannot be a plain class; make it abstract, with accessors");
+        }
+        Members members = new Members(mirrors, type);
+        List<PlainField> fields = new ArrayList<>();
+        Set<String> names = members.abstractMethods()
+                .stream()
+                .map(method -> method.getSimpleName().toString())
+                .collect(Collectors.toCollection(HashSet::new));
+        for (VariableElement element : mirrors.variableFields(type)) {
+            PlainField field = PlainField.of(element, members.valueType(element), fields.size(), mirrors);
+            report(element, type, names.add(field.name()) ? mistake(field, members)
+                    : "a supertype or an accessor has state of this name; rename one");
+            fields.add(field);
+        }
+        mirrors.hierarchy(type)
+                .forEach(declaring -> ElementFilter.fieldsIn(declaring.getEnclosedElements())
+                        .forEach(field -> checkShared(field, declaring, type)));
+
+        List<ExecutableElement> calls = members.all().stream().filter(method -> isCall(method, members)).toList();
+        Set<String> records = new HashSet<>();
+        for (ExecutableElement call : calls) {
+            report(call, type, records.add(PlainModel.record(call)) ? mistake(call, members)
+                    : "a handler cannot be overloaded, as stored messages have only its name; rename one, or remove public");
+        }
+        List<ExecutableElement> handlers =
+                Stream.of(calls, members.handlers(), members.alarmHandlers()).flatMap(List::stream).distinct().toList();
+        Map<String, Reach> reaches = new HashMap<>();
+        for (ExecutableElement handler : handlers) {
+            new HandlerCheck(mirrors, diagnostics).checkCallable(handler, type, sources.reportable(handler, type));
+            var trees = mirrors.trees();
+            reaches.merge(Names.WRAPPER + handler.getSimpleName(),
+                    trees == null ? Reach.UNKNOWN
+                            : new ReachScanner(trees, mirrors, type, List.of(), fields).of(handler),
+                    (_, _) -> Reach.UNKNOWN);
+        }
+        for (ExecutableElement method : members.all()) {
+            if (method.getSimpleName().contentEquals("clone") && method.getParameters().isEmpty()) {
+                report(method, type, "kay copies the objects of a plain class itself; rename this method");
+            }
+            if (method.getModifiers().contains(Modifier.FINAL)
+                    && Collections.disjoint(method.getModifiers(), Set.of(Modifier.PRIVATE, Modifier.STATIC))) {
+                report(method, type,
+                        "a method of a plain class cannot be final, as it would run on a reference; remove final");
+            }
+        }
+        return new PlainModel(members, fields, calls, handlers, reaches);
+    }
+
+    /** Refuses the annotations of a message on a method that stands for none, where they would do nothing. */
+    void checkPlacement(TypeElement type) {
+        for (ExecutableElement method : ElementFilter.methodsIn(type.getEnclosedElements())) {
+            boolean marked = Stream.<Element>concat(Stream.of(method), method.getParameters().stream())
+                    .anyMatch(each -> !PlainModel.annotations(each, "Caller", "Essential", "FromBrowser", "RequestId")
+                            .isEmpty());
+            if (marked && (!method.getModifiers().contains(Modifier.PUBLIC) || mirrors.has(method, Names.RECEIVE)
+                    || (mirrors.has(type, Names.ACTOR_TYPE) && !mirrors.isPlain(type)))) {
+                report(method, type,
+                        "only a public method of a plain class takes the annotations of a message; make it public, or move them to its record");
+            }
+        }
+    }
+
+    private void report(Element member, TypeElement type, String mistake) {
+        if (!mistake.isEmpty()) {
+            diagnostics.error(sources.reportable(member, type), Members.path(member) + ": " + mistake);
+        }
+    }
+
+    private String mistake(PlainField field, Members members) {
+        VariableElement element = field.element();
+        TypeMirror type = members.valueType(element);
+        Optional<String> injection = element.getAnnotationMirrors()
+                .stream()
+                .map(mirror -> mirror.getAnnotationType().asElement().getSimpleName().toString())
+                .filter(Set.of("Autowired", "Value", "Inject", "Resource")::contains)
+                .findFirst();
+        if (injection.isPresent()) {
+            return "a field that is not final is state, so @" + injection.get()
+                    + " does not apply; make it final, and set it in the constructor";
+        } else if (!element.getModifiers().contains(Modifier.PRIVATE)) {
+            return "state must be private, as a reference has none that a caller could read; add private";
+        } else if (element.getModifiers().contains(Modifier.TRANSIENT)) {
+            return "each field that is not final is stored; remove transient, or keep the object in an External";
+        } else if (RESERVED.contains(field.name())) {
+            return "state cannot have the name of a method of Object; rename it";
+        } else if (field.name().equals("id") && !(field.kind() == PlainField.Kind.OWN_ID
+                && field.arguments().equals(List.of(ClassName.get(members.type()))))) {
+            return "this name stands for the instance's own Id<" + Names.display(members.type())
+                    + ">, also in queries; give the field that type or another name";
+        } else if (type.getKind() == TypeKind.DECLARED && GrowingKind.of(ClassName.get(mirrors.element(type)))
+                .filter(kind -> kind != GrowingKind.EXTERNAL)
+                .isPresent()) {
+            return mirrors.display(type) + " is for accessors; use a List, Set or Map";
+        } else if (field.isView() && (field.arguments().isEmpty()
+                || field.arguments().stream().anyMatch(WildcardTypeName.class::isInstance))) {
+            return mirrors.display(type) + " does not say what it holds; name its type arguments";
+        }
+        return field.storedType().isPresent() ? ""
+                : mirrors.display(type) + " has keys that a stored map cannot have; use String, Long, Integer or Id";
+    }
+
+    /** Checks a field that is final or static, and so belongs to no instance. */
+    private void checkShared(VariableElement field, TypeElement declaring, TypeElement type) {
+        boolean isFinal = field.getModifiers().contains(Modifier.FINAL);
+        if (field.getModifiers().contains(Modifier.STATIC)) {
+            report(field, type,
+                    isFinal ? "" : "all instances and all workers would share this field; remove static, or add final");
+        } else if (isFinal && looksLikeState(field, declaring)) {
+            report(field, type,
+                    "all instances would share this field, and nothing would store it; remove final, or add static if it is a constant");
+        } else if (isFinal && sources.contains(declaring)) {
+            sharedFields.check(declaring, field);
+        }
+    }
+
+    /** A collection that the constructor is given holds beans or settings. */
+    private boolean looksLikeState(VariableElement field, TypeElement declaring) {
+        TypeMirror type = field.asType();
+        boolean collection =
+                mirrors.as(type, ClassName.get(Collection.class)).or(() -> mirrors.as(type, Names.MAP)).isPresent();
+        boolean given = ElementFilter.constructorsIn(declaring.getEnclosedElements())
+                .stream()
+                .flatMap(constructor -> constructor.getParameters().stream())
+                .anyMatch(parameter -> mirrors.types().isSameType(parameter.asType(), type));
+        return (collection && !given && !SharedFieldCheck.isSilenced(field)) || mirrors.is(type, Names.WORLD)
+                || mirrors.is(type, Names.ALARM) || !PlainModel.annotations(field, FieldCode.ANNOTATIONS).isEmpty();
+    }
+
+    private boolean isCall(ExecutableElement method, Members members) {
+        if (members.isHandler(method) || mirrors.has(method, Names.ON_ALARM)) {
+            return false;
+        }
+        Set<Modifier> modifiers = method.getModifiers();
+        Stream<TypeElement> foreign = Stream.concat(
+                mirrors.traits(members.type()).stream().flatMap(trait -> mirrors.hierarchy(trait).stream()),
+                Stream.of(mirrors.elements().getTypeElement("java.lang.Object")));
+        return mirrors.has(method, Names.SPAWN) || (modifiers.contains(Modifier.PUBLIC)
+                && !modifiers.contains(Modifier.STATIC) && !modifiers.contains(Modifier.ABSTRACT)
+                && foreign.flatMap(each -> ElementFilter.methodsIn(each.getEnclosedElements()).stream())
+                        .noneMatch(other -> other.equals(method)
+                                || mirrors.elements().overrides(method, other, members.type())));
+    }
+
+    private String mistake(ExecutableElement call, Members members) {
+        List<String> parameters =
+                call.getParameters().stream().map(parameter -> parameter.getSimpleName().toString()).toList();
+        boolean birth = mirrors.has(call, Names.SPAWN);
+        if (!call.getTypeParameters().isEmpty()) {
+            return "a public method is a handler, which cannot be generic; name the types, or remove public";
+        } else if (mirrors.recordsIn(members.type())
+                .stream()
+                .anyMatch(record -> record.getSimpleName().contentEquals(PlainModel.record(call))
+                        && MessageDeclaration.of(record, mirrors).isPresent())) {
+            return "its message has the name of the record " + PlainModel.record(call)
+                    + "; remove that record, rename one of them, or annotate the method with @Receive";
+        } else if (!sources.contains(Members.declaring(call)) && parameters.contains("arg0")) {
+            return "stored messages need the names of its parameters; compile " + Names.display(Members.declaring(call))
+                    + " with -parameters";
+        } else if (!Collections.disjoint(parameters, RESERVED)) {
+            return "a parameter cannot have the name of a method of Object; rename it";
+        } else if (call.getParameters().stream().anyMatch(parameter -> mirrors.is(parameter.asType(), Names.WORLD))) {
+            return "its callers have no World; declare a field: private World world";
+        } else if (birth && (call.getReturnType().getKind() != TypeKind.VOID
+                || !call.getModifiers().contains(Modifier.PUBLIC))) {
+            return "a @Spawn method is called from outside, and has no answer; declare it public void";
+        } else if (birth
+                && members.key().filter(key -> parameters.contains(key.getSimpleName().toString())).isPresent()) {
+            return "kay sets the key from of(key) before this method runs; remove that parameter";
+        }
+        return "";
+    }
+}

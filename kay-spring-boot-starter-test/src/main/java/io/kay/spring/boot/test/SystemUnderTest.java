@@ -1,0 +1,68 @@
+package io.kay.spring.boot.test;
+
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+
+import io.kay.SnapshotSettings;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.simulation.CrashingSystem;
+import io.kay.simulation.Simulation;
+import io.kay.spring.boot.autoconfigure.SimulatedSystem;
+import io.kay.test.ActorTestKit;
+
+/** The system of a {@link KayTest}. A crash restarts only the system, so stubs show what was done twice. One thread. */
+final class SystemUnderTest implements SimulatedSystem, ApplicationListener<ContextClosedEvent>, AutoCloseable {
+
+    private final Simulation simulation;
+    private final boolean commits;
+    private @Nullable CrashingSystem crashing;
+
+    SystemUnderTest(Simulation simulation, boolean commits) {
+        this.simulation = simulation;
+        this.commits = commits;
+    }
+
+    @Override
+    public Engine build(Supplier<ActorSystemBuilder> builders) {
+        if (!commits) {
+            return builders.get().buildUnclaimed();
+        }
+        crashing = new CrashingSystem(simulation,
+                directory -> builders.get().snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false)));
+        // This builder's own system only describes the types until the start, so it stays out of the test's simulation.
+        return Simulation.inOrder().drive(builders.get()).buildRestarting(crashing::engine);
+    }
+
+    ActorTestKit kit(Engine engine, long seed) {
+        String name = "seed " + seed;
+        String replay = "@KayTest(seed = " + seed + ")";
+        return crashing == null ? new ActorTestKit(engine, simulation, name, replay)
+                : new ActorTestKit(engine, crashing, simulation, name, replay);
+    }
+
+    /** A method that waits for the system during a crash gets an exception, where a real process would have ended. */
+    void deliveryFailed(String what, Throwable cause) {
+        if (crashing == null || !crashing.isDown()) {
+            simulation.faults().deliveryFailed(what, cause);
+        }
+    }
+
+    /** The stop runs steps too, and must not crash. */
+    @Override
+    public void onApplicationEvent(ContextClosedEvent closed) {
+        if (crashing != null) {
+            simulation.faults().crash(0);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (crashing != null) {
+            crashing.close();
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.kay.readme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.client.RestClient;
+
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+/** The guide's plain classes and properties in a web application, together with the other modules. */
+@FromTier(Tier.CI)
+class PlainGuideTest {
+
+    private static final String REPOSITORY = """
+            package com.example;
+
+            public interface Wallets extends io.kay.repository.KayRepository<Wallet, String> {
+                record Book(java.util.List<Wallet.Entry> entries) {}
+
+                Book findByEntriesReason(String reason);
+            }
+            """;
+
+    @AutoClose private static URLClassLoader classes;
+    private static ConfigurableApplicationContext context;
+    private static RestClient web;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        Path guide = Documentation.root().resolve("docs/plain-classes.md");
+        List<String> sources = new ArrayList<>(Documentation.blocks(guide, "java"));
+        sources.addAll(List.of(REPOSITORY, Files.readString(Path.of("src/test/resources/plain/Application.java"))));
+        Documentation.compile(sources, folder, "-parameters");
+        Files.writeString(folder.resolve("application.properties"),
+                Documentation.blocks(guide, "properties").getFirst().replace("file:", "file:${folder}/"));
+        classes = new URLClassLoader(new URL[] {folder.toUri().toURL()}, PlainGuideTest.class.getClassLoader());
+        ClassLoader before = ClassUtils.overrideThreadContextClassLoader(classes);
+        try {
+            context = SpringApplication.run(classes.loadClass("com.example.Application"), "--folder=" + folder,
+                    "--server.port=0", "--kay.ask.timeout=1m", "--management.endpoints.web.exposure.include=kay",
+                    "--management.endpoint.kay.show-values=always");
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
+        web = RestClient.create("http://localhost:" + context.getEnvironment().getProperty("local.server.port"));
+    }
+
+    @AfterAll
+    static void stop() { context.close(); }
+
+    private static String outcome(RestClient.RequestHeadersSpec<?> request) {
+        return request.exchange((_, response) -> response.getStatusCode().value() + " "
+                + Objects.toString(response.bodyTo(String.class), ""));
+    }
+
+    private static String get(String path) { return outcome(web.get().uri(path)); }
+
+    private static String post(String path) { return outcome(web.post().uri(path)); }
+
+    @Test
+    void aTimerGivesMoneyAndEachWayOfReadingSeesIt() {
+        assertThat(get("/entries/ann")).startsWith("404");
+        assertThat(post("/book/ann/500")).isEqualTo("200 500");
+        assertThat(post("/book/ann/-5501")).startsWith("422").contains("The limit is 5000");
+        post("/give/ann/bob");
+        await().until(() -> get("/entries/bob"), "200 [{\"reason\":\"from ann\",\"cents\":7}]"::equals);
+        String book = "{\"entries\":[{\"reason\":\"salary\",\"cents\":500},{\"reason\":\"to bob\",\"cents\":-7}]}";
+        assertThat(get("/found/ann")).isEqualTo("200 [" + String.join(",", book, book, book, book) + "]");
+    }
+
+    @Test
+    void onlyTheSpawnMethodCreatesAlsoFromAFile() {
+        assertThat(get("/email/eve")).startsWith("404");
+        assertThat(post("/join/eve")).startsWith("200");
+        assertThat(post("/join/eve")).startsWith("409");
+        assertThat(outcome(web.post().uri("/import").body("name,email\nkim,kim@example.org\n"))).startsWith("200");
+        assertThat(get("/email/kim")).isEqualTo("200 kim@example.org");
+    }
+
+    @Test
+    void aBookingPublishesAnEventAndATaskWhoseResultTheInspectorShows() {
+        assertThat(post("/buy/lee")).isEqualTo("200 CONFIRMED");
+        assertThat(post("/buy/max")).contains("taken");
+        await().untilAsserted(() -> assertThat(get("/entries/lee")).contains("-30"));
+        await().untilAsserted(() -> assertThat(get("/actuator/kay/types/Hall/keys/main"))
+                .contains("\"tickets\":[{\"text\":\"seat 4\",\"code\":\"******\"}]"));
+        assertThat(get("/actuator/kay/types/Hall/find")).contains("lee").doesNotContain("secret");
+        assertThat(get("/actuator/kay/types/Hall") + get("/actuator/kay")).contains("tickets")
+                .doesNotContain("__Plain");
+    }
+
+    @Test
+    void aScheduleCallsAReference() {
+        await().untilAsserted(() -> assertThat(get("/entries/landlord")).contains("rent"));
+    }
+}

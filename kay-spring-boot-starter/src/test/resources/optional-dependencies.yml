@@ -1,0 +1,91 @@
+# The rules of OptionalDependenciesTest.
+
+# The packages of each library. A tilde stands for org.springframework.
+packages:
+  always: [java, javax, jdk, com.sun, io.kay, org.jctools, org.slf4j, org.apache.commons.logging, org.aopalliance, ~aop,
+           ~beans, ~boot, ~context, ~core, ~expression, ~format, ~scheduling, ~stereotype, ~util, ~validation,
+           io.micrometer.common, io.micrometer.observation,
+           com.fasterxml.jackson.annotation] # The JVM passes over an annotation that it cannot load.
+  kay-cluster: [io.kay.cluster, io.microraft, org.jgroups]
+  kay-jdbc: [io.kay.jdbc, org.postgresql]
+  kay-import: [de.siegmar.fastcsv]
+  kay-spring-boot-starter-test: [~test, ~boot.test, org.junit]
+  actuator: [~boot.actuate]
+  actuator-autoconfigure: [~boot.actuate.autoconfigure]
+  boot-jdbc: [~boot.jdbc]
+  boot-micrometer: [~boot.micrometer]
+  boot-sql: [~boot.sql]
+  context-propagation: [io.micrometer.context]
+  data: [~data]
+  data-jdbc: [~data.jdbc, ~data.relational]
+  health: [~boot.health]
+  hikari: [com.zaxxer.hikari]
+  jackson: [tools.jackson]
+  jdbc: [~jdbc]
+  jpa: [jakarta.persistence, ~orm]
+  kafka: [~kafka, org.apache.kafka]
+  meters: [io.micrometer.core]
+  netty: [reactor.netty, io.netty]
+  reactor: [reactor, org.reactivestreams]
+  security: [~security]
+  servlet: [jakarta.servlet]
+  servlet-websocket: [jakarta.websocket]
+  session: [~session]
+  tracing: [io.micrometer.tracing]
+  tx: [~transaction, ~dao]
+  validation: [jakarta.validation]
+  web: [~web, ~http]
+  webflux: [~web.reactive]
+  webmvc: [~web.servlet]
+  websocket: [~web.socket]
+
+# What is always there with a library.
+brings:
+  kay-events: [jackson]
+  kay-import: [jackson]
+  kay-spring-boot-inspector: [actuator-autoconfigure]
+  actuator-autoconfigure: [actuator]
+  data-jdbc: [data, jdbc]
+  jdbc: [tx]
+  servlet: [web]
+  webflux: [web, reactor]
+  webmvc: [servlet]
+  websocket: [web]
+
+# Classes that their callers use only after a check of their own.
+guarded:
+  CallValidation: [validation]
+  ClusterJoining$InDatabase: [kay-jdbc]
+  ClusterOperations: [kay-cluster]
+  ClusterRoutes: [kay-cluster]
+  DomainClient: [jackson]
+  DomainViews: [kay-cluster]
+  ExportFormat: [jackson]
+  GroupsInCluster: [kay-cluster, jackson]
+  HikariLogins: [hikari, boot-jdbc]
+  InspectorManagementContextConfiguration: [web]
+  Json: [jackson]
+  KayDataRoutes: [jackson]
+  KayManagementContextConfiguration: [actuator-autoconfigure]
+  KayTracingAutoConfiguration$Headers: [tracing]
+  KeySearch: [kay-cluster]
+  ListenerTransaction$Jpa: [jpa]
+  MicrometerPropagator: [context-propagation]
+  PanicAuditListener$Authenticated: [security]
+  ParkedInCluster: [kay-cluster]
+  Publishers: [reactor]
+  ReactiveKayRepository: [reactor]
+  ReactiveUpgrade$OnNetty: [netty]
+  ReactiveUpgrade$OnServlets: [servlet, servlet-websocket]
+  RecentDeadLetters: [actuator]
+  RemoteViews: [jackson]
+  RepositoryMethod$Ambiguity$WithSpringTx: [tx]
+  ServletSessions$InRepository: [session]
+  TransactionalReceiver: [jdbc]
+  WebFluxDataMapping$SpringSecurity: [security]
+
+# Classes that are used without a library too, and need it only in some calls.
+partly:
+  io.kay.spring.boot.actuate.endpoint.Rankings: [jackson]
+  io.kay.spring.boot.inspector.WebFluxPageMapping: [security]
+  io.kay.spring.boot.inspector.WebMvcPageMapping: [security]

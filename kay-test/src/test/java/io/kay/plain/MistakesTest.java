@@ -1,0 +1,220 @@
+package io.kay.plain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.annotation.processing.AbstractProcessor;
+import javax.annotation.processing.RoundEnvironment;
+import javax.annotation.processing.SupportedAnnotationTypes;
+import javax.annotation.processing.SupportedSourceVersion;
+import javax.lang.model.SourceVersion;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+import io.kay.SnapshotSettings;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+/** Each mistake in a plain class gets an error that names the thing and the way out. */
+@FromTier(Tier.CI)
+class MistakesTest {
+
+    @TempDir private Path directory;
+
+    private String compile(String version, String source) throws IOException {
+        return Compiler.JAVAC.compile(directory.resolve(version), List.of(directory.resolve("library")), source);
+    }
+
+    private ActorSystemBuilder builder(String version, String type) throws Exception {
+        return new ActorSystemBuilder().actorType(Compiler.load(type, directory.resolve(version)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            private final List<String> lines = new ArrayList<>();              | Cart.lines  | remove final
+            long total;                                                        | Cart.total  | add private
+            @interface Autowired {} @Autowired private Runnable mail;          | Cart.mail   | in the constructor
+            private ArrayList<String> lines;                                   | Cart.lines  | a List, Set or Map
+            private StringBuilder note;                                        | Cart.note   | a record of these
+            private Map<UUID, Long> seen;                                      | Cart.seen   | use String, Long
+            private transient long cache;                                      | Cart.cache  | remove transient
+            private static long all;                                           | Cart.all    | remove static
+            @Key private String id;                                            | Cart.id     | another name
+            @Key @io.kay.hidden.Hidden private String pin;                     | Cart.pin    | remove @Hidden
+            private Alarm bell;                                                | Cart.bell   | @OnAlarm
+            @OnAlarm("bell") void ring() {}                                    | Cart.ring   | private Alarm bell
+            public void add(int n) {} public void add(long n) {}               | Cart.add    | rename one
+            public final void add() {}                                         | Cart.add    | remove final
+            record Add() implements Message<Cart> {} public void add(int n) {} | Cart.add    | rename one of them
+            public void add(Runnable then) {}                                  | Add.then    | remove public
+            public Thread worker() { return null; }                            | Cart.Worker | remove public
+            public void add(World world) {}                                    | Cart.add    | private World world
+            @Essential void add() {}                                           | Cart.add    | make it public
+            @Key private String name; @Spawn public void open(String name) {}  | Cart.open   | remove that parameter
+            """)
+    void theCompilerRefuses(String members, String thing, String wayOut) throws IOException {
+        assertThat(compile("1", "@ActorType public class Cart { " + members + " }").lines())
+                .anySatisfy(line -> assertThat(line).contains("Cart.java", "error", thing + ":", wayOut))
+                .noneMatch(line -> line.contains("__"));
+    }
+
+    @Test
+    void theCompilerRefusesAFinalClassAndAHandlerWithoutParameterNames() throws IOException {
+        assertThat(compile("1", "@ActorType public final class Cart {}"))
+                .contains("Cart: an actor type cannot be final", "remove final");
+        compile("library", "public class Base { public void add(int count) {} }");
+        assertThat(compile("2", "@ActorType public class Cart extends Base {}")).contains("Base.add:",
+                "compile Base with -parameters");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            private Instant at = Instant.now();                                       | Cart.at    | @Spawn
+            private Instant at = Instant.ofEpochMilli(System.nanoTime());             | Cart.at    | @Spawn
+            private long limit; Cart(LongSupplier bean) { limit = bean.getAsLong(); } | Cart.limit | @Spawn
+            private List<UUID> ids = Arrays.asList(UUID.randomUUID());                | Cart.ids   | @Spawn
+            private long n; private final Runnable hook = () -> n++;                  | Cart       | a private method
+            Cart(Consumer<Object> all) { all.accept(this); }                          | Cart       | a private method
+            private long n; long both(Cart other) { return n + other.n; }             | Cart.n     | call a method
+            private long n; static class Spy { long see(Cart c) { return c.n; } }     | Cart.n     | call a method
+            @Key private String name; public void rename(String to) { name = to; }    | Cart.name  | another field
+            private World world; public void forget() { world = null; }               | Cart.world | another field
+            """)
+    void theStartRefuses(String members, String thing, String wayOut) throws IOException {
+        assertThat(compile("1", "@ActorType public class Cart { " + members + " }")).doesNotContain("error");
+
+        assertThatThrownBy(() -> builder("1", "Cart")).isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll(thing + ":", wayOut);
+    }
+
+    @Test
+    void theStartRefusesMembersThatTheProcessorHasNotSeen() throws IOException {
+        compile("1", "@ActorType public class Cart { private long total; }");
+        Compiler.JAVAC.compile(directory.resolve("1"), List.of(),
+                "@ActorType public class Cart { private long total, more; public long getTotal() { return total; } }",
+                "-proc:none");
+
+        assertThatThrownBy(() -> builder("1", "Cart")).hasMessageContainingAll("Cart differs in getTotal(), more",
+                "put Lombok before kay-processor");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void namesThatGeneratedCodeAlsoUsesAreNoMistake(Compiler compiler) throws Exception {
+        assertThat(compiler.compile(directory.resolve("1"), List.of(), """
+                @ActorType public class Cart {
+                    public record View(long it, List<String> size) {}
+                    @Key private long number;
+                    private long it, use, world, row, value;
+                    private List<String> size;
+                    public View view() { return new View(it + use + world + row + value, size); }
+                    public List<String> list(String... app) { return List.of(app); }
+                    public String string(String java) { return java; }
+                    public Optional<View> optional() { return Optional.empty(); }
+                    public void cart(int message) {}
+                    public void open() {}
+                    public long row() { return row; }
+                    public long id() { return number; }
+                    <T extends Comparable<T>> T same(T value) { return value; }
+                }
+                """)).isEmpty();
+        builder("1", "Cart").start().close();
+    }
+
+    /** Unlike with records, that needs no commits. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            class Cart                  | void put(long cents)                     | Cart.Add
+            class Cart                  | void add(long amount)                    | Cart.Add drops cents
+            class Bag                   | void add(long cents)                     | Cart.Add
+            class Cart                  | @Formerly("add") void put(long cents)    |
+            class Cart                  | void add(@Formerly("cents") long amount) |
+            @Formerly("Cart") class Bag | @Formerly("add") void put(long cents)    |
+            """)
+    void aRenameRefusesTheStartUntilItKeepsTheStoredMessage(String type, String method, String refusal)
+            throws Exception {
+        String source = """
+                @ActorType(name = "Cart") public %s {
+                    @Key private String name;
+                    private long total;
+                    public %s { total += %s; }
+                    public long total() { return total; }
+                }""";
+        compile("1", source.formatted("class Cart", "void add(long cents)", "cents"));
+        assertThat(compile("2", source.formatted(type, method, method.replaceAll(".* |\\)", "")))).isEmpty();
+        SnapshotSettings data = SnapshotSettings.in(directory.resolve("data"));
+        ActorSystemBuilder first = builder("1", "Cart").snapshots(data).park(Set.of("Cart.Add"));
+        try (Engine kay = first.start()) {
+            Class<?> cart = first.actorTypes().getFirst().type();
+            Method add = cart.getMethod("add", long.class);
+            kay.actors(cart).send("ann", one -> ReflectionSupport.invokeMethod(add, one, 7L));
+        }
+
+        ActorSystemBuilder second =
+                builder("2", type.replaceAll(".* ", "")).snapshots(data).askTimeout(Duration.ofMinutes(1));
+        if (refusal != null) {
+            assertThatThrownBy(second::start).satisfies(
+                    thrown -> assertThat(thrown.getMessage().replace('$', '.')).contains(refusal, "@Formerly"));
+            return;
+        }
+        try (Engine kay = second.start()) {
+            Class<?> cart = second.actorTypes().getFirst().type();
+            assertThat(kay.parked().retry(_ -> true).join()).isEqualTo(1);
+            await().until(() -> cart.getMethod("total").invoke(kay.actors(cart).of("ann")).equals(7L));
+        }
+    }
+
+    /** Loads the records of an earlier build, as a processor may that lists their package. */
+    @SupportedAnnotationTypes("*")
+    @SupportedSourceVersion(SourceVersion.RELEASE_25)
+    public static class Curious extends AbstractProcessor {
+
+        @Override
+        public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
+            processingEnv.getElementUtils()
+                    .getTypeElement("app.Cart__Plain")
+                    .getEnclosedElements()
+                    .forEach(Element::getEnclosedElements);
+            return false;
+        }
+    }
+
+    /** An IDE compiles a changed class with the earlier build on the class path. */
+    @Test
+    void aSecondBuildKeepsTheAnnotationsOfParametersOrIsRefused() throws Exception {
+        Compiler compiler = Compiler.JAVAC;
+        String source = IntStream.range(0, 20)
+                .mapToObj(i -> "public void add" + i + "(@RequestId String request, long OLD) {}")
+                .collect(Collectors.joining("\n", "@ActorType public class Cart { @Key private String name; ", "}"));
+        List<Path> earlier = List.of(directory.resolve("1"));
+        assertThat(compiler.compile(earlier.getFirst(), List.of(), source)).isEmpty();
+
+        assertThat(compiler.compile(directory.resolve("2"), earlier, source.replace("OLD", "cents"))).isEmpty();
+
+        assertThat(builder("2", "Cart").actorTypes().getFirst().handled())
+                .filteredOn(codec -> codec.name().contains("Add"))
+                .hasSize(20)
+                .allMatch(codec -> "request".equals(codec.requestIdName())
+                        && codec.schema().equals("(request text, cents long)"));
+        assertThat(compiler.compile(directory.resolve("3"), earlier, source, "-processor",
+                Curious.class.getName() + ",io.kay.processor.KayProcessor")).contains("make a clean build");
+    }
+}

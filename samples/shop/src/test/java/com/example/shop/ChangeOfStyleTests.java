@@ -1,0 +1,101 @@
+package com.example.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.DockerClientFactory;
+
+/**
+ * The shop of the release Dogwood, with accessors and records, hands its state over to the plain one.
+ * Its sources run on today's kay, unless {@code shop.dogwood} gives the class path of a build of that release.
+ */
+@Timeout(900)
+@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
+class ChangeOfStyleTests {
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;
+
+    @Test
+    void thePlainShopGoesOnAfterAKill() throws IOException {
+        try (ShopProcess shop = new ShopProcess(folder)) {
+            shop.startFrom(dogwood(), "--shop.hold=5s", "--kay.snapshot.interval=1h");
+            Regulars regulars = new Regulars(shop);
+            regulars.registerAndBuy();
+            try (Trade trade = new Trade(shop)) {
+                trade.awaitVisits();
+                trade.awaitVisits();
+
+                shop.kill();
+                shop.start("--shop.hold=5s");
+
+                trade.awaitVisits();
+                trade.assertNothingLostDoubledOrContradicted();
+            }
+            assertThat(shop.get("/actuator/kay/timers").toString()).containsOnlyOnce("\"restock\"");
+            assertThat(shop.get("/actuator/kay/parked").get("total").asLong()).isZero();
+            regulars.assertOrdersGoOn();
+            regulars.assertAddressesHold();
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX) // for its many loopback addresses
+    @EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.ChangeOfStyleTests.*")
+    void bothStylesServeTogetherInARollingUpdate() throws Exception {
+        assumeTrue(DockerClientFactory.instance().isDockerAvailable(), "needs Docker");
+        try (Database database = new Database()) {
+            database.start();
+            try (Deployment shop = new Deployment(folder, database.url())) {
+                shop.update(dogwood());
+                shop.add(2);
+                try (Trade trade = new Trade(shop)) {
+                    trade.awaitVisits();
+                    shop.update(System.getProperty("java.class.path"));
+                    for (Deployment.Pod old : shop.pods()) {
+                        shop.add(1);
+                        trade.awaitVisits();
+                        shop.stop(List.of(old));
+                        trade.awaitVisits();
+                    }
+                    trade.assertNothingLostDoubledOrContradicted();
+                }
+            }
+        }
+    }
+
+    private String dogwood() throws IOException {
+        if (System.getProperty("shop.dogwood") != null) {
+            return System.getProperty("shop.dogwood");
+        }
+        String libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !Path.of(entry).toAbsolutePath().startsWith(Path.of("").toAbsolutePath()))
+                .collect(Collectors.joining(File.pathSeparator));
+        String classes = folder.resolve("dogwood").toString();
+        try (Stream<Path> sources = Files.list(Path.of("src/test/dogwood"))) {
+            assertThat(ToolProvider.getSystemJavaCompiler()
+                    .run(null, null, null,
+                            Stream.concat(Stream.of("-parameters", "-proc:full", "-d", classes, "-cp", libraries),
+                                    sources.map(Path::toString)).toArray(String[]::new)))
+                    .isZero();
+        }
+        return String.join(File.pathSeparator, classes, Path.of("src/main/resources").toAbsolutePath().toString(),
+                libraries);
+    }
+}

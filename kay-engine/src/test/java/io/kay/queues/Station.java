@@ -1,8 +1,5 @@
 package io.kay.queues;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,7 +7,6 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 import io.kay.Fate;
 import io.kay.Id;
@@ -19,6 +15,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.CrashImage;
 import io.kay.simulation.Simulation;
 import io.kay.storage.commit.Committer;
 import io.kay.storage.file.FastDisk;
@@ -81,15 +78,9 @@ final class Station implements AutoCloseable {
 
     /** The files as they are now, in a new directory. */
     Path copy() {
-        try (Stream<Path> files = Files.walk(directory)) {
-            Path copy = directory.resolveSibling(UUID.randomUUID().toString());
-            for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(directory.relativize(file)));
-            }
-            return copy;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path copy = directory.resolveSibling(UUID.randomUUID().toString());
+        CrashImage.copy(directory, copy);
+        return copy;
     }
 
     void crash() {

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +25,7 @@ import io.kay.engine.Engine;
 import io.kay.engine.UnknownActorTypeException;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.storage.file.FastDisk;
@@ -109,11 +108,7 @@ class FailurePolicyTest {
         try (Engine system = journaled(withoutPolicy(), running).start()) {
             doer = system.spawn(new Doer.Begin(0));
             system.send(doer, new Doer.Do(0));
-            try (Stream<Path> files = Files.walk(running)) {
-                for (Path file : files.toList()) {
-                    Files.copy(file, crashed.resolve(running.relativize(file)));
-                }
-            }
+            CrashImage.copy(running, crashed);
         }
         SnapshotSettings snapshots = SnapshotSettings.in(crashed);
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
@@ -36,6 +34,7 @@ import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.events.task.OpenTask;
 import io.kay.events.task.WaitingRoom;
+import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
 import io.kay.fixtures.FromTier;
@@ -60,12 +59,8 @@ class TaskRestartTests {
         await().pollInterval(Duration.ofMillis(20)).atMost(Duration.ofMinutes(1)).untilAsserted(assertion);
     }
 
-    private void copy(String from, String to) throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve(from))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, directory.resolve(to).resolve(directory.resolve(from).relativize(file)));
-            }
-        }
+    private void copy(String from, String to) {
+        CrashImage.copy(directory.resolve(from), directory.resolve(to));
     }
 
     private static Backlog backlog(ApplicationContext context) {

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.util.FileSystemUtils;
 
 import io.kay.JournalSettings;
 import io.kay.JournalSync;
@@ -48,6 +47,7 @@ import io.kay.commits.CommitSync;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.imports.Import;
@@ -380,7 +380,7 @@ class ImportTests {
     }
 
     private void restartAsAfterACrash(UnaryOperator<ActorSystemBuilder> settings) throws IOException {
-        FileSystemUtils.copyRecursively(folder.resolve("state"), folder.resolve("copy"));
+        CrashImage.copy(folder.resolve("state"), folder.resolve("copy"));
         system.close();
         start(builder -> settings.apply(builder).snapshots(SnapshotSettings.in(folder.resolve("copy"))));
     }

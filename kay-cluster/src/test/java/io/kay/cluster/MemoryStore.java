@@ -251,6 +251,16 @@ final class MemoryStore implements DomainStore {
         }
 
         @Override
+        public boolean acceptsThin() {
+            return true;
+        }
+
+        @Override
+        public void uploadThin(Path snapshot, long position) {
+            upload(snapshot, stored.position);
+        }
+
+        @Override
         public void saveIds(byte[] record) {
             write(() -> stored.ids = record.clone());
         }

@@ -5,7 +5,10 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
@@ -16,6 +19,8 @@ public final class StoredCommits implements AutoCloseable {
     private final List<ByteBuffer> buffers = new ArrayList<>();
     /** By kind and key: for each section, the number of its buffer and its offset there. A log may have millions. */
     private final TreeMap<Long, LongDeque> index = new TreeMap<>();
+    /** By key, how many sections of a store precede the cut of a thin snapshot. */
+    private final Map<Integer, Integer> beforeCut = new HashMap<>();
     private @Nullable Arena arena;
 
     /** Appends what {@link CommitOutput#finish} gave, without copying it. */
@@ -24,17 +29,32 @@ public final class StoredCommits implements AutoCloseable {
     }
 
     /** Appends a commit that lies in a part of a buffer. */
-    @SuppressWarnings("ReferenceEquality") // equals would compare the bytes
     public void add(ByteBuffer buffer, int from, int to) {
+        add(buffer, from, to, null);
+    }
+
+    /**
+     * Appends a commit, or only a part of one that precedes the cut of a thin snapshot.
+     *
+     * @param keptStores the keys of the stores whose sections count; null if the commit follows the cut, so all do
+     */
+    @SuppressWarnings("ReferenceEquality") // equals would compare the bytes
+    public void add(ByteBuffer buffer, int from, int to, @Nullable Set<Integer> keptStores) {
         if (buffers.isEmpty() || buffers.getLast() != buffer) {
             buffers.add(buffer);
         }
         int at = from;
         while (at < to) {
-            LongDeque places = index.computeIfAbsent(pair(buffer.get(at), buffer.getInt(at + 1)),
-                    _ -> new LongDeque(this::allocate));
+            byte kind = buffer.get(at);
+            int key = buffer.getInt(at + 1);
             at += CommitOutput.SECTION_HEADER;
-            places.addLast(pair(buffers.size() - 1, at));
+            if (keptStores == null || (kind == Section.STORE.code() && keptStores.contains(key))) {
+                index.computeIfAbsent(pair(kind, key), _ -> new LongDeque(this::allocate))
+                        .addLast(pair(buffers.size() - 1, at));
+                if (keptStores != null) {
+                    beforeCut.merge(key, 1, Integer::sum);
+                }
+            }
             at += buffer.getInt(at - Integer.BYTES);
         }
     }
@@ -73,6 +93,11 @@ public final class StoredCommits implements AutoCloseable {
                 return Math.toIntExact(places.size());
             }
         };
+    }
+
+    /** The sections that bring a store to its state at the snapshot's cut. Only a thin snapshot needs any. */
+    public List<ByteBuffer> beforeCut(int store) {
+        return sections(Section.STORE, store).subList(0, beforeCut.getOrDefault(store, 0));
     }
 
     /** The queues that the sections of this kind and key leave. */

@@ -74,6 +74,7 @@ import io.kay.storage.migration.KeptRefusals;
 import io.kay.storage.migration.StoredMessages;
 import io.kay.storage.start.Persistence;
 import io.kay.store.ChunkStorage;
+import io.kay.store.TrackingBudget;
 import io.kay.timer.Timers;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.run.CommitWatermarks;
@@ -101,6 +102,7 @@ final class Assembly {
     final Execution execution;
     final LifeCycle lifeCycle;
     final Commits commits = new Commits();
+    final TrackingBudget tracking = TrackingBudget.ofHeap();
     private final OutputGate gate;
     private final HeldFrames heldFrames;
     private final Peers peers;
@@ -283,7 +285,7 @@ final class Assembly {
     /** The parts of a commit that hold state, in the order in which they write. They must exist before the restore. */
     private List<CommitPart> trackChanges() {
         List<CommitPart> parts =
-                new ArrayList<>(List.of(new CommitWatermarks(partitions), new StateChanges(partitions)));
+                new ArrayList<>(List.of(new CommitWatermarks(partitions), new StateChanges(partitions, tracking)));
         partitions.all().forEach(partition -> parts.add(new QueueChanges(partition, ingress, lifeCycle, pendingAsks)));
         parts.add(new PanicChanges(panics));
         return parts;

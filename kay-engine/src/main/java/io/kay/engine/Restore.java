@@ -32,9 +32,11 @@ import io.kay.storage.image.LogPosition;
 import io.kay.storage.image.MemoryCheck;
 import io.kay.storage.image.RecordedTimes;
 import io.kay.storage.migration.StoredMessages;
+import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.start.Persistence;
 import io.kay.storage.start.Upgrade;
+import io.kay.store.InstanceStore;
 import io.kay.turn.run.Partition;
 
 /**
@@ -54,6 +56,8 @@ final class Restore {
     private final JournalReplay replay;
     private final Upgrade upgrade;
     private final LogPosition position;
+    /** What the first snapshot may build on. Null if it must be a full one, as when it is to erase dropped values. */
+    private final @Nullable Manifest base;
     /** The restored partitions that have work to do. */
     private final Collection<Partition> busy;
     private final List<String> report = new ArrayList<>();
@@ -74,7 +78,7 @@ final class Restore {
         if (newest != null) {
             reader = new ImageReader(parts.routing, parts.partitions, parts.ingress, parts.execution, parts.storage,
                     parts.settings.memory().chunkBytes(), newest, found.commits(), messages,
-                    found.settings().discardTypes());
+                    found.settings().discardTypes(), this::watch);
             report.addAll(new MemoryCheck(parts.storage, parts.partitions, newest.manifest()).restore(reader));
         }
         ids = new IdReservations(parts.registry, found.ids(), newest, !found.journal().isEmpty());
@@ -96,6 +100,7 @@ final class Restore {
         replay = new JournalReplay(parts.ingress, events, ids, parts.streams, forwarded, found, messages);
         upgrade = new Upgrade(parts.settings.upgrade(), found, parts.execution);
         report.addAll(upgrade.accept(messages));
+        base = newest != null && messages.losses().isEmpty() && !found.needsReplay() ? newest.manifest() : null;
         if (found.log().count() > 0) {
             report.add(found.log().count() + " commits after the snapshot were applied");
         }
@@ -103,6 +108,13 @@ final class Restore {
         position = new LogPosition(found.directory(), Math.max(found.journal().nextNumber(), found.log().unusedFile()));
         atCut.add(position);
         busy = reader == null ? List.of() : reader.busy();
+    }
+
+    /** A thin snapshot must know whether the rest of the restore changes a store. */
+    private void watch(InstanceStore store) {
+        if (found.directory().claim() != null) {
+            store.track(parts.tracking);
+        }
     }
 
     /** Continues the journal that was read, for the whole run. */
@@ -161,6 +173,9 @@ final class Restore {
                 new Snapshots.Services(parts.lifeCycle, parts.execution, parts.execution, cut, parts.partitions,
                         parts.storage, parts.timers, parts.panics, parts.callbacks, sections),
                 found.settings(), found.directory(), found.restored().orElse(null));
+        if (base != null) {
+            snapshots.buildOn(base);
+        }
         atCut.forEach(snapshots::atCut);
         snapshots.atCut(times);
         snapshots.atCut(ids);

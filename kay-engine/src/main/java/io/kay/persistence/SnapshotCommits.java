@@ -17,9 +17,12 @@ interface SnapshotCommits {
      * Makes the cut.
      *
      * @param cutting makes it, and runs its argument first thing in it
+     * @return the number of commits that the log has up to the cut
      */
-    default void cut(boolean isLast, Consumer<Runnable> cutting, CopyMemory copies, SnapshotWriter writer) {
+    default long cut(boolean isLast, boolean thin, Consumer<Runnable> cutting, CopyMemory copies,
+            SnapshotWriter writer) {
         cutting.accept(() -> {});
+        return 0;
     }
 
     /** All files of the snapshot are written. */
@@ -40,10 +43,12 @@ interface SnapshotCommits {
     record Of(Committer committer) implements SnapshotCommits {
 
         @Override
-        public void cut(boolean isLast, Consumer<Runnable> cutting, CopyMemory copies, SnapshotWriter writer) {
+        public long cut(boolean isLast, boolean thin, Consumer<Runnable> cutting, CopyMemory copies,
+                SnapshotWriter writer) {
             copies.allowHeap(); // a system that refuses work until this is complete may never free any memory
-            committer.cutSnapshot(isLast, cutting);
+            long logged = committer.cutSnapshot(isLast, thin, cutting);
             committer.writeSnapshot(writer);
+            return logged;
         }
 
         @Override

@@ -28,6 +28,8 @@ import io.kay.storage.snapshot.SnapshotWriter;
 import io.kay.store.ChunkPart;
 import io.kay.store.ChunkSink;
 import io.kay.store.ChunkStorage;
+import io.kay.store.InstanceStore;
+import io.kay.store.StoreImage;
 import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 
@@ -56,6 +58,8 @@ public final class SnapshotJob implements ChunkSink {
     private final SnapshotWriter writer;
     /** Whether the system stops and this is its last snapshot. */
     private final boolean isLast;
+    /** Null unless the snapshot is thin. */
+    private final @Nullable KeptStores kept;
     /** How long the cut waits for handlers to return. */
     private final Duration patience;
     private final long number;
@@ -73,6 +77,9 @@ public final class SnapshotJob implements ChunkSink {
     private final Set<ChunkPart> missing = new HashSet<>();
     private Duration pause = Duration.ZERO;
     private long messages;
+    private long instances;
+    private long loggedCommits;
+    private @Nullable Manifest manifest;
     private final long started;
     /** When progress was last logged. */
     private long told;
@@ -94,7 +101,8 @@ public final class SnapshotJob implements ChunkSink {
      */
     SnapshotJob(Cut cut, Partitions partitions, ChunkStorage storage, BlockPool blocks, ImageWriter.Sections sections,
             SnapshotWriter writer, long number, String name, Instant time, List<AtCut> atCut, Duration patience,
-            boolean isLast) {
+            boolean isLast, @Nullable KeptStores kept) {
+        this.kept = kept;
         this.cut = cut;
         this.partitions = partitions;
         this.storage = storage;
@@ -115,6 +123,11 @@ public final class SnapshotJob implements ChunkSink {
     }
 
     // Any thread
+
+    @Override
+    public @Nullable StoreImage kept(InstanceStore store) {
+        return kept == null ? null : kept.imageOf(store);
+    }
 
     @Override
     public boolean isWanted() {
@@ -175,11 +188,19 @@ public final class SnapshotJob implements ChunkSink {
     void cut(SnapshotCommits commits) {
         cut.rehearse(); // only before the first snapshot, and no commit precedes that
         atCut.forEach(AtCut::prepare);
-        commits.cut(isLast, this::takeImage, copies, writer);
+        loggedCommits = commits.cut(isLast, kept != null, this::takeImage, copies, writer);
     }
 
     private void takeImage(Runnable first) {
-        image = cut.take(patience, this, first, () -> {
+        image = cut.take(patience, this, () -> {
+            if (kept != null) {
+                kept.choose(partitions);
+            }
+            first.run();
+        }, () -> {
+            for (Partition partition : partitions.all()) {
+                instances += partition.store().count();
+            }
             for (AtCut action : atCut) {
                 action.cut(number);
             }
@@ -205,7 +226,7 @@ public final class SnapshotJob implements ChunkSink {
         for (ChunkPart part : image().parts()) {
             if (part.saved() == null) {
                 missing.add(part);
-            } else {
+            } else if (part.isFull()) { // the small chunks of a kept store have come with the common file
                 writer.link(part);
             }
         }
@@ -291,7 +312,8 @@ public final class SnapshotJob implements ChunkSink {
     /** Writes the manifest and makes the snapshot the newest one. */
     Snapshot complete(int keep, SnapshotCommits commits) {
         ImageWriter description = new ImageWriter(sections, image(), writer);
-        Manifest manifest = description.manifest(name, time, messages);
+        manifest = description.manifest(name, time, instances, messages,
+                kept == null ? null : kept.describe(loggedCommits));
         writer.complete(manifest);
         commits.written(name);
         atCut.forEach(action -> action.complete(number));
@@ -300,6 +322,11 @@ public final class SnapshotJob implements ChunkSink {
         writer.keep(isLast && image().domain() != null && keep < Integer.MAX_VALUE ? keep + 1 : keep);
         return new Snapshot(name, time, manifest.instances(), messages, manifest.bytes(), writer.written(), pause,
                 duration);
+    }
+
+    /** What the complete snapshot contains. */
+    Manifest manifest() {
+        return Objects.requireNonNull(manifest);
     }
 
     /** The chunks with files of their own that have changed since the cut. */

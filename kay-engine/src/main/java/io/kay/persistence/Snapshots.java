@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +41,7 @@ import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.image.AtCut;
 import io.kay.storage.image.Cut;
 import io.kay.storage.image.ImageWriter;
+import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.SnapshotWriter;
 import io.kay.storage.snapshot.SpareFiles;
@@ -58,6 +60,11 @@ public final class Snapshots {
     private static final Duration VERIFY_AFTER = Duration.ofSeconds(1);
     /** How long shutdown waits for a snapshot. */
     private static final Duration STOP_PATIENCE = Duration.ofMinutes(10);
+
+    /** The next owner of a domain applies this much of a log in about a tenth of a second. */
+    private static final long SHORT_LOG_BYTES = 4 << 20;
+    /** The first regular snapshot after a thin one waits no longer, so that frequent restarts cannot put it off for ever. */
+    private static final Duration AFTER_THIN = Duration.ofMinutes(1);
 
     private final LifeCycle lifeCycle;
     private final SnapshotSettings settings;
@@ -80,6 +87,11 @@ public final class Snapshots {
     private SnapshotCommits asCommits = SnapshotCommits.NONE;
     /** Set while the system is built, and then used by the thread that takes snapshots. */
     private @Nullable CopyRetention copies;
+    /**
+     * The newest snapshot, while a thin one may build on it: after a failure, nobody knows which one the store has.
+     * Volatile: written by the thread that takes snapshots, read by any thread.
+     */
+    private volatile @Nullable Manifest base;
     /** Whether the last snapshot is complete. Volatile: written by the thread that takes it, read by {@link #close}. */
     private volatile boolean ended;
     /** Volatile: written by {@link #requireLast}, read by the thread that stops the system. */
@@ -158,6 +170,12 @@ public final class Snapshots {
                 sections.registry()::storeBytes, this::forCommits);
         asCommits = new SnapshotCommits.Of(committer);
         return committer;
+    }
+
+    /** Lets the first snapshot be a thin one on top of the restored one. Call it while the system is built. */
+    @Internal
+    public void buildOn(Manifest restored) {
+        base = restored;
     }
 
     /** {@return whether another system is known to have taken the directory or the claim} That is final. */
@@ -294,7 +312,9 @@ public final class Snapshots {
             timers.after(VERIFY_AFTER, () -> verifyBeside(newest));
         }
         if (settings.interval().isPositive()) {
-            timers.after(settings.interval(), this::takeRegularly);
+            Manifest first = base;
+            boolean early = first != null && first.thin() != null && settings.interval().compareTo(AFTER_THIN) > 0;
+            timers.after(early ? AFTER_THIN : settings.interval(), this::takeRegularly);
         }
         if (copies != null) {
             expireLater(copies);
@@ -372,6 +392,30 @@ public final class Snapshots {
         Request request = new Request();
         request.preparesLast = true;
         return submit(request).result;
+    }
+
+    /** Takes a snapshot if the log is long. The next owner asks for this before it downloads the domain. */
+    @Internal
+    public CompletableFuture<?> shortenLog() {
+        return idle().thenCompose(_ -> committer != null && committer.loggedBytes() > SHORT_LOG_BYTES
+                ? request(false).outcome
+                : CompletableFuture.completedFuture(true));
+    }
+
+    /** Completes when the last snapshot of a domain that moves would be short, and would wait for no other. */
+    @Internal
+    public CompletableFuture<?> prepareMove() {
+        return idle().thenCompose(
+                _ -> allowsThin() ? CompletableFuture.completedFuture(true) : prepareLast().thenApply(_ -> true));
+    }
+
+    /** Completes when the snapshots that were requested so far have ended, and fails if the system has stopped. */
+    private CompletableFuture<?> idle() {
+        return CompletableFuture.completedFuture(true).thenRunAsync(() -> {}, thread);
+    }
+
+    private boolean allowsThin() {
+        return base != null && committer != null && committer.allowsThinSnapshot();
     }
 
     /**
@@ -481,15 +525,20 @@ public final class Snapshots {
             throw new SnapshotException(
                     lifeCycle.system() + " is not running; a snapshot needs a running system");
         }
+        // Callers wait for the first snapshot of a run, and for the last one before a move.
+        boolean first = taken.get() == 0;
+        boolean awaited = first ? request.forCommits : isLast && lastRequired;
+        KeptStores kept = awaited && allowsThin() ? new KeptStores(Objects.requireNonNull(base), first) : null;
+        base = null;
         directory.requireOwn();
         number = Math.max(number, directory.newestNumber()) + 1; // one may have been put back while the system runs
         Instant now = time.now();
         String name = SnapshotDirectory.name(now, number);
         List<AtCut> actions = Stream.concat(request.atCut.stream(), atCut.stream()).toList();
         SnapshotJob job = new SnapshotJob(cut, partitions, storage, sections.blocks(), sections,
-                new SnapshotWriter(directory, name, spares, chunkWriters), number, name, now, actions,
-                settings.patience(),
-                isLast);
+                new SnapshotWriter(directory, name, kept == null ? null : kept.earlier(), spares, chunkWriters), number,
+                name, now, actions,
+                settings.patience(), isLast, kept);
         boolean complete = false;
         try {
             job.cut(asCommits);
@@ -501,6 +550,7 @@ public final class Snapshots {
             }
             Snapshot taken = job.complete(settings.keep(), asCommits);
             complete = true;
+            base = directory.claim() == null ? null : job.manifest();
             asCommits.complete(number);
             if (request.preparesLast) {
                 spares.create(job.outdated());
@@ -524,7 +574,11 @@ public final class Snapshots {
     public void stop(boolean wanted, BooleanSupplier again) {
         if (wanted && savesAtEnd()) {
             hearAboutTheLock();
+            boolean thin = lastRequired && allowsThin();
             boolean taken = succeeds(request(true));
+            if (!taken && thin && !directory.isLost() && !Objects.requireNonNull(committer).isStoreAway()) {
+                taken = succeeds(request(true)); // a full one needs neither the log nor the earlier files
+            }
             while (!taken && again.getAsBoolean()) {
                 taken = succeeds(request(true));
             }

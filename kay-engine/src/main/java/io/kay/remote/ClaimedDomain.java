@@ -76,6 +76,26 @@ public interface ClaimedDomain extends AutoCloseable {
     void upload(Path snapshot, long position);
 
     /**
+     * {@return whether {@link #uploadThin} may be called} That needs a stored snapshot that the store's own log continues,
+     * and that is the one which this claim has downloaded or uploaded last.
+     */
+    @Internal
+    default boolean acceptsThin() {
+        return false;
+    }
+
+    /**
+     * As {@link #upload}, but the log stays whole, so the next owner also gets the commits before this snapshot.
+     *
+     * @param snapshot a complete thin one in the {@link #directory}
+     * @param position of the last commit before its cut
+     */
+    @Internal
+    default void uploadThin(Path snapshot, long position) {
+        throw new SnapshotException("This store takes no thin snapshots");
+    }
+
+    /**
      * Replaces the record of the ids given out. Waits while the store answers, and never throws.
      *
      * @param record the newest one of the file {@code ids}

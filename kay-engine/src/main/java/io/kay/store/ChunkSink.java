@@ -2,6 +2,8 @@ package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
 
+import org.jspecify.annotations.Nullable;
+
 /** Receives the chunks that a snapshot needs as they were at its cut. Any thread. */
 public interface ChunkSink {
 
@@ -28,6 +30,11 @@ public interface ChunkSink {
             throw new IllegalStateException("No snapshot is under way", reason);
         }
     };
+
+    /** The earlier image that a thin snapshot keeps of a store; null if the store is to be saved as it is now. */
+    default @Nullable StoreImage kept(InstanceStore store) {
+        return null;
+    }
 
     /** Whether the snapshot is still in progress. */
     boolean isWanted();

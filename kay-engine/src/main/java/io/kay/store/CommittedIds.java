@@ -1,5 +1,6 @@
 package io.kay.store;
 
+import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -44,9 +45,11 @@ public final class CommittedIds {
     }
 
     /** Finds the births and deaths of a partition since the snapshot, whose slots it loads into a storage. */
-    public void compare(int partition, StoreImage snapshot, ChunkStorage storage, ChunkLoader loader) {
+    public void compare(int partition, StoreImage snapshot, List<ByteBuffer> beforeCut, ChunkStorage storage,
+            ChunkLoader loader) {
         SlotMap before = new SlotMap(storage);
         before.restore(snapshot.slots(), loader);
+        beforeCut.forEach(section -> StoreChanges.apply(section, before));
         InstanceStore store = stores.get(partition);
         for (int local = 0; local < store.slotLimit(); local++) {
             int entry = store.slotEntry(local);

@@ -104,4 +104,17 @@ public final class StoreChanges {
         store.tails.restoreCounts(section, tables);
         DirtyWords.apply(section, tables);
     }
+
+    /** Applies only what a section says of the slots. */
+    static void apply(ByteBuffer section, SlotMap slots) {
+        @Nullable
+        Chunks[] tables = new Chunks[KEY_DIRECTORY + 1];
+        tables[SLOTS] = slots.entries;
+        slots.restoreSize(section.getInt(2 * Integer.BYTES));
+        section.position(5 * Integer.BYTES);
+        while (section.get() != 0) { // skips a size class
+            section.position(section.position() + 3 * Integer.BYTES);
+        }
+        DirtyWords.apply(section, tables);
+    }
 }

@@ -117,6 +117,10 @@ final class PodDomains implements AutoCloseable {
         void move() throws IOException {
             engine().snapshots().orElseThrow().requireLast();
             release();
+            if (!engine().snapshots().orElseThrow().closed().join()) { // as the table does for a domain that was not saved
+                incarnation++;
+                failed = true;
+            }
             resume((pod + 1) % PODS);
         }
 

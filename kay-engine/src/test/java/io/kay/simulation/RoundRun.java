@@ -84,6 +84,9 @@ final class RoundRun {
         List<Episode> episodes = new ArrayList<>(List.of(this::slowHandlers, this::slowHandlers, this::snapshot,
                 this::move, this::takeover, this::takeover, this::trickle));
         CRASHES.forEach(point -> episodes.add(() -> crashAt(point)));
+        EnumSet.range(RoundEvent.A_CRASH_BEFORE_A_THIN_SNAPSHOT_IS_STORED,
+                RoundEvent.A_THIN_SNAPSHOT_FAILS_AFTER_ITS_EFFECT)
+                .forEach(fault -> episodes.add(() -> disturbMove(fault)));
         Collections.shuffle(episodes, random);
         for (Episode episode : episodes) {
             double failure = random.nextInt(3) == 0 ? 0.3 : 0;
@@ -130,6 +133,25 @@ final class RoundRun {
         Domain domain = anyDomain();
         aimAt(domain.member()::isBetweenCutAndPublication, RoundEvent.A_MOVE_BETWEEN_CUT_AND_PUBLICATION);
         domain.move();
+        traffic(4);
+    }
+
+    /** The fault meets the last snapshot of the old owner, or the first one of the new owner. */
+    private void disturbMove(RoundEvent fault) throws IOException {
+        Domain domain = anyDomain();
+        traffic(4);
+        boolean ofNewOwner = random.nextBoolean();
+        SteppedStore store = cluster.pods.get((domain.pod() + (ofNewOwner ? 1 : 0)) % PodDomains.PODS).store;
+        store.thinFault = fault;
+        domain.move();
+        store.thinFault = null;
+        if (ofNewOwner && fault != RoundEvent.A_THIN_SNAPSHOT_FAILS_AFTER_ITS_EFFECT) {
+            domain.abort();
+            resumeAll();
+        } else if (ofNewOwner) {
+            answer(domain.engine().snapshot());
+            rest();
+        }
         traffic(4);
     }
 

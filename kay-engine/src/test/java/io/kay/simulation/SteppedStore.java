@@ -37,6 +37,8 @@ final class SteppedStore {
     private boolean dead;
     /** The probability that a statement fails. */
     double failure;
+    /** What happens to the next thin snapshot; null if nothing does. After a crash, its claim writes nothing more. */
+    @Nullable RoundEvent thinFault;
 
     /** @param commit null if the claim is only checked */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -259,6 +261,30 @@ final class SteppedStore {
                 stored.upload(snapshot, position);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public boolean acceptsThin() {
+            return true;
+        }
+
+        @Override
+        public void uploadThin(Path snapshot, long position) {
+            RoundEvent fault = thinFault;
+            thinFault = null;
+            if (fault != RoundEvent.A_CRASH_BEFORE_A_THIN_SNAPSHOT_IS_STORED) {
+                if (stored.isThin()) {
+                    seen.accept(RoundEvent.A_THIN_SNAPSHOT_FOLLOWS_ANOTHER);
+                }
+                upload(snapshot, stored.position());
+            }
+            if (fault != null) {
+                seen.accept(fault);
+                if (fault != RoundEvent.A_THIN_SNAPSHOT_FAILS_AFTER_ITS_EFFECT) {
+                    close();
+                }
+                throw new SnapshotException("The upload has got no answer");
             }
         }
 

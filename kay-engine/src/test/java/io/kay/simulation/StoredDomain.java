@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.storage.file.CacheDisk;
 import io.kay.storage.file.IdFile;
 import io.kay.storage.log.CommitLogCopy;
+import io.kay.storage.snapshot.SnapshotWriter;
 import io.kay.storage.start.DomainFiles;
 
 /** What a simulated database has of one domain. It outlives all pods. */
@@ -33,6 +34,14 @@ final class StoredDomain {
 
     boolean isOwnedIn(int ownersEpoch) {
         return epoch == ownersEpoch;
+    }
+
+    int position() {
+        return position;
+    }
+
+    boolean isThin() {
+        return files.containsKey(Path.of(SnapshotWriter.THIN));
     }
 
     int head() {

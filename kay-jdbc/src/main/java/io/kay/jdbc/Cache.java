@@ -63,8 +63,9 @@ final class Cache implements AutoCloseable {
      * A complete download.
      *
      * @param entries all that it has put at the top of the directory
+     * @param hasOwnLog whether it has a snapshot that {@code kay_log} continues; an import brings its log as files
      */
-    record Copy(Path directory, LocalCopy files, List<Path> entries) {}
+    record Copy(Path directory, LocalCopy files, List<Path> entries, boolean hasOwnLog) {}
 
     /** Takes the first folder that no running process has, so that what a crash leaves is used again. */
     Cache(@Nullable Path configured) {
@@ -127,7 +128,8 @@ final class Cache implements AutoCloseable {
         try {
             FileList list = sql.consistently(_ -> new Download(sql, domain, DISK, directory)
                     .run((file, target) -> reuse(snapshots, known, file, target)));
-            Copy copy = new Copy(directory, LocalCopy.of(directory, list), DISK.list(directory));
+            Copy copy = new Copy(directory, LocalCopy.of(directory, list), DISK.list(directory),
+                    !list.snapshot().isEmpty());
             downloaded.put(domain, copy.files);
             if (claimed) {
                 inUse.add(directory);

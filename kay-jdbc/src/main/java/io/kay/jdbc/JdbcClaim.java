@@ -31,6 +31,8 @@ final class JdbcClaim implements ClaimedDomain {
     private final Cache.Copy copy;
     /** Guarded by the session for transfers. */
     private LocalCopy known;
+    /** Whether {@code kay_log} continues the stored snapshot. Volatile: set by uploads, read by any thread. */
+    private volatile boolean hasOwnLog;
     /** Volatile: one thread at a time makes commits, but not always the same. */
     private volatile long awaitedCheck;
 
@@ -41,6 +43,7 @@ final class JdbcClaim implements ClaimedDomain {
         this.cache = cache;
         this.copy = copy;
         this.known = copy.files();
+        this.hasOwnLog = copy.hasOwnLog();
         writer.add(backlog);
     }
 
@@ -111,6 +114,21 @@ final class JdbcClaim implements ClaimedDomain {
 
     @Override
     public void upload(Path snapshot, long position) {
+        upload(snapshot, position, false);
+        hasOwnLog = true;
+    }
+
+    @Override
+    public boolean acceptsThin() {
+        return hasOwnLog;
+    }
+
+    @Override
+    public void uploadThin(Path snapshot, long position) {
+        upload(snapshot, position, true);
+    }
+
+    private void upload(Path snapshot, long position, boolean thin) {
         confirm(); // the ids in the snapshot and its row of the log come first
         Ownership own = backlog.ownership;
         long number = SnapshotDirectory.number(snapshot);
@@ -122,7 +140,7 @@ final class JdbcClaim implements ClaimedDomain {
             LocalCopy sent = LocalCopy.of(directory(), list);
             String server = sql.transaction(_ -> {
                 String reached = requireWritable(sql);
-                upload.publish(list, number, position);
+                upload.publish(list, number, thin ? upload.startOfLog(position) : position);
                 return reached;
             });
             writer.history().note(server, () -> backlog.uploaded(number));

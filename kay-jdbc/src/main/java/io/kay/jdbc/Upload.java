@@ -62,6 +62,13 @@ final class Upload {
         }
     }
 
+    /** The row after which the stored log begins; -1, which cannot be published, if the log lacks the given row. */
+    long startOfLog(long last) throws SQLException {
+        return sql.number(
+                "select s.seq from kay_snapshot s join kay_log l using (domain) where domain = ? and l.seq = ?",
+                domain, last);
+    }
+
     /**
      * Replaces the snapshot, and removes what only older ones needed. Call it in a transaction. The lock on the
      * snapshot's row keeps an abandoned attempt from pruning between the check of the pieces and the commit.

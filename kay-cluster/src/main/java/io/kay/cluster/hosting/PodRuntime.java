@@ -42,7 +42,7 @@ public interface PodRuntime {
         /** Lets its handlers run. */
         CompletableFuture<?> start(ClusterTable table);
 
-        /** Uploads most of its state while its handlers still run. */
+        /** Makes sure, while its handlers still run, that its last snapshot will be short. */
         CompletableFuture<?> prepareMove();
 
         /** Whether it commits no longer, as it is fenced or the application has stopped it. */

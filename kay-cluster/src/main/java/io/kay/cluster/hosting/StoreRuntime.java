@@ -43,6 +43,10 @@ final class StoreRuntime implements PodRuntime {
     private static final int QUIESCE_SHARE = 10;
     private static final long POLL_NANOS = 1_000_000;
 
+    /** The call by which the next owner of a domain has its log shortened, and how long it waits for that. */
+    private static final String SHORTEN_LOG = "kay.shorten-log";
+    private static final Duration SHORTENING = Duration.ofSeconds(10);
+
     private final FixedDomains domains;
     private final Links links;
     private final PodCommits commits;
@@ -144,10 +148,22 @@ final class StoreRuntime implements PodRuntime {
     @Override
     public CompletableFuture<Long> check(ClusterDomain domain, ClusterTable table) {
         return beside(domain.number(), () -> {
+            if (domain.isRunning()) {
+                shortenLog(domain.number());
+            }
             MemoryBudget.Share trial = budget.trial();
             var _ = within(trial, builder(domain.number(), domain.incarnation(), table)::dryRun);
             return trial.heldBytes();
         });
+    }
+
+    /** The log is applied during the pause of a move. If the call fails, as to an older version, that only takes longer. */
+    private void shortenLog(int domain) {
+        var _ = front.endpoint()
+                .calls()
+                .call(domain, SHORTEN_LOG, new byte[0], SHORTENING)
+                .handle((_, _) -> true)
+                .join();
     }
 
     /** A later owner has seen a later table, so a pod that froze before this claim cannot depose it. */
@@ -214,6 +230,7 @@ final class StoreRuntime implements PodRuntime {
             this.label = label;
             this.neighbours = new Neighbours(system);
             system.endpoint().onStop(this::disconnect);
+            system.endpoint().calls().serve(SHORTEN_LOG, nothing -> snapshots.shortenLog().handle((_, _) -> nothing));
             var _ = waking(claim.lost());
         }
 
@@ -252,7 +269,7 @@ final class StoreRuntime implements PodRuntime {
 
         @Override
         public CompletableFuture<?> prepareMove() {
-            return waking(snapshots.prepareLast());
+            return waking(snapshots.prepareMove());
         }
 
         @Override

@@ -41,6 +41,7 @@ import io.kay.storage.image.Cut;
 import io.kay.storage.image.LogPosition;
 import io.kay.storage.log.CommitLog;
 import io.kay.storage.log.CommitSink;
+import io.kay.storage.log.LogSize;
 import io.kay.storage.log.RemoteLog;
 import io.kay.storage.snapshot.SnapshotWriter;
 import io.kay.storage.start.Persistence;
@@ -80,6 +81,8 @@ public final class Committer {
     /** Null if the state lies in the directory. */
     private final @Nullable ClaimedDomain claim;
     private final LogBudget budget;
+    /** The log that the start has found. */
+    private final LogSize inherited;
     private final CommitSchedule schedule;
     private final List<Runnable> fences = new CopyOnWriteArrayList<>();
 
@@ -142,6 +145,7 @@ public final class Committer {
         this.log = claim == null ? new CommitLog(directory, found.journal().nextNumber())
                 : new RemoteLog(claim, Math.max(found.journal().nextNumber(), found.log().unusedFile()));
         this.budget = new LogBudget(directory, stateBytes);
+        this.inherited = found.log().size();
         this.schedule = new CommitSchedule(commits, time);
         this.phase = found.needsReplay() ? Phase.REPLAYING : Phase.BUILT;
         if (claim != null) { // not on the store's thread, for which the holder of the lock may wait
@@ -167,8 +171,18 @@ public final class Committer {
         fences.add(check);
     }
 
+    /** Whether the remote store has all that was committed as a snapshot and a log, and can keep that log. */
+    public boolean allowsThinSnapshot() {
+        return claim != null && claim.acceptsThin() && (state instanceof Unopened || state.hasLog());
+    }
+
     public @Nullable ClaimedDomain claim() {
         return claim;
+    }
+
+    /** The size of the commits that a restart needs. */
+    public long loggedBytes() {
+        return budget.kept().bytes();
     }
 
     public CommitStatistics statistics() {
@@ -176,7 +190,7 @@ public final class Committer {
         if (problem == null && state instanceof Stalled(Throwable cause)) {
             problem = cause;
         }
-        return new CommitStatistics(count.get(), budget.written(), budget.bytes(), Duration.ofNanos(pauseNanos.get()),
+        return new CommitStatistics(count.get(), budget.written(), loggedBytes(), Duration.ofNanos(pauseNanos.get()),
                 Duration.ofNanos(flushNanos.get()), failures.get(), problem);
     }
 
@@ -568,9 +582,11 @@ public final class Committer {
     /**
      * Makes the cut of a snapshot a commit, after which the log continues in a new file. {@link #endSnapshot} must follow.
      *
+     * @param thin whether the snapshot leaves the changes of instances to the log
      * @param cutting makes the cut, and runs its argument first thing in it
+     * @return the number of commits that the log has up to the cut
      */
-    public void cutSnapshot(boolean isLast, Consumer<Runnable> cutting) {
+    public long cutSnapshot(boolean isLast, boolean thin, Consumer<Runnable> cutting) {
         lock.lock();
         try {
             storeAll();
@@ -578,15 +594,23 @@ public final class Committer {
             if (end != null) {
                 throw new SnapshotException("No snapshot was taken: " + end.getMessage(), end);
             }
-            SnapshotCommit commit = new SnapshotCommit(isLast ? log.prepareEnd() : log.prepare(), commits.open());
+            SnapshotCommit commit = new SnapshotCommit(isLast ? log.prepareEnd() : log.prepare(), commits.open(), thin);
+            boolean inherits = thin && state instanceof Unopened;
+            if (inherits) {
+                budget.inherit(inherited);
+            }
             snapshot = commit;
             position.skipTo(commit.start.file());
             cutting.accept(() -> gather(commit));
             storeAll();
             leaveFile(isLast);
-            commit.logEndsAt(!(state instanceof AwaitingSnapshot), budget.written(),
+            commit.logEndsAt(!(state instanceof AwaitingSnapshot), budget.kept(),
                     claim == null ? 0 : claim.position());
             out = new CommitOutput(MAX_BYTES); // one large commit must not take its memory for ever
+            if (thin && !inherits && !commit.isLogged()) {
+                throw new SnapshotException("The log lacks a commit, so only a full snapshot can save the state");
+            }
+            return commit.before().commits();
         } catch (IOException e) {
             throw WriteFailures.unwritable(directory, e);
         } finally {
@@ -624,7 +648,12 @@ public final class Committer {
     public void uploadSnapshot(String name) {
         if (claim != null) {
             try {
-                claim.upload(directory.complete(name), Objects.requireNonNull(snapshot).position());
+                SnapshotCommit commit = Objects.requireNonNull(snapshot);
+                if (commit.thin) {
+                    claim.uploadThin(directory.complete(name), commit.position());
+                } else {
+                    claim.upload(directory.complete(name), commit.position());
+                }
             } catch (RuntimeException | Error e) {
                 directory.tryRemove(directory.complete(name));
                 throw e;
@@ -635,7 +664,7 @@ public final class Committer {
     public void completeSnapshot(long number) {
         locked(() -> {
             SnapshotCommit commit = Objects.requireNonNull(snapshot);
-            budget.freed(commit.written());
+            budget.freed(commit.thin ? LogSize.EMPTY : commit.before());
             if (!commit.isLogged()) {
                 restart(commit, number);
             }

@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.log.LogSize;
 
 /** Says when the commit log needs a snapshot, so that its size and the time of a restart stay bounded. */
 final class LogBudget {
@@ -22,7 +23,7 @@ final class LogBudget {
     private final LongSupplier stateBytes;
     /** Volatile: written under the lock of the commits, as all fields are, and read by any thread. */
     private volatile long written;
-    private volatile long bytes;
+    private volatile LogSize kept = LogSize.EMPTY;
     private long looked;
     private long budget = SMALLEST;
     private long room = Long.MAX_VALUE;
@@ -34,9 +35,9 @@ final class LogBudget {
 
     void add(int commit) {
         long all = written + commit;
-        long kept = bytes + commit;
+        LogSize longer = kept.plusCommit(commit);
         written = all;
-        bytes = kept;
+        kept = longer;
         if (all - looked >= LOOK_EVERY) {
             looked = all;
             look();
@@ -54,9 +55,15 @@ final class LogBudget {
         }
     }
 
-    /** A complete snapshot contains what was {@linkplain #written written} up to here. */
-    void freed(long upTo) {
-        bytes = written - upTo;
+    /** A complete snapshot contains what was {    /** This run continues the log of an earlier one. */
+    void inherit(LogSize earlier) {
+        kept = earlier;
+        look();
+    }
+
+    /** A complete snapshot contains the beginning of the log. */
+    void freed(LogSize beginning) {
+        kept = kept.minus(beginning);
     }
 
     /** Size of all commits of this run. */
@@ -64,17 +71,17 @@ final class LogBudget {
         return written;
     }
 
-    /** Size of the commits after the newest snapshot. */
-    long bytes() {
-        return bytes;
+    /** The commits that a restart needs. */
+    LogSize kept() {
+        return kept;
     }
 
     boolean wantsSnapshot() {
-        return bytes > Math.min(budget, room);
+        return kept.bytes() > Math.min(budget, room);
     }
 
     /** Whether further commits must wait for a snapshot. */
     boolean isExhausted() {
-        return bytes > OVERDRAFT * budget;
+        return kept.bytes() > OVERDRAFT * budget;
     }
 }

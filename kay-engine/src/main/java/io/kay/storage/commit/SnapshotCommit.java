@@ -6,6 +6,7 @@ import java.util.List;
 import io.kay.commit.CommitPart;
 import io.kay.storage.image.CommitSection;
 import io.kay.storage.log.CommitLog;
+import io.kay.storage.log.LogSize;
 import io.kay.storage.snapshot.SnapshotWriter;
 
 /** The commit at the cut of the snapshot that is being taken. Only the thread that takes it. */
@@ -14,13 +15,16 @@ final class SnapshotCommit {
     /** Where the log continues after the snapshot. */
     final CommitLog.Start start;
     final long number;
+    /** Whether the snapshot is thin, so that the log before it must stay. */
+    final boolean thin;
     private final List<CommitPart.Base> bases = new ArrayList<>();
     private boolean logged;
-    private long written;
+    private LogSize before = LogSize.EMPTY;
     private long position;
 
-    SnapshotCommit(CommitLog.Start start, long number) {
+    SnapshotCommit(CommitLog.Start start, long number, boolean thin) {
         this.start = start;
+        this.thin = thin;
         this.number = number;
     }
 
@@ -35,9 +39,9 @@ final class SnapshotCommit {
     }
 
     /** Notes how far the log has come with this commit. */
-    void logEndsAt(boolean logged, long written, long position) {
+    void logEndsAt(boolean logged, LogSize before, long position) {
         this.logged = logged;
-        this.written = written;
+        this.before = before;
         this.position = position;
     }
 
@@ -46,9 +50,9 @@ final class SnapshotCommit {
         return logged;
     }
 
-    /** Bytes that the run had logged by then. */
-    long written() {
-        return written;
+    /** The log up to this commit. */
+    LogSize before() {
+        return before;
     }
 
     /** The position of the snapshot in the log of a remote store. */
@@ -57,7 +61,8 @@ final class SnapshotCommit {
     }
 
     void write(SnapshotWriter writer) {
-        CommitSection.write(writer, start, bases);
+        // A log belongs to a thin snapshot even if no commit will follow it.
+        CommitSection.write(writer, thin ? new CommitLog.Start(start.run(), start.file(), true) : start, bases);
     }
 
     void release() {

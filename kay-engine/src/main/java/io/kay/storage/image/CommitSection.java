@@ -2,6 +2,7 @@ package io.kay.storage.image;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import io.kay.commit.CommitPart;
 import io.kay.commit.StoredCommits;
 import io.kay.storage.log.CommitLog;
 import io.kay.storage.log.CommitLogReader;
+import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.SnapshotWriter;
 import io.kay.storage.snapshot.StoredSection;
@@ -44,7 +46,12 @@ public final class CommitSection {
         ByteBuffer in = snapshot == null ? ByteBuffer.allocate(0) : load(snapshot, SECTION, log.commits());
         if (in.hasRemaining()) {
             log.commits().add(in, START_BYTES, in.limit());
-            log.read(start(in));
+            Manifest.Thin thin = Objects.requireNonNull(snapshot).manifest().thin();
+            if (thin == null) {
+                log.read(start(in));
+            } else {
+                log.readThin(start(in), thin.commits(), thin.stores());
+            }
         } else {
             log.read(null);
         }

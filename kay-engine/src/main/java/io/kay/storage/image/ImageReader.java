@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -78,6 +79,7 @@ public final class ImageReader {
     private final LaneReader lanes;
     private final ChunkLoader loader;
     private final StoredRequests requests;
+    private final Consumer<InstanceStore> unconverted;
     /** By number. */
     private final Map<Integer, RegisteredType<?>> types = new HashMap<>();
     /** The names of the actor types that this build lacks, by number. */
@@ -93,10 +95,12 @@ public final class ImageReader {
      * The restoring of a snapshot.
      *
      * @param discarded actor types that are gone and whose instances are given up, as written in the settings
+     * @param unconverted gets each store at the moment when it has exactly the stored bytes, if it ever has
      */
     public ImageReader(Routing routing, Partitions partitions, Ingress ingress, TimeSource time, ChunkStorage storage,
             int chunkBytes, SnapshotReader snapshot, StoredCommits commits, StoredMessages messages,
-            Set<String> discarded) {
+            Set<String> discarded, Consumer<InstanceStore> unconverted) {
+        this.unconverted = unconverted;
         this.registry = routing.registry();
         this.blocks = routing.blocks();
         this.partitions = partitions;
@@ -288,9 +292,10 @@ public final class ImageReader {
             if (queues.passes(messages)) {
                 busy.add(partition);
             }
-            if (!changes(store).isEmpty()) {
+            List<ByteBuffer> beforeCut = commits.beforeCut(store.key());
+            if (changes(store).size() > beforeCut.size()) {
                 try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
-                    ids.compare(store.partition(), store.image(), memory, snapshot.loader(memory));
+                    ids.compare(store.partition(), store.image(), beforeCut, memory, snapshot.loader(memory));
                 }
             }
         }
@@ -315,7 +320,11 @@ public final class ImageReader {
         if ((migration.isIdentity() && !newKey) || unused) {
             report.add(type.name() + ": " + instances + " instances unchanged");
             for (Manifest.Store store : stores(old)) {
-                partitions.of(type).get(store.partition()).store().restore(store.image(), loader, changes(store));
+                InstanceStore restored = partitions.of(type).get(store.partition()).store();
+                restored.restore(store.image(), loader, changes(store));
+                if (migration.isIdentity() && !rekeyed) {
+                    unconverted.accept(restored);
+                }
             }
             panics(old, type, partitions.of(type).stream().map(Partition::store).toList(), open);
         } else {

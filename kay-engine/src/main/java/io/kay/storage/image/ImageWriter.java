@@ -251,7 +251,7 @@ public final class ImageWriter {
     }
 
     /** The snapshot's description of itself. */
-    public Manifest manifest(String name, Instant time, long unread) {
+    public Manifest manifest(String name, Instant time, long instances, long unread, Manifest.@Nullable Thin thin) {
         Registry registry = sections.registry();
         List<Manifest.Type> types = registry.types()
                 .stream()
@@ -270,9 +270,8 @@ public final class ImageWriter {
                 .map(partition -> new Manifest.Store(partition.mailbox().type().number(),
                         partition.mailbox().index(), partition.store()))
                 .toList();
-        long instances = stores.stream().mapToLong(store -> store.image().count()).sum();
         stores = Stream.concat(stores.stream(), image.tombstones().stream()).toList();
         return new Manifest(name, sections.system(), registry.domain(), time, ByteOrder.nativeOrder(), instances,
-                unread, types, traits, retired, known, stores, writer.sections(), writer.bytes());
+                unread, types, traits, retired, known, stores, writer.sections(), writer.bytes(), thin);
     }
 }

@@ -12,9 +12,10 @@ import io.kay.turn.run.Partitions;
 public final class StateChanges implements CommitPart {
 
     private final Partitions partitions;
-    private final TrackingBudget budget = TrackingBudget.ofHeap();
+    private final TrackingBudget budget;
 
-    public StateChanges(Partitions partitions) {
+    public StateChanges(Partitions partitions, TrackingBudget budget) {
+        this.budget = budget;
         this.partitions = partitions;
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +36,9 @@ public final class CommitLogReader implements AutoCloseable {
     private final StoredCommits commits = new StoredCommits();
     private @Nullable Arena arena;
     private long count;
+    private long bytes;
+    private long beforeCut;
+    private Set<Integer> keptStores = Set.of();
     private long nextFile;
     private long unusedFile;
 
@@ -72,6 +76,16 @@ public final class CommitLogReader implements AutoCloseable {
         }
     }
 
+    /** Reads the log of a thin snapshot, whose first commits precede its cut and count only for some stores. */
+    public void readThin(CommitLog.Start start, long commitsBeforeCut, Set<Integer> stores) {
+        beforeCut = commitsBeforeCut;
+        keptStores = stores;
+        read(start);
+        if (count < beforeCut) {
+            throw refused(path(start.file()), "has only " + count + " commits");
+        }
+    }
+
     private boolean isGivenUp(CommitLog.Start start) throws IOException {
         boolean givenUp = Files.exists(Objects.requireNonNull(snapshot).resolve(WITHOUT_LOG))
                 && !CommitFormat.of(path(start.file()))
@@ -102,7 +116,8 @@ public final class CommitLogReader implements AutoCloseable {
         for (int end = format.endOf(file, at); end > 0; at = end, end = format.endOf(file, at)) {
             int kind = file.getInt(at);
             if (kind > 0) {
-                commits.add(sections, at + CommitFormat.RECORD_HEADER, end);
+                commits.add(sections, at + CommitFormat.RECORD_HEADER, end, count < beforeCut ? keptStores : null);
+                bytes += kind;
                 count++;
             } else if (kind == CommitFormat.NEXT) {
                 return value(file, at);
@@ -161,6 +176,10 @@ public final class CommitLogReader implements AutoCloseable {
     }
 
     private CommitException refused(Path file, String why) {
+        if (beforeCut > 0) {
+            return new CommitException("The commit log " + file.toAbsolutePath() + " " + why + ", and " + snapshot
+                    + " is incomplete without its first " + beforeCut + " commits. Restore the directory from a copy");
+        }
         return new CommitException("The commit log " + file.toAbsolutePath() + " " + why
                 + ". Restore the directory from a copy. Or, to lose all that was acknowledged"
                 + (snapshot == null ? ", move all journal files away"
@@ -172,9 +191,14 @@ public final class CommitLogReader implements AutoCloseable {
         return commits;
     }
 
-    /** The number of commits in the log. */
+    /** The number of commits that were made after the snapshot. */
     public long count() {
-        return count;
+        return count - beforeCut;
+    }
+
+    /** The size of the whole log. */
+    public LogSize size() {
+        return new LogSize(count, bytes);
     }
 
     /** The file in which a journal of messages would follow the log. */

@@ -3,6 +3,11 @@ package io.kay.storage.snapshot;
 import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.state.StateLayout;
 import io.kay.store.StoreImage;
@@ -24,10 +29,36 @@ import io.kay.store.StoreImage;
  * @param stores the instances of each partition
  * @param sections other contents of the common file
  * @param bytes total size of all files except the manifest
+ * @param thin what it leaves to the commit log; null if it has all state itself
  */
 public record Manifest(String name, String system, int domain, Instant time, ByteOrder order, long instances,
         long messages, List<Type> types, List<Numbered> traits, List<Numbered> retired, List<MessageEntry> messageTypes,
-        List<Store> stores, List<Section> sections, long bytes) {
+        List<Store> stores, List<Section> sections, long bytes, @Nullable Thin thin) {
+
+    /**
+     * Describes a <em>thin</em> snapshot, which is quick to write however large the state is. It keeps the instances as
+     * an earlier snapshot has saved them, and its log begins with the commits that have changed them since. All else,
+     * such as messages and timers, is as of its own cut.
+     *
+     * @param commonBytes size of the earlier snapshot's common file; offsets from there on lie in a second file
+     * @param commits the number of commits at the beginning of the log that were made before the cut
+     * @param stores the {@linkplain Store#key keys} of the kept stores. Only their sections count in those commits
+     */
+    public record Thin(long commonBytes, long commits, Set<Integer> stores) {}
+
+    /** The offset behind all sections and all chunks that have no file of their own. */
+    long endOfCommon() {
+        LongStream ofParts = stores.stream()
+                .flatMap(store -> store.image.parts().stream())
+                .filter(part -> !part.isFull())
+                .mapToLong(part -> Objects.requireNonNull(part.saved(), part.name()).offset() + part.used());
+        return LongStream.concat(ofParts, sections.stream().mapToLong(one -> one.offset + one.length)).max().orElse(0);
+    }
+
+    /** The size of the common file. */
+    public long commonBytes() {
+        return thin == null ? endOfCommon() : thin.commonBytes;
+    }
 
     /** The section that a domain of a cluster has from format 2 on. */
     public static final String FORWARDING = "forwarding";
@@ -79,7 +110,13 @@ public record Manifest(String name, String system, int domain, Instant time, Byt
      * @param partition number of the partition
      * @param image where its rows are
      */
-    public record Store(int type, int partition, StoreImage image) {}
+    public record Store(int type, int partition, StoreImage image) {
+
+        /** Names its sections in commits. */
+        public int key() {
+            return io.kay.commit.Section.key(type, partition);
+        }
+    }
 
     /**
      * A section of the common file.

@@ -9,6 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +107,7 @@ final class ManifestReader {
         long instances = Long.parseLong(take("instances")[1]);
         long messages = Long.parseLong(take("messages")[1]);
         long bytes = Long.parseLong(take("bytes")[1]);
+        Manifest.Thin thin = isNext(ManifestWriter.THIN) ? thin() : null;
         List<Manifest.Type> types = new ArrayList<>();
         while (isNext("type")) {
             types.add(type());
@@ -130,7 +133,13 @@ final class ManifestReader {
             throw new IllegalArgumentException("unknown line: " + String.join(" ", lines.get(next)));
         }
         return new Manifest(name, system, domain, time, order, instances, messages, types, traits, retired,
-                messageTypes, stores, sections, bytes);
+                messageTypes, stores, sections, bytes, thin);
+    }
+
+    private Manifest.Thin thin() {
+        String[] words = take(ManifestWriter.THIN);
+        return new Manifest.Thin(Long.parseLong(words[1]), Long.parseLong(words[2]),
+                Stream.of(words).skip(3).map(Integer::valueOf).collect(Collectors.toUnmodifiableSet()));
     }
 
     private Manifest.Type type() {

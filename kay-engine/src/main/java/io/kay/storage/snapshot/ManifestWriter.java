@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
@@ -29,6 +30,7 @@ import io.kay.store.TimerTableImage;
  * instances 100
  * messages 18
  * bytes 16625                              size of all other files
+ * thin 9120 37 256 257                     only in a thin snapshot: the values of {@link Manifest.Thin}
  * type 1 Account 2 256 48                  number, name, partitions, first slot never used, size of a row
  * columns                                  if the rows of the type are stored by column
  * field balance LONG 16 8 0 -              name, kind, offset, size, size of an element, constants
@@ -61,6 +63,7 @@ public final class ManifestWriter {
     static final String NONE = "-";
     static final String COLUMNS = "columns";
     static final String CLEARED = "cleared";
+    static final String THIN = "thin";
 
     private final StringBuilder text = new StringBuilder();
 
@@ -92,6 +95,11 @@ public final class ManifestWriter {
         line("instances", manifest.instances());
         line("messages", manifest.messages());
         line("bytes", manifest.bytes());
+        Manifest.Thin thin = manifest.thin();
+        if (thin != null) {
+            line(Stream.concat(Stream.of(THIN, thin.commonBytes(), thin.commits()), thin.stores().stream().sorted())
+                    .toArray());
+        }
         for (Manifest.Type type : manifest.types()) {
             line("type", type.number(), word(type.name()), type.partitions(), type.freshSlot(),
                     type.layout().stride());

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -129,18 +130,20 @@ public final class SnapshotReader {
     }
 
     private void checkLengths() {
-        long common = 0;
-        for (Manifest.Section section : manifest.sections()) {
-            common = Math.max(common, section.offset() + section.length());
+        parts().stream().filter(ChunkPart::isFull).forEach(part -> checkLength(part.name(), part.capacity()));
+        checkLength(SnapshotWriter.COMMON, manifest.commonBytes());
+        if (manifest.thin() != null) {
+            checkLength(SnapshotWriter.THIN, manifest.endOfCommon() - manifest.commonBytes());
         }
-        for (ChunkPart part : parts()) {
-            if (part.isFull()) {
-                checkLength(part.name(), part.capacity());
-            } else {
-                common = Math.max(common, saved(part).offset() + part.used());
-            }
-        }
-        checkLength(SnapshotWriter.COMMON, common);
+    }
+
+    private record Place(String file, long offset) {}
+
+    /** Finds a section, or a chunk without a file of its own. */
+    private Place place(long offset) {
+        Manifest.Thin thin = manifest.thin();
+        return thin == null || offset < thin.commonBytes() ? new Place(SnapshotWriter.COMMON, offset)
+                : new Place(SnapshotWriter.THIN, offset - thin.commonBytes());
     }
 
     private void checkLength(String file, long expected) {
@@ -161,20 +164,26 @@ public final class SnapshotReader {
      * @throws SnapshotException if one does not match
      */
     public void verify(Set<FileChecksum> known) {
-        try (FileChannel common = open(SnapshotWriter.COMMON)) {
+        try (FileChannel common = open(SnapshotWriter.COMMON);
+                FileChannel thin = manifest.thin() == null ? common : open(SnapshotWriter.THIN)) {
+            Map<String, FileChannel> files = Map.of(SnapshotWriter.COMMON, common, SnapshotWriter.THIN, thin);
             for (Manifest.Section section : manifest.sections()) {
-                verify(common, SnapshotWriter.COMMON, section.offset(), section.length(), section.crc());
+                verify(files, place(section.offset()), section.length(), section.crc());
             }
             for (ChunkPart part : parts()) {
                 if (part.isFull()) {
                     verify(part, known);
                 } else {
-                    verify(common, SnapshotWriter.COMMON, saved(part).offset(), part.used(), saved(part).crc());
+                    verify(files, place(saved(part).offset()), part.used(), saved(part).crc());
                 }
             }
         } catch (IOException e) {
             throw damaged(path, SnapshotWriter.COMMON, FileProblems.of(e), e);
         }
+    }
+
+    private void verify(Map<String, FileChannel> files, Place place, long length, int expected) {
+        verify(Objects.requireNonNull(files.get(place.file)), place.file, place.offset, length, expected);
     }
 
     private void verify(ChunkPart part, Set<FileChecksum> known) throws IOException {
@@ -210,13 +219,13 @@ public final class SnapshotReader {
      * @return a loader
      */
     public ChunkLoader loader(ChunkStorage storage) {
-        return part -> part.isFull() ? map(part, storage) : read(part, SnapshotWriter.COMMON, storage);
+        return part -> part.isFull() ? map(part, storage) : read(part, place(saved(part).offset()), storage);
     }
 
-    private MemorySegment read(ChunkPart part, String fileName, ChunkStorage storage) {
-        try (FileChannel file = open(fileName)) {
+    private MemorySegment read(ChunkPart part, Place place, ChunkStorage storage) {
+        try (FileChannel file = open(place.file)) {
             MemorySegment chunk = storage.allocate(part.capacity());
-            Disk.read(file, chunk.asSlice(0, part.used()).asByteBuffer(), saved(part).offset());
+            Disk.read(file, chunk.asSlice(0, part.used()).asByteBuffer(), place.offset);
             return chunk;
         } catch (IOException e) {
             throw damaged(path, part.name(), FileProblems.of(e), e);
@@ -230,7 +239,7 @@ public final class SnapshotReader {
             disk.before(Disk.Call.MAP);
             return storage.map(file, part.capacity());
         } catch (IOException _) { // a read-only file, or a file system without mappings, is no damage
-            return read(part, part.name(), storage);
+            return read(part, new Place(part.name(), 0), storage);
         }
     }
 
@@ -244,27 +253,28 @@ public final class SnapshotReader {
     public StoredSection openSection(String name) {
         for (Manifest.Section section : manifest.sections()) {
             if (section.name().equals(name)) {
+                Place place = place(section.offset());
                 try {
-                    try (FileChannel file = open(SnapshotWriter.COMMON)) {
-                        requireChecksum(section, Checksum.of(file, section.offset(), section.length()));
+                    try (FileChannel file = open(place.file)) {
+                        requireChecksum(section, Checksum.of(file, place.offset, section.length()));
                     }
-                    return new StoredSection(open(SnapshotWriter.COMMON), section.offset(), section.length(),
-                            this::unreadable);
+                    return new StoredSection(open(place.file), place.offset, section.length(),
+                            e -> unreadable(place, e));
                 } catch (IOException e) {
-                    throw unreadable(e);
+                    throw unreadable(place, e);
                 }
             }
         }
         return StoredSection.EMPTY;
     }
 
-    private SnapshotException unreadable(IOException e) {
-        return damaged(path, SnapshotWriter.COMMON, FileProblems.of(e), e);
+    private SnapshotException unreadable(Place place, IOException e) {
+        return damaged(path, place.file, FileProblems.of(e), e);
     }
 
     private void requireChecksum(Manifest.Section section, int found) {
         if (found != section.crc()) {
-            throw damaged(path, SnapshotWriter.COMMON,
+            throw damaged(path, place(section.offset()).file,
                     "the checksum of section " + section.name() + " differs from the manifest", null);
         }
     }
@@ -278,10 +288,11 @@ public final class SnapshotReader {
         for (Manifest.Section section : manifest.sections()) {
             if (section.name().equals(name)) {
                 byte[] bytes = new byte[Math.toIntExact(section.length())];
-                try (FileChannel file = open(SnapshotWriter.COMMON)) {
-                    Disk.read(file, ByteBuffer.wrap(bytes), section.offset());
+                Place place = place(section.offset());
+                try (FileChannel file = open(place.file)) {
+                    Disk.read(file, ByteBuffer.wrap(bytes), place.offset);
                 } catch (IOException e) {
-                    throw unreadable(e);
+                    throw unreadable(place, e);
                 }
                 requireChecksum(section, Checksum.of(bytes, bytes.length));
                 return Optional.of(bytes);

@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,8 @@ public final class SnapshotWriter {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 
     public static final String COMMON = "common";
+    /** Continues the common file in a {@linkplain Manifest.Thin thin} snapshot, which has that of an earlier one. */
+    public static final String THIN = "thin";
     public static final String MANIFEST = "manifest";
 
     private final SnapshotDirectory directory;
@@ -64,11 +67,13 @@ public final class SnapshotWriter {
      *
      * @param directory directory of the snapshots
      * @param name name of the new snapshot
+     * @param earlier the snapshot whose instances a thin one keeps; null for any other
      * @param spares are used instead of new files
      * @param threads write chunks; if all are busy, the caller writes the chunk itself
      * @throws SnapshotException if the snapshot cannot be written
      */
-    public SnapshotWriter(SnapshotDirectory directory, String name, SpareFiles spares, Executor threads) {
+    public SnapshotWriter(SnapshotDirectory directory, String name, @Nullable Manifest earlier, SpareFiles spares,
+            Executor threads) {
         this.directory = directory;
         this.disk = directory.disk();
         this.name = name;
@@ -79,8 +84,12 @@ public final class SnapshotWriter {
             throw failed(e);
         }
         try {
-            common = disk.create(half.resolve(COMMON));
-            files.add(half.resolve(COMMON));
+            if (earlier != null) {
+                commonEnd = earlier.commonBytes();
+                link(half.resolve(COMMON), directory.complete(earlier.name()).resolve(COMMON), commonEnd);
+            }
+            files.add(half.resolve(earlier == null ? COMMON : THIN));
+            common = disk.create(files.getLast());
         } catch (IOException e) {
             removeHalf();
             throw failed(e);
@@ -164,12 +173,7 @@ public final class SnapshotWriter {
         Path file = half.resolve(part.name());
         Path source = directory.complete(saved.snapshot()).resolve(part.name());
         try {
-            if (disk.linkOrCopy(file, source)) {
-                linked += part.used();
-            } else {
-                files.add(file);
-                written += part.used();
-            }
+            link(file, source, part.used());
         } catch (NoSuchFileException e) {
             vanished = true;
             throw new SnapshotException(source.toAbsolutePath() + " has vanished, so snapshot " + name
@@ -178,6 +182,15 @@ public final class SnapshotWriter {
             throw failed(e);
         }
         saved(part, 0, saved.crc());
+    }
+
+    private void link(Path file, Path source, long bytes) throws IOException {
+        if (disk.linkOrCopy(file, source)) {
+            linked += bytes;
+        } else {
+            files.add(file);
+            written += bytes;
+        }
     }
 
     private void saved(ChunkPart part, long offset, int crc) {
